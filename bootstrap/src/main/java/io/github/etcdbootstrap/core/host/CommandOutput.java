@@ -14,7 +14,10 @@ import org.apache.commons.exec.ExecuteStreamHandler;
  * may keep the pipes open for ever, so nothing here waits until they are closed.
  */
 final class CommandOutput implements ExecuteStreamHandler {
-  private static final int MAX_BYTES = 64 << 10;
+  /** Enough for the objects of a large K3s cluster: 1,000 volumes take 3 MB as etcdctl's JSON. */
+  private static final int MAX_OUTPUT_BYTES = 32 << 20;
+
+  private static final int MAX_ERROR_BYTES = 64 << 10;
   private static final int MAX_LINE_LENGTH = 8 << 10;
   private static final int PAUSE_NANOS = 5_000_000;
 
@@ -28,8 +31,8 @@ final class CommandOutput implements ExecuteStreamHandler {
 
   CommandOutput(CommandInput input, OutputListener listener) {
     this.input = input;
-    this.out = new Output(listener.out());
-    this.err = new Output(listener.err());
+    this.out = new Output(listener.out(), MAX_OUTPUT_BYTES);
+    this.err = new Output(listener.err(), MAX_ERROR_BYTES);
   }
 
   @Override
@@ -122,10 +125,12 @@ final class CommandOutput implements ExecuteStreamHandler {
     private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     private final ByteArrayOutputStream line = new ByteArrayOutputStream();
     private final Consumer<String> listener;
+    private final int maxBytes;
     private InputStream from;
 
-    Output(Consumer<String> listener) {
+    Output(Consumer<String> listener, int maxBytes) {
       this.listener = listener;
+      this.maxBytes = maxBytes;
     }
 
     /**
@@ -133,7 +138,7 @@ final class CommandOutput implements ExecuteStreamHandler {
      */
     boolean readAvailable() throws IOException {
       byte[] available = from.readNBytes(from.available());
-      bytes.write(available, 0, Math.min(available.length, MAX_BYTES - bytes.size()));
+      bytes.write(available, 0, Math.min(available.length, maxBytes - bytes.size()));
       for (byte b : available) {
         if (b == '\n') {
           endLine();

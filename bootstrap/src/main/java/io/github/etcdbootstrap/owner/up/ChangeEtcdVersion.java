@@ -15,6 +15,7 @@ import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.seed.UpHosts;
 import io.github.etcdbootstrap.owner.up.seed.UpgradePath;
+import io.github.etcdbootstrap.owner.up.ssh.NoAnswer;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.Plan;
 import io.github.etcdbootstrap.owner.up.step.Step;
@@ -152,15 +153,18 @@ record ChangeEtcdVersion(UpHosts hosts, Clock clock) implements Step {
     }
   }
 
-  /** Returns how many members have converted their data. */
+  /** Returns how many members are known to have converted their data. */
   private static long countReady(ReachedHost host, EtcdVersion reader) {
-    Commands.Outcome answer = host.askEtcd("endpoint status --cluster --write-out=json");
-    return answer.succeeded()
-        ? Json.read("the status of etcd", answer.out()).getAsJsonArray().asList().stream()
-            .map(member -> member.getAsJsonObject().getAsJsonObject("Status"))
-            .filter(status -> isReady(status, reader))
-            .count()
-        : 0;
+    try {
+      String answer = host.askEtcd("endpoint status --cluster --write-out=json", Optional::of);
+      return Json.read("the status of etcd", answer).getAsJsonArray().asList().stream()
+          .map(member -> member.getAsJsonObject().getAsJsonObject("Status"))
+          .filter(status -> isReady(status, reader))
+          .count();
+    } catch (NoAnswer e) {
+      // The caller asks again until its deadline.
+      return 0;
+    }
   }
 
   /** Without the second condition, a member that is being upgraded would count too. */

@@ -12,6 +12,7 @@ import io.github.etcdbootstrap.owner.up.host.UpOutcome;
 import io.github.etcdbootstrap.owner.up.k3s.K3sNodes;
 import io.github.etcdbootstrap.owner.up.seed.UpHosts;
 import io.github.etcdbootstrap.owner.up.ssh.HostTasks;
+import io.github.etcdbootstrap.owner.up.ssh.NoAnswer;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.Plan;
 import io.github.etcdbootstrap.owner.up.step.Step;
@@ -57,6 +58,19 @@ record ShowOutcome(UpHosts hosts, InstallK3s k3s, SystemClock clock) implements 
   }
 
   private List<String> suggestions(Fleet now) {
+    List<String> suggestions = new ArrayList<>();
+    try {
+      suggestions.addAll(suggestionsForK3s(now));
+    } catch (NoAnswer e) {
+      // The steps that need the answer ask again, and say so if there is none.
+    }
+    if (hosts.seed().alert().isEmpty()) {
+      suggestions.add("get a message if one fails:  " + hosts.line().next().with("--alert"));
+    }
+    return suggestions;
+  }
+
+  private List<String> suggestionsForK3s(Fleet now) {
     NextUp next = hosts.line().next();
     K3sNodes nodes = K3sNodes.ofAny(now.usable());
     boolean hasK3s = now.hosts().stream().anyMatch(host -> nodes.server(host).isPresent());
@@ -72,9 +86,7 @@ record ShowOutcome(UpHosts hosts, InstallK3s k3s, SystemClock clock) implements 
             hosts.seed().folder(), hosts.seed().spec().orElseThrow().members().size())) {
       suggestions.add("copy K3s' volumes nightly:   " + next.with("--volume-copies on"));
     }
-    if (hosts.seed().alert().isEmpty()) {
-      suggestions.add("get a message if one fails:  " + next.with("--alert"));
-    }
+
     return suggestions;
   }
 

@@ -100,8 +100,8 @@ class CommandsTest {
 
   @Test
   void keepsOnlyTheStartOfALongOutput() {
-    Commands.Outcome outcome = sh("head -c 3000000 /dev/zero | tr '\\0' x; echo end >&2");
-    assertThat(outcome.out()).hasSize(64 << 10);
+    Commands.Outcome outcome = sh("head -c 34000000 /dev/zero | tr '\\0' x; echo end >&2");
+    assertThat(outcome.out().length()).isEqualTo(32 << 20);
     assertThat(outcome.err()).isEqualTo("end");
   }
 

@@ -17,6 +17,7 @@ import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.host.SeedRevision;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
+import io.github.etcdbootstrap.owner.up.ssh.Question;
 import io.github.etcdbootstrap.owner.up.ssh.RemoteHost;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -34,6 +35,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -228,6 +230,21 @@ public final class FakeRemote implements RemoteHost {
   public Commands.Outcome run(
       Duration limit, CommandInput input, OutputListener heard, String line) {
     before.run();
+    return framed(line, command -> run(input, heard, command));
+  }
+
+  /** Runs a command line, and frames its output as a host does if it is a {@link Question}. */
+  public static Commands.Outcome framed(String line, Function<String, Commands.Outcome> host) {
+    if (!line.startsWith(Question.FRAME)) {
+      return host.apply(line);
+    }
+    Commands.Outcome said = host.apply(line.substring(Question.FRAME.length()));
+    String out =
+        "Welcome!\n%s\n%s\n%s%d".formatted(Question.BEGIN, said.out(), Question.END, said.exit());
+    return new Commands.Outcome(said.command(), 0, out, said.err());
+  }
+
+  private Commands.Outcome run(CommandInput input, OutputListener heard, String line) {
     return switch (RemoteTask.of(line)) {
       case REPORT -> answer("report");
       case ROTATE_K3S -> rotateK3s(line);
@@ -265,17 +282,15 @@ public final class FakeRemote implements RemoteHost {
       case COPY_SEED -> success(copyOfSeed());
       case SHOW_K3S_SETTINGS ->
           success(RemoteHost.MARK + "\n" + says.getOrDefault("config.yaml", ""));
-      case SHOW_FILE ->
-          success(
-              "Welcome!\n" + RemoteHost.MARK + "\n" + says.getOrDefault(lastArgument(line), ""));
-      case READ_K3S_OBJECTS -> answer(line.replaceFirst("(?s).*/registry/(\\w+)/.*", "$1"));
+      case READ_FILE -> answer(lastArgument(line));
+      case READ_K3S_OBJECTS -> readObjects(line.replaceFirst("(?s).*/registry/(\\w+)/.*", "$1"));
       case REBOOT -> {
         record(line);
         onReboot.run();
         yield success("");
       }
       case RUN_COMMAND -> runCommand(line);
-      case READ_KEYS -> answer("keys");
+      case READ_KEYS -> readKeys(line);
       case LIST_MEMBERS -> answer("members");
       case LIST_NODES -> answer("nodes");
       case RUN_K3S -> runK3s(line, heard);
@@ -310,6 +325,19 @@ public final class FakeRemote implements RemoteHost {
   /** Returns the exit code that a test has set for this command. */
   private Commands.Outcome result(String command, String out) {
     return new Commands.Outcome(command, exits.getOrDefault(command, 0), out, "");
+  }
+
+  /** Answers as etcdctl does. A test sets the whole answer, or a single key in it. */
+  private Commands.Outcome readObjects(String kind) {
+    String json = says.getOrDefault(kind, "{\"header\":{}}");
+    return success(json.startsWith("{\"value\"") ? "{\"kvs\":[%s]}".formatted(json) : json);
+  }
+
+  /** Answers with the keys that a test has set, unless they are not the ones that are asked for. */
+  private Commands.Outcome readKeys(String line) {
+    String keys = says.getOrDefault("keys", "");
+    boolean isOther = line.contains("--prefix ") && !keys.startsWith(lastArgument(line));
+    return success(isOther ? "" : keys);
   }
 
   private Commands.Outcome rotateK3s(String line) {

@@ -1,6 +1,5 @@
 package io.github.etcdbootstrap.owner.up;
 
-import io.github.etcdbootstrap.owner.up.ssh.RemoteHost;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -28,7 +27,7 @@ enum RemoteTask {
   LOOK("say end \\."),
   COPY_SEED("cd /etc/etcd-bootstrap/seed"),
   SHOW_K3S_SETTINGS("cd /etc/rancher/k3s && "),
-  SHOW_FILE(RemoteHost.MARK),
+  READ_FILE("then cat \"\\$1\"; fi"),
   READ_K3S_OBJECTS("etcdctl get.*/registry/"),
   REBOOT("^(reboot|poweroff)$"),
   RUN_COMMAND("etcdctl (del|put) |^(ls -d|mkdir) |^netstat -ltn$"),

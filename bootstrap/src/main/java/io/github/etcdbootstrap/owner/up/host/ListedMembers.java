@@ -18,6 +18,8 @@ import java.util.stream.Stream;
  * @param all empty if no majority answers
  */
 public record ListedMembers(List<ListedMember> all) {
+  static final ListedMembers UNKNOWN = new ListedMembers(List.of());
+
   /** The number of fields in a line of `etcdctl member list`. */
   private static final int FIELDS = 6;
 
@@ -28,24 +30,26 @@ public record ListedMembers(List<ListedMember> all) {
         .map(ReachedHost::members)
         .filter(ListedMembers::areKnown)
         .findFirst()
-        .orElse(new ListedMembers(List.of()));
+        .orElse(UNKNOWN);
   }
 
-  /** Reads the output of `etcdctl member list`. */
-  static ListedMembers read(String list) {
-    return new ListedMembers(
-        list.lines()
-            .map(line -> line.split(", ", -1))
-            .filter(fields -> fields.length == FIELDS)
-            .map(
-                fields ->
-                    new ListedMember(
-                        EtcdId.parse(fields[0]),
-                        fields[2],
-                        urls(fields[3]),
-                        urls(fields[4]),
-                        Boolean.parseBoolean(fields[5])))
-            .toList());
+  /** Parses the output of `etcdctl member list`; empty if any line is not a member. */
+  static Optional<ListedMembers> read(String list) {
+    return Parse.of(
+        text -> new ListedMembers(text.lines().map(ListedMembers::parseLine).toList()), list);
+  }
+
+  private static ListedMember parseLine(String line) {
+    String[] fields = line.split(", ", -1);
+    if (fields.length != FIELDS || !fields[5].matches("true|false")) {
+      throw new IllegalArgumentException("not a member: " + line);
+    }
+    return new ListedMember(
+        EtcdId.parse(fields[0]),
+        fields[2],
+        urls(fields[3]),
+        urls(fields[4]),
+        Boolean.parseBoolean(fields[5]));
   }
 
   private static List<String> urls(String field) {

@@ -9,10 +9,13 @@ import io.github.etcdbootstrap.core.model.IpAddress;
 import io.github.etcdbootstrap.core.port.Host;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.Layout;
+import io.github.etcdbootstrap.core.text.Parse;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.core.text.ShellWord;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import io.github.etcdbootstrap.owner.up.ssh.HostScript;
+import io.github.etcdbootstrap.owner.up.ssh.NoAnswer;
+import io.github.etcdbootstrap.owner.up.ssh.Question;
 import io.github.etcdbootstrap.owner.up.ssh.RemoteHost;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,6 +23,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -43,6 +47,9 @@ public record ReachedHost(Destination destination, RemoteHost remote, HostReport
       etcdctl snapshot save "$kept" >/dev/null && printf '\\n%%s\\n' '%s' && cat "$kept"
       """
           .formatted(Layout.PROFILE, Layout.SNAPSHOTS.parent().child("kept.db"), RemoteHost.MARK);
+
+  /** Prints the file that follows, if it exists. */
+  private static final String READ_FILE = "sh -c 'if [ -e \"$1\" ]; then cat \"$1\"; fi' up ";
 
   /** How far the clock of a host may seem to be behind, because its report takes some time. */
   private static final Duration SKEW = Duration.ofMinutes(2);
@@ -185,37 +192,62 @@ public record ReachedHost(Destination destination, RemoteHost remote, HostReport
     return report.programBuildTime().filter(built::isBefore).isPresent();
   }
 
+  /**
+   * Runs a command that only reads, and returns its whole output.
+   *
+   * @param subject what is read, such as `its ssh keys`
+   * @throws NoAnswer if the command fails, or its output is incomplete
+   */
+  public String ask(String subject, String line) {
+    return question(subject, line).answer(remote);
+  }
+
+  /** Returns a question about this host, for an answer that is parsed or is an exit code. */
+  public Question question(String subject, String line) {
+    return new Question("%s: %s cannot be read".formatted(login(), subject), line);
+  }
+
   /** Reads the host's copy of the seed. */
   public Map<String, Content> seedFiles() {
-    Map<String, Content> files =
-        HostReport.files(remote.ask(QUERY_TIMEOUT, HostScript.GIVE.line(List.of())).out());
+    return question("its copy of the seed", HostScript.GIVE.line(List.of()))
+        .answer(remote, text -> Parse.of(ReachedHost::decodeFiles, text));
+  }
+
+  private static Map<String, Content> decodeFiles(String text) {
+    Map<String, Content> files = HostReport.files(text);
     files.replaceAll((name, lines) -> Content.of(Base64.getMimeDecoder().decode(lines.bytes())));
     return files;
   }
 
-  /** Reads a file on the host; empty if it does not exist. */
+  /**
+   * Reads a file on the host; empty if it does not exist.
+   *
+   * @throws NoAnswer if it exists, but cannot be read
+   */
   public String read(HostPath file) {
-    String said = remote.ask(QUERY_TIMEOUT, show(file)).out();
-    int mark = said.indexOf(RemoteHost.MARK);
-    return mark < 0 ? "" : said.substring(mark + RemoteHost.MARK.length()).strip();
+    return ask(file.value(), READ_FILE + ShellWord.of(file.value()));
   }
 
-  private static String show(HostPath file) {
-    return HostScript.SHOW.line(List.of(RemoteHost.MARK, file.value()));
-  }
-
-  /** Returns the keys in the cluster that begin with this prefix. */
+  /**
+   * Returns the keys in the cluster that begin with this prefix.
+   *
+   * @throws NoAnswer if etcd does not list them
+   */
   public List<String> keys(String prefix) {
-    return askEtcd("get --keys-only --prefix " + prefix)
-        .out()
-        .lines()
-        .filter(name -> name.startsWith(prefix))
-        .toList();
+    return askEtcd(
+        "get --keys-only --prefix " + prefix,
+        text ->
+            Optional.of(text.lines().filter(line -> !line.isEmpty()).toList())
+                .filter(keys -> keys.stream().allMatch(key -> key.startsWith(prefix))));
   }
 
-  /** Returns the members that its etcd lists; none while no majority answers. */
+  /** Returns the members that its etcd lists; they are unknown while no majority answers. */
   public ListedMembers members() {
-    return ListedMembers.read(askEtcd("member list").out());
+    try {
+      return askEtcd("member list", ListedMembers::read);
+    } catch (NoAnswer e) {
+      return ListedMembers.UNKNOWN;
+    }
   }
 
   /** Runs `etcdctl` with arguments that change something in the cluster. */
@@ -223,9 +255,18 @@ public record ReachedHost(Destination destination, RemoteHost remote, HostReport
     return remote.run(QUERY_TIMEOUT, etcdctlLine(arguments));
   }
 
-  /** Runs `etcdctl` with arguments that only read. */
-  public Commands.Outcome askEtcd(String arguments) {
-    return remote.ask(QUERY_TIMEOUT, etcdctlLine(arguments));
+  /**
+   * Runs `etcdctl` with arguments that only read, and returns its parsed output.
+   *
+   * @param parser returns nothing for an output that it cannot parse
+   * @throws NoAnswer if etcd gives no whole answer, or the parser returns nothing
+   */
+  public <T> T askEtcd(String arguments, Function<String, Optional<T>> parser) {
+    return new Question(
+            "%s: etcd gives no answer to `%s`".formatted(login(), arguments),
+            etcdctlLine(arguments))
+        .withRemedy("check that a majority of the members is on, then run the same command again")
+        .answer(remote, parser);
   }
 
   private static String etcdctlLine(String arguments) {
@@ -241,7 +282,8 @@ public record ReachedHost(Destination destination, RemoteHost remote, HostReport
    */
   public void fetch(HostPath file, String to) {
     requireSuccess(
-        remote.askInto(FETCH_TIMEOUT, to, show(file)),
+        remote.askInto(
+            FETCH_TIMEOUT, to, HostScript.SHOW.line(List.of(RemoteHost.MARK, file.value()))),
         file + " could not be copied to this machine",
         "check that both machines have free space, then run the same command again");
   }

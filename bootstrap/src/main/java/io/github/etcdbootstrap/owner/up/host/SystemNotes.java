@@ -1,7 +1,6 @@
 package io.github.etcdbootstrap.owner.up.host;
 
 import io.github.etcdbootstrap.core.model.SystemNote;
-import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.text.ShellWord;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -13,21 +12,27 @@ import java.util.Optional;
 
 /** The notes in the cluster about the system of each machine. */
 public record SystemNotes(Map<String, SystemNote> all) {
-  /** Asks a member; there are no notes if no majority answers. */
+  /**
+   * Asks a member.
+   *
+   * @throws io.github.etcdbootstrap.owner.up.ssh.NoAnswer if it gives no whole answer
+   */
   public static SystemNotes of(ReachedHost member) {
+    return member.askEtcd("get --prefix " + SystemNote.KEYS, SystemNotes::parse);
+  }
+
+  /** Parses lines that are a key and its value in turn. */
+  private static Optional<SystemNotes> parse(String text) {
+    List<String> lines = text.lines().toList();
     Map<String, SystemNote> all = new LinkedHashMap<>();
-    try {
-      List<String> lines = member.askEtcd("get --prefix " + SystemNote.KEYS).out().lines().toList();
-      for (int i = 0; i + 1 < lines.size(); i++) {
-        if (lines.get(i).startsWith(SystemNote.KEYS)) {
-          String machine = lines.get(i).substring(SystemNote.KEYS.length());
-          all.put(machine, SystemNote.read(machine, lines.get(i + 1)));
-        }
+    for (int i = 0; i < lines.size(); i += 2) {
+      if (!lines.get(i).startsWith(SystemNote.KEYS) || i + 1 == lines.size()) {
+        return Optional.empty();
       }
-    } catch (HostFailure e) {
-      // The notes are read again by the next run.
+      String machine = lines.get(i).substring(SystemNote.KEYS.length());
+      all.put(machine, SystemNote.read(machine, lines.get(i + 1)));
     }
-    return new SystemNotes(all);
+    return Optional.of(new SystemNotes(all));
   }
 
   public SystemNote about(String machine) {

@@ -7,31 +7,27 @@ import io.github.etcdbootstrap.core.model.IpAddress;
 import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.storage.LastLease;
+import io.github.etcdbootstrap.core.text.ProtoMessage;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.ssh.NoAnswer;
 import java.nio.ByteBuffer;
 import java.time.Instant;
-import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.function.Function;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
  * The nodes that K3s lists in the cluster. They are read from etcd itself, so they are known even
- * while K3s does not run anywhere.
+ * while K3s does not run anywhere. Each read throws {@link NoAnswer} unless it is whole.
  */
 public record K3sNodes(List<K3sNode> all) {
   public static final K3sNodes NONE = new K3sNodes(List.of());
 
-  /** A value in the JSON of etcdctl. */
-  private static final Pattern VALUE = Pattern.compile("\"value\":\"([A-Za-z0-9+/=]+)\"");
-
-  /** Asks a member; there are no nodes if it does not answer. */
+  /** Asks a member. */
   public static K3sNodes of(ReachedHost member) {
-    return new K3sNodes(read(member, K3sNode.KEYS, K3sNode::read));
+    return new K3sNodes(StoredObjects.read(member, K3sNode.KEYS, K3sNode::read));
   }
 
   /** Asks one of these members; there are no nodes if there is none. */
@@ -46,36 +42,34 @@ public record K3sNodes(List<K3sNode> all) {
 
   /** Returns the volumes of K3s' default storage on all nodes. */
   public static List<LocalVolume> volumes(ReachedHost member) {
-    return read(member, LocalVolume.KEYS, LocalVolume::read);
+    return StoredObjects.read(member, LocalVolume.KEYS, K3sNodes::intact).stream()
+        .flatMap(value -> LocalVolume.read(value).stream())
+        .toList();
+  }
+
+  /** Tells a damaged object from a volume of another kind, which {@link LocalVolume} skips too. */
+  private static Optional<byte[]> intact(byte[] value) {
+    return ProtoMessage.ofKubernetes(value)
+        .filter(object -> !object.messages(2).isEmpty())
+        .map(any -> value);
   }
 
   /**
-   * Returns when K3s last heard of a node; empty if it does not list it, or if none of these
-   * members is healthy.
+   * Returns when K3s last heard of a node; empty if that is unknown, because K3s does not list it
+   * or none of these members answers.
    */
   public static Optional<Instant> lastSign(List<ReachedHost> members, Member node) {
     String name = node.name().value().toLowerCase(Locale.ROOT);
     String lease = "/registry/leases/kube-node-lease/" + name;
-    return members.stream()
-        .filter(member -> member.report().isHealthy())
-        .limit(1)
-        .flatMap(
-            member ->
-                read(member, lease, value -> LastLease.renewTime(ByteBuffer.wrap(value))).stream())
-        .findFirst();
-  }
-
-  private static <T> List<T> read(
-      ReachedHost member, String prefix, Function<byte[], Optional<T>> reader) {
     try {
-      String json = member.askEtcd("get --write-out=json --prefix " + prefix).out();
-      return VALUE
-          .matcher(json)
-          .results()
-          .flatMap(value -> reader.apply(Base64.getDecoder().decode(value.group(1))).stream())
-          .toList();
+      return members.stream()
+          .filter(member -> member.report().isHealthy())
+          .limit(1)
+          .flatMap(member -> StoredObjects.read(member, lease, Optional::of).stream())
+          .flatMap(value -> LastLease.renewTime(ByteBuffer.wrap(value)).stream())
+          .findFirst();
     } catch (HostFailure e) {
-      return List.of();
+      return Optional.empty();
     }
   }
 

@@ -9,6 +9,7 @@ import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.ssh.NoAnswer;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -39,8 +40,7 @@ public record K3sRequest(
    */
   private List<ReachedHost> deployed(List<ReachedHost> hosts) {
     if (isWanted) {
-      List<ReachedHost> members = hosts.stream().filter(host -> host.report().isHealthy()).toList();
-      NetworkCheck networks = new NetworkCheck(line.options(), K3sNodes.ofAny(members));
+      Optional<NetworkCheck> networks = networkCheck(hosts);
       BadInput.throwIfAny(
           hosts.stream()
               .filter(host -> !host.report().runsK3s())
@@ -48,11 +48,24 @@ public record K3sRequest(
                   host ->
                       Stream.concat(
                           host.report().k3sAgentProblem().map(host::forOwner).stream(),
-                          networks.problems(host).stream()))
+                          networks.stream().flatMap(check -> check.problems(host).stream())))
               .toList());
     }
     refuseIndividualOptions(hosts);
     return beginEmpty ? List.of() : agreed(hosts);
+  }
+
+  /**
+   * Returns the early check of the networks; empty if etcd does not answer, which must not keep it
+   * from being repaired. Each host checks its networks again before K3s is installed.
+   */
+  private Optional<NetworkCheck> networkCheck(List<ReachedHost> hosts) {
+    List<ReachedHost> members = hosts.stream().filter(host -> host.report().isHealthy()).toList();
+    try {
+      return Optional.of(new NetworkCheck(line.options(), K3sNodes.ofAny(members)));
+    } catch (NoAnswer e) {
+      return Optional.empty();
+    }
   }
 
   /** Says about which hosts {@link #mayBegin} asks. */

@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -30,7 +31,7 @@ record RequestedRestarts(Instant since, Map<String, String> boots) {
   static RequestedRestarts of(List<Machine> machines, ReachedHost member, Instant now) {
     Map<String, String> boots =
         machines.stream().collect(Collectors.toMap(Machine::name, RequestedRestarts::boot));
-    return NOTE.matcher(member.askEtcd("get --print-value-only " + KEY).out())
+    return NOTE.matcher(member.askEtcd("get --print-value-only " + KEY, Optional::of))
         .results()
         .map(note -> read(note.group(1), note.group(2)))
         .filter(noted -> noted.boots.keySet().equals(boots.keySet()))

@@ -114,7 +114,7 @@ class K3sPreparationTest {
     Files.writeString(seed.resolve("snapshots/scheduled-2.k3s-token"), "K10ab::server:other\n");
     Files.writeString(seed.resolve("snapshots/scheduled-1.k3s-token"), "K10ab::server:another\n");
     Files.writeString(seed.resolve("k3s-token"), "later\n");
-    hosts.get(0).says.put("keys", "Welcome!\n/bootstrap/ae448ac86c4e\n");
+    hosts.get(0).says.put("keys", "/bootstrap/ae448ac86c4e\n");
     hosts.forEach(host -> host.exits.put("k3s", 1));
 
     run();

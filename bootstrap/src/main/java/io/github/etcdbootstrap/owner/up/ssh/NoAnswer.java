@@ -1,0 +1,16 @@
+package io.github.etcdbootstrap.owner.up.ssh;
+
+import io.github.etcdbootstrap.core.port.HostFailure;
+
+/**
+ * Thrown when a host that is still connected gives no usable answer to a {@link Question}: the
+ * command failed, or its output is incomplete or cannot be parsed. What was asked is unknown then,
+ * and must never count as "nothing".
+ */
+public final class NoAnswer extends HostFailure {
+  private static final long serialVersionUID = 1L;
+
+  public NoAnswer(String cause, String remedy) {
+    super(cause, remedy);
+  }
+}
