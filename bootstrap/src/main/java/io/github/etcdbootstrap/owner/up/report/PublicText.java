@@ -28,22 +28,35 @@ record PublicText(List<String> chosen) {
   private static final Pattern PART =
       Pattern.compile("[\\p{L}\\p{N}_]+(?:[+/=]*[\\p{L}\\p{N}_]+)*");
 
+  /** The password in a URL, or the value of a variable with a login for the owner's store. */
+  private static final Pattern STORE_LOGIN =
+      Pattern.compile(
+          "://[^:/]*:([^/]+)@|(?i:PASS|SECRET|KEY|TOKEN|SAS)\\w*\\s*=\\s*[\"']?(.+?)[\"']?(?:\\s+#.*)?$");
+
   /** Shorter ones would replace parts of ordinary words. */
   private static final int SHORTEST = 4;
 
   /** Returns a text without the secrets in this seed. */
   static PublicText of(Folder seed) {
     return new PublicText(
-        Stream.of(Seed.K3S_TOKEN, Seed.ALERT)
-            .flatMap(name -> seed.read(name).stream())
-            .flatMap(content -> content.text().lines())
-            .map(String::strip)
-            .filter(line -> !line.startsWith("#"))
-            .flatMap(line -> Stream.of(line, line.replaceFirst(".*[:/]", "")))
+        Stream.concat(
+                lines(seed, Seed.K3S_TOKEN, Seed.ALERT)
+                    .flatMap(line -> Stream.of(line, line.replaceFirst(".*[:/]", ""))),
+                lines(seed, Seed.VOLUME_STORE)
+                    .flatMap(line -> STORE_LOGIN.matcher(line).results())
+                    .map(login -> login.group(login.group(1) == null ? 2 : 1)))
             .filter(secret -> secret.length() >= SHORTEST)
             .distinct()
             .sorted(Comparator.comparing(String::length).reversed())
             .toList());
+  }
+
+  private static Stream<String> lines(Folder seed, String... names) {
+    return Stream.of(names)
+        .flatMap(name -> seed.read(name).stream())
+        .flatMap(content -> content.text().lines())
+        .map(String::strip)
+        .filter(line -> !line.startsWith("#"));
   }
 
   String of(String text) {

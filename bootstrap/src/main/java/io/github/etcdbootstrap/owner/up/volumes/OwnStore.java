@@ -1,80 +1,229 @@
 package io.github.etcdbootstrap.owner.up.volumes;
 
 import io.github.etcdbootstrap.core.model.Content;
+import io.github.etcdbootstrap.core.model.HostPath;
+import io.github.etcdbootstrap.core.model.NodeFile;
+import io.github.etcdbootstrap.core.model.Ownership;
+import io.github.etcdbootstrap.core.port.Folder;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.port.SmallFiles;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.core.text.SavedText;
+import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The owner's own place for copies of K3s' volumes, such as a NAS or S3. Its file has restic's name
- * of the place in the first line, and then the variables that restic needs to reach it.
- *
- * @param variables lines such as AWS_ACCESS_KEY_ID=x
+ * The owner's own place for copies of K3s' volumes, such as a NAS or S3, with the certificates and
+ * keys that it needs. Those are taken from the seed by their file names, and from nowhere else: the
+ * seed may come from a Pi, which must not be able to ask for any file of this machine.
  */
-record OwnStore(String repository, List<String> variables) {
-  private static final Pattern VARIABLE = Pattern.compile("[A-Z][A-Z0-9_]*=.*");
+public final class OwnStore {
+  /** The file with restic's environment on a node. The files that it names begin alike. */
+  static final HostPath ON_HOST = VolumeFiles.FOLDER.child("elsewhere");
 
-  /** These belong to the copies of one Pi. */
-  private static final Pattern RESERVED =
-      Pattern.compile("RESTIC_(REPOSITORY|PASSWORD)(_FILE|_COMMAND)?=.*");
+  /** The variables whose values are files. */
+  private static final Set<String> FILES =
+      Set.of(
+          "RESTIC_CACERT",
+          "RESTIC_TLS_CLIENT_CERT",
+          "GOOGLE_APPLICATION_CREDENTIALS",
+          "AWS_SHARED_CREDENTIALS_FILE",
+          "RCLONE_CONFIG",
+          "SSH_KEY",
+          "SSH_KNOWN_HOSTS");
 
-  static final String EXAMPLE = "such as sftp:pi@192.168.7.5:/backup";
+  /** These secrets of the seed are not for every Pi. */
+  private static final Set<String> NEVER_SENT =
+      Set.of("ca-key.pem", "client-key.pem", Seed.K3S_TOKEN, Seed.KUBECONFIG, Seed.OLD_KUBECONFIG);
+
+  private final SmallFiles seed;
+  private final StoreFile text;
+
+  private OwnStore(SmallFiles seed, StoreFile text) {
+    this.seed = seed;
+    this.text = text;
+  }
 
   /**
    * Returns the place, if the owner has one.
    *
-   * @throws BadInput if the file has another form. Its lines may be secret, and are not shown
+   * @throws BadInput if the file is refused, or a file that it names is missing
    */
   static Optional<OwnStore> in(SmallFiles seed) {
-    return seed.read(Seed.VOLUME_STORE).map(file -> read(seed.nameOf(Seed.VOLUME_STORE), file));
+    Optional<OwnStore> store = parse(seed);
+    store.ifPresent(OwnStore::requireFiles);
+    return store;
   }
 
-  private static OwnStore read(String name, Content file) {
-    List<String> lines = SavedText.of(name, file.bytes()).lines().map(String::strip).toList();
-    List<Problem> problems = new ArrayList<>();
-    List<String> words = new ArrayList<>();
-    for (int line = 0; line < lines.size(); line++) {
-      String text = lines.get(line);
-      if (text.isEmpty() || text.startsWith("#")) {
-        continue;
-      }
-      boolean isVariable = VARIABLE.matcher(text).matches();
-      String place = name + ":" + (line + 1) + ": ";
-      if (words.isEmpty() && isVariable) {
-        problems.add(
-            new Problem(
-                place + "the first line is a variable, expected restic's name of the place",
-                "write that first, " + EXAMPLE));
-      } else if (!words.isEmpty() && !isVariable) {
-        problems.add(
-            new Problem(
-                place + "this line is not a variable", "write it such as AWS_ACCESS_KEY_ID=x"));
-      } else if (RESERVED.matcher(text).matches()) {
-        problems.add(
-            new Problem(place + "each Pi has its own repository and password", "remove this line"));
-      }
-      words.add(text);
-    }
-    if (words.isEmpty()) {
-      problems.add(new Problem(name + " is empty", "write restic's name of the place, " + EXAMPLE));
-    }
-    BadInput.throwIfAny(problems);
-    return new OwnStore(words.get(0), words.subList(1, words.size()));
+  private static Optional<OwnStore> parse(SmallFiles seed) {
+    return seed.read(Seed.VOLUME_STORE)
+        .map(file -> StoreFile.read(seed.nameOf(Seed.VOLUME_STORE), file.bytes()))
+        .map(text -> new OwnStore(seed, text));
   }
 
-  /** Returns restic's environment. Each node uses a repository of its own below this one. */
-  Content environment() {
-    return Content.of(
-        Stream.concat(Stream.of("RESTIC_REPOSITORY=" + repository), variables.stream())
-            .map(line -> line + "\n")
-            .collect(Collectors.joining()));
+  /** Returns why the place is refused; nothing if it is not, or if there is none. */
+  public static List<Problem> problemsIn(SmallFiles seed) {
+    try {
+      in(seed);
+      return List.of();
+    } catch (BadInput e) {
+      return e.problems();
+    }
+  }
+
+  /**
+   * Returns the files that a node needs for the place. For a refused place, the node gets only the
+   * reason, which it reports each night.
+   */
+  static List<NodeFile> filesIn(SmallFiles seed) {
+    List<Problem> problems = problemsIn(seed);
+    if (problems.isEmpty()) {
+      return in(seed).map(OwnStore::files).orElse(List.of());
+    }
+    // The path of the seed differs between the owner's machines.
+    String reason =
+        problems.get(0).cause().replace(seed.nameOf(Seed.VOLUME_STORE), "seed/volume-store");
+    return List.of(secret(ON_HOST, "REFUSED=" + reason + "\n"));
+  }
+
+  /** Fetches the files that the place needs from the hosts, if this machine lacks them. */
+  public static void fetchFiles(Folder seed, List<ReachedHost> hosts) {
+    for (String name : namedFiles(seed)) {
+      hosts.stream()
+          .filter(host -> host.report().sums().containsKey(onHost(name)))
+          .filter(any -> seed.read(name).isEmpty())
+          .map(host -> host.read(onHost(name)))
+          .filter(content -> !content.isEmpty())
+          .findFirst()
+          .ifPresent(
+              content -> seed.add(name, Content.of(content + "\n"), Folder.Access.OWNER_ALONE));
+    }
+  }
+
+  /** Returns the names of the files in the seed that belong to the place. */
+  public static List<String> namedFiles(SmallFiles seed) {
+    try {
+      return parse(seed).stream()
+          .flatMap(OwnStore::paths)
+          .flatMap(path -> nameOf(path).stream())
+          .distinct()
+          .toList();
+    } catch (BadInput e) {
+      return List.of();
+    }
+  }
+
+  private Stream<String> paths() {
+    return text.variables().entrySet().stream()
+        .filter(variable -> FILES.contains(variable.getKey()))
+        .flatMap(variable -> split(variable.getValue()));
+  }
+
+  private static Stream<String> split(String paths) {
+    return Stream.of(paths.split(",")).map(String::strip).filter(path -> !path.isEmpty());
+  }
+
+  /** Returns the name that a file would have in the seed; empty if it may not come from there. */
+  private static Optional<String> nameOf(String path) {
+    return Optional.of(path.replaceFirst(".*[/\\\\]", ""))
+        .filter(name -> name.matches("\\w[\\w.@+-]*") && !NEVER_SENT.contains(name));
+  }
+
+  private Optional<String> inSeed(String path) {
+    return nameOf(path).filter(name -> seed.read(name).isPresent());
+  }
+
+  /** An absolute path may be a file that the owner has put on the Pis by hand. */
+  private void requireFiles() {
+    BadInput.throwIfAny(
+        paths()
+            .filter(path -> !path.startsWith("/") && inSeed(path).isEmpty())
+            .map(this::missing)
+            .toList());
+    files();
+  }
+
+  private Problem missing(String path) {
+    String where = seed.nameOf(Seed.VOLUME_STORE) + ": the file " + SafeText.text(path);
+    return nameOf(path)
+        .map(name -> new Problem(where + " is not in the seed", "copy it to " + seed.nameOf(name)))
+        .orElse(
+            new Problem(
+                where + " cannot be sent to the Pis under this name",
+                "put a file for this place alone into the seed, named with letters, digits, - and ."));
+  }
+
+  private static HostPath onHost(String name) {
+    return HostPath.of(ON_HOST + "-" + name);
+  }
+
+  private static NodeFile secret(HostPath path, String text) {
+    return new NodeFile(path, Content.of(text), Ownership.root(0600));
+  }
+
+  /** Returns restic's environment and the files that it names. ssh rejects a key with CRLF. */
+  private List<NodeFile> files() {
+    List<NodeFile> files = new ArrayList<>(List.of(secret(ON_HOST, environment())));
+    for (String name : paths().flatMap(path -> inSeed(path).stream()).distinct().toList()) {
+      String content = SavedText.secret(seed.nameOf(name), seed.read(name).orElseThrow().bytes());
+      files.add(secret(onHost(name), content.strip() + "\n"));
+    }
+    return files;
+  }
+
+  /** Each node uses a repository of its own below the one that is named here. */
+  private String environment() {
+    StringBuilder lines = new StringBuilder("RESTIC_REPOSITORY=" + text.place() + "\n");
+    text.variables()
+        .forEach(
+            (key, value) ->
+                lines.append(key + "=" + (FILES.contains(key) ? onHosts(value) : value) + "\n"));
+    return lines.toString();
+  }
+
+  private String onHosts(String paths) {
+    return split(paths)
+        .map(path -> inSeed(path).map(name -> onHost(name).value()).orElse(path))
+        .collect(Collectors.joining(","));
+  }
+
+  /** Returns what the owner should know, although the place can be used. */
+  public static List<String> warningsIn(SmallFiles seed) {
+    return in(seed).stream()
+        .flatMap(OwnStore::warnings)
+        .map(warning -> "warning: %s: %s".formatted(seed.nameOf(Seed.VOLUME_STORE), warning))
+        .toList();
+  }
+
+  private Stream<String> warnings() {
+    boolean lacksLogin =
+        text.place().startsWith("sftp:")
+            && !text.variables().keySet().containsAll(Set.of("SSH_KEY", "SSH_KNOWN_HOSTS"));
+    return Stream.of(
+            text.ignored().stream()
+                .map("%s is ignored: each Pi has its own repository and password"::formatted),
+            paths()
+                .filter(path -> inSeed(path).isEmpty())
+                .map(SafeText::text)
+                .map("a new card will lack %s. Copy that file into the seed"::formatted),
+            Stream.of(
+                    "a new card cannot log in by SFTP. Put a private key and the server's line of"
+                        + " known_hosts into the seed, and name them: SSH_KEY=FILE and"
+                        + " SSH_KNOWN_HOSTS=FILE")
+                .filter(any -> lacksLogin))
+        .flatMap(warnings -> warnings);
+  }
+
+  /** Returns true if one of these hosts has the place as it is in the seed. */
+  public static boolean isKnownTo(List<ReachedHost> hosts, SmallFiles seed) {
+    List<NodeFile> files = filesIn(seed);
+    return hosts.stream().anyMatch(host -> files.stream().allMatch(host.report()::has));
   }
 }

@@ -130,6 +130,7 @@ public record VolumeCopies(UpSeed seed, List<Member> members, Progress view, Nex
       } else if (keys.needsNewCopies(node.name()) && areAllCopied(host, node)) {
         keys.noteNewCopies(node.name());
       }
+      new OwnStoreTrial(seed.folder(), view).on(host);
     }
   }
 

@@ -23,7 +23,6 @@ import java.util.stream.Stream;
 record VolumeFiles(UpSeed seed, VolumeSettings settings, List<Member> members) {
   static final HostPath FOLDER = HostPath.of("/etc/etcd-bootstrap/volumes");
   private static final HostPath SETTINGS = FOLDER.child("settings");
-  private static final HostPath ELSEWHERE = FOLDER.child("elsewhere");
   private static final HostPath STORE = HostPath.of("/etc/etcd-bootstrap/volume-store");
 
   /** The number of Pis that store the copies of a node. */
@@ -67,9 +66,7 @@ record VolumeFiles(UpSeed seed, VolumeSettings settings, List<Member> members) {
             .map(line -> line + "\n")
             .collect(Collectors.joining());
     files.add(new NodeFile(SETTINGS, Content.of(text), SECRET));
-    OwnStore.in(seed.folder())
-        .map(store -> new NodeFile(ELSEWHERE, store.environment(), SECRET))
-        .ifPresent(files::add);
+    files.addAll(OwnStore.filesIn(seed.folder()));
     return files;
   }
 
@@ -107,14 +104,16 @@ record VolumeFiles(UpSeed seed, VolumeSettings settings, List<Member> members) {
     return files;
   }
 
-  /** Returns those of these files that a host lacks, and the one that it no longer needs. */
+  /** Returns those of these files that a host lacks, and the files of a store that is gone. */
   static HostFiles lacking(ReachedHost host, List<NodeFile> files) {
-    boolean isObsolete =
-        files.stream().anyMatch(file -> file.path().equals(SETTINGS))
-            && files.stream().noneMatch(file -> file.path().equals(ELSEWHERE))
-            && host.report().sums().containsKey(ELSEWHERE);
+    List<HostPath> wanted = files.stream().map(NodeFile::path).toList();
     return new HostFiles(
         files.stream().filter(file -> !host.report().has(file)).toList(),
-        isObsolete ? List.of(ELSEWHERE.value()) : List.of());
+        host.report().sums().keySet().stream()
+            .filter(path -> wanted.contains(SETTINGS) && !wanted.contains(path))
+            .map(HostPath::value)
+            .filter(path -> path.startsWith(OwnStore.ON_HOST.value()))
+            .sorted()
+            .toList());
   }
 }

@@ -24,16 +24,17 @@ public record VolumeRequest(Optional<Copies> copies, Optional<Restored> restored
   public record Restored(String claim, Optional<LocalDate> day) {}
 
   /**
-   * Checks the owner's files before anything is changed.
+   * Checks the owner's files before anything is changed. A wrong `volume-store` stops only a run
+   * that would make it the only place.
    *
    * @throws BadInput if one of them is wrong, or missing
    */
   public VolumeRequest checked(Folder seed) {
     VolumeSettings.in(seed);
-    if (OwnStore.in(seed).isEmpty() && copies.filter(Copies.ELSEWHERE::equals).isPresent()) {
+    if (copies.filter(Copies.ELSEWHERE::equals).isPresent() && OwnStore.in(seed).isEmpty()) {
       throw new BadInput(
           "--volume-copies elsewhere: %s is missing".formatted(seed.nameOf(Seed.VOLUME_STORE)),
-          "write restic's name of your own place there, " + OwnStore.EXAMPLE);
+          "write restic's name of your own place there, " + StoreFile.EXAMPLE);
     }
     return this;
   }

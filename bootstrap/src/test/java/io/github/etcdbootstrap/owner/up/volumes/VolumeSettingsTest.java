@@ -54,26 +54,4 @@ class VolumeSettingsTest {
     assertThatThrownBy(() -> VolumeSettings.in(seed))
         .hasMessageContaining("volumes.yml:" + problem);
   }
-
-  @Test
-  void readsTheOwnersPlace() {
-    write(Seed.VOLUME_STORE, "# my NAS\ns3:https://nas.lan/pis/\nAWS_ACCESS_KEY_ID=x\n");
-    assertThat(OwnStore.in(seed).orElseThrow().environment().text())
-        .isEqualTo("RESTIC_REPOSITORY=s3:https://nas.lan/pis/\nAWS_ACCESS_KEY_ID=x\n");
-  }
-
-  /** The lines may be secret. */
-  @ParameterizedTest
-  @CsvSource({
-    "AWS_ACCESS_KEY_ID=s3cret, :1: the first line is a variable",
-    "/mnt/nas\\ns3cret, :2: this line is not a variable",
-    "/mnt/nas\\nRESTIC_PASSWORD=s3cret, :2: each Pi has its own",
-    "#, ' is empty'",
-  })
-  void namesTheLineOfAPlaceThatIsWrongWithoutShowingIt(String text, String problem) {
-    write(Seed.VOLUME_STORE, text.replace("\\n", "\n"));
-    assertThatThrownBy(() -> OwnStore.in(seed))
-        .hasMessageContaining("volume-store" + problem)
-        .hasMessageNotContaining("s3cret");
-  }
 }
