@@ -104,7 +104,8 @@ public record RestoreChoice(SeedSnapshots here, OwnersFolder work, NextUp next, 
             () ->
                 new BadInput(
                     SafeText.text(chosen) + ": there is no such file here or on a host",
-                    "list the snapshots: etcd-bootstrap snapshot list"));
+                    (chosen.contains("://") ? "this is a URL: download the file first; or " : "")
+ + "list the snapshots: etcd-bootstrap snapshot list"));
   }
 
   /**

@@ -134,17 +134,24 @@ public final class RestoreDecision {
    *
    * @param spec the cluster as it will be
    * @param changes what this run changes in the seed
-   * @param yes skips the question, except while the cluster may be running
+   * @param gone the members that the owner has named as gone for good
+   * @param yes skips the question, unless the cluster may be running or newer data may exist
    * @param terminal true if somebody can be asked
    * @return what this run changes, with the data that was confirmed; empty if `up` must not go on
    */
   public Optional<SeedChanges> confirm(
-      HostSurvey survey, ClusterSpec spec, SeedChanges changes, boolean yes, boolean terminal) {
+      HostSurvey survey,
+      ClusterSpec spec,
+      SeedChanges changes,
+      List<String> gone,
+      boolean yes,
+      boolean terminal) {
     List<ReachedHost> hosts = survey.hosts();
     if (hosts.isEmpty()) {
       // The reason is printed at the end.
       return Optional.of(changes);
     }
+    SilentMembers silent = SilentMembers.of(spec, survey, gone);
     String file = file();
     if (typed.isEmpty()) {
       view.say(
@@ -164,14 +171,15 @@ public final class RestoreDecision {
       // A later run would have nothing to restore either.
       PendingRestore.remove(snapshots);
     }
-    RestorableData data = read(file, survey, spec, changes);
+    silent.lines().forEach(view::say);
+    RestorableData data = read(file, survey, silent, spec, changes);
     data.notes().forEach(view::say);
     if (data.refusal().isPresent()) {
       view.say(data.refusal().get());
       return Optional.empty();
     }
     RestoreChoice.Source source = data.source().orElseThrow();
-    if (question(survey, spec, source).isConfirmed(view, yes, terminal)) {
+    if (question(survey, silent, spec, source).isConfirmed(view, yes, terminal)) {
       view.resume(hosts);
       return Optional.of(
           data.changes()
@@ -236,41 +244,49 @@ public final class RestoreDecision {
   }
 
   private RestorableData read(
-      String file, HostSurvey survey, ClusterSpec spec, SeedChanges changes) {
+      String file, HostSurvey survey, SilentMembers silent, ClusterSpec spec, SeedChanges changes) {
     List<ReachedHost> hosts = survey.hosts();
-    Optional<Refusal> nothing =
-        file.isEmpty()
-            ? new LostClusterAdvice(seed, next, now).withoutSnapshot(survey)
-            : Optional.empty();
+    Optional<Refusal> nothing = file.isEmpty() ? withoutData(survey, silent) : Optional.empty();
     return nothing.isPresent()
         ? RestorableData.refused(Optional.empty(), nothing.get(), changes)
         : RestorableData.of(choice.of(file, hosts), seed, spec, hosts, changes, next);
   }
 
+  /** Refuses a restore of the newest data if neither this machine nor a reached host has any. */
+  private Optional<Refusal> withoutData(HostSurvey survey, SilentMembers silent) {
+    return silent.expected().isEmpty() || choice.hasAny(survey.hosts())
+        ? new LostClusterAdvice(seed, next, now).withoutSnapshot(survey)
+        : Optional.of(silent.withoutOtherData(snapshots.place(), next));
+  }
+
   private RestoreQuestion question(
-      HostSurvey survey, ClusterSpec spec, RestoreChoice.Source source) {
-    return new RestoreQuestion(spec, survey, source, isFirst(survey.hosts()), next, now);
+      HostSurvey survey, SilentMembers silent, ClusterSpec spec, RestoreChoice.Source source) {
+    return new RestoreQuestion(
+        spec, survey, silent, file(), source, isFirst(survey.hosts()), next, now);
   }
 
   /**
    * Says what would be restored.
    *
    * @param spec the cluster as it will be
+   * @param gone the members that the owner has named as gone for good
    */
-  public Plan plan(Fleet fleet, ClusterSpec spec) {
+  public Plan plan(Fleet fleet, ClusterSpec spec, List<String> gone) {
     HostSurvey survey = fleet.survey();
+    SilentMembers silent = SilentMembers.of(spec, survey, gone);
     String file = file();
     if (continues(file, survey.hosts())) {
       return Plan.changes(List.of(continuing()), fleet);
     }
-    RestorableData data = read(file, survey, spec, fleet.changes());
+    RestorableData data = read(file, survey, silent, spec, fleet.changes());
     return data.refusal()
-        .or(() -> question(survey, spec, data.source().orElseThrow()).refusal())
+        .or(() -> question(survey, silent, spec, data.source().orElseThrow()).refusal())
         .map(Plan::refused)
         .orElseGet(
             () -> {
-              List<String> lines = new ArrayList<>(data.notes());
-              lines.add(question(survey, spec, data.source().orElseThrow()).description());
+              List<String> lines = new ArrayList<>(silent.lines());
+              lines.addAll(data.notes());
+              lines.add(question(survey, silent, spec, data.source().orElseThrow()).description());
               return Plan.changes(lines, fleet.with(data.changes()));
             });
   }

@@ -6,19 +6,23 @@ import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.NextUp;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /**
  * Asks the owner to confirm a restore. If the cluster may be running, the answer is its name, which
  * nobody types by mistake.
  *
+ * @param file the value of `--restore`; empty if the program has chosen the data
  * @param isFirst true if no cluster has run on these hosts: nothing can be lost then, and no
  *     question is asked
  */
 record RestoreQuestion(
     ClusterSpec spec,
     HostSurvey survey,
+    SilentMembers silent,
+    String file,
     RestoreChoice.Source source,
     boolean isFirst,
     NextUp next,
@@ -29,7 +33,12 @@ record RestoreQuestion(
 
   /** Returns true if the unreachable members could form a majority without the others. */
   private boolean mayRunElsewhere() {
-    return survey.missing().size() > spec.members().size() / 2;
+    return silent.expected().size() > spec.members().size() / 2;
+  }
+
+  /** Returns true if the program has chosen the data without hearing from every member. */
+  private boolean mayMissNewerData() {
+    return file.isEmpty() && !silent.expected().isEmpty();
   }
 
   /** The reason why this restore is refused without a question. */
@@ -51,9 +60,7 @@ record RestoreQuestion(
   }
 
   private String missing() {
-    return survey.missing().stream()
-        .map(host -> host.destination().login())
-        .collect(Collectors.joining(", "));
+    return silent.expectedNames();
   }
 
   /** Describes the state of the cluster and what the restore does. */
@@ -74,7 +81,7 @@ record RestoreQuestion(
 
   /**
    * Asks for confirmation. With `--yes` there is no question, except while the cluster may be
-   * running.
+   * running, or a silent member may have newer data than the program has chosen.
    *
    * @param terminal true if somebody can be asked
    */
@@ -89,26 +96,44 @@ record RestoreQuestion(
     source.database().stream()
         .flatMap(read -> read.state().notes().stream())
         .forEach(note -> view.say("  " + note));
-    if (isFirst || yes && !byName) {
+    if (!mayMissNewerData() && (isFirst || yes && !byName)) {
       return true;
     } else if (!terminal) {
-      view.say(
-          Refusal.stands(
-              "this needs a confirmation, and there is no terminal to ask on",
-              byName
-                  ? "run the same command on a terminal (--yes is not enough while the cluster may"
-                      + " be running)"
-                  : "run the same command on a terminal, or add --yes"));
+      view.say(withoutTerminal());
       return false;
     }
     boolean confirmed =
         byName
             ? view.ask("To continue, type the name of the cluster, %s:".formatted(spec.cluster()))
                 .equals(spec.cluster())
-            : view.confirm("Continue?");
+            : view.confirm(
+                mayMissNewerData()
+                    ? "Continue without the data of %s?".formatted(missing())
+                    : "Continue?");
     if (!confirmed) {
       view.say("Nothing was restored.");
     }
     return confirmed;
+  }
+
+  private Refusal withoutTerminal() {
+    String reason = "this needs a confirmation, and there is no terminal to ask on";
+    if (runs()) {
+      return Refusal.stands(
+          reason,
+          "run the same command on a terminal (--yes is not enough while the cluster may be"
+              + " running)");
+    } else if (!mayRunElsewhere() && !mayMissNewerData()) {
+      return Refusal.stands(reason, "run the same command on a terminal, or add --yes");
+    }
+    List<String> remedies =
+        new ArrayList<>(List.of(silent.switchOn(), silent.declareGone(file, next)));
+    if (!mayRunElsewhere()) {
+      remedies.add("or name the backup: " + SilentMembers.command(next, "--restore FILE"));
+    }
+    return Refusal.stands(
+        "%s; --yes is not enough while %s may have newer data".formatted(reason, missing()),
+        List.of(),
+        remedies);
   }
 }

@@ -110,7 +110,7 @@ class RestoreStepsTest {
     decision.judge(survey.hosts());
     Optional<SeedChanges> changes =
         decision.isWanted(survey.hosts())
-            ? decision.confirm(survey, SPEC, SeedChanges.NONE, true, true)
+            ? decision.confirm(survey, SPEC, SeedChanges.NONE, List.of(), true, true)
             : Optional.of(SeedChanges.NONE);
     if (changes.isEmpty()) {
       return List.of();

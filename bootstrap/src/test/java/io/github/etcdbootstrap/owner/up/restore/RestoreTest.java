@@ -39,6 +39,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests which restores need a confirmation, and which data is chosen. */
 class RestoreTest {
@@ -56,6 +58,7 @@ class RestoreTest {
   private final List<FakeRemote> hosts = FakeRemote.hosts(3, new ArrayList<>());
   private final ClusterSpec spec = ExampleCluster.spec();
   private final Birth birth = Birth.of(spec, "old", "2026-12-01T00:00:00Z", "x-k3s-m-1");
+  private final List<String> gone = new ArrayList<>();
   private OwnersFolder seed;
 
   @BeforeEach
@@ -78,7 +81,8 @@ class RestoreTest {
 
   private boolean isConfirmed(
       HostSurvey survey, RestoreChoice.Source source, boolean yes, boolean terminal) {
-    return new RestoreQuestion(spec, survey, source, false, NEXT, NOW)
+    SilentMembers silent = SilentMembers.of(spec, survey, gone);
+    return new RestoreQuestion(spec, survey, silent, "x.db", source, false, NEXT, NOW)
         .isConfirmed(progress, yes, terminal);
   }
 
@@ -110,7 +114,11 @@ class RestoreTest {
   @Test
   void asksForTheNameIfTheOtherHostsMayRunTheCluster() {
     assertThat(isConfirmed(survey(1), YESTERDAY, true, false)).isFalse();
-    assertThat(said().get(0)).contains("root@x-k3s-m-2, root@x-k3s-m-3 cannot be reached");
+    assertThat(String.join("\n", said()))
+        .contains("x-k3s-m-2, x-k3s-m-3 cannot be reached")
+        .endsWith("etcd-bootstrap up --restore x.db --gone x-k3s-m-2 --gone x-k3s-m-3 --yes");
+    gone.addAll(List.of("x-k3s-m-2", "x-k3s-m-3"));
+    assertThat(isConfirmed(survey(1), YESTERDAY, true, false)).isTrue();
     assertThat(isConfirmed(survey(3), YESTERDAY, true, false))
         .as("all hosts have new cards")
         .isTrue();
@@ -157,7 +165,7 @@ class RestoreTest {
     decision.judge(survey.hosts());
     return decision.isWanted(survey.hosts())
         ? decision
-            .confirm(survey, spec, SeedChanges.NONE, true, terminal)
+            .confirm(survey, spec, SeedChanges.NONE, gone, true, terminal)
             .flatMap(SeedChanges::restored)
         : Optional.empty();
   }
@@ -200,6 +208,52 @@ class RestoreTest {
   void usesTheRemainingDataIfThereIsNoSnapshot() {
     hosts.get(1).look.add(DATA);
     assertThat(confirmed(NEWEST, survey(3), false).orElseThrow().from()).isEqualTo("x-k3s-m-2");
+  }
+
+  /** The third Pi has the newest data, and its cable is out. */
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void doesNotChooseDataByItselfWhileAMemberIsSilent(boolean hasSurvivor) throws IOException {
+    saveMark();
+    saveSnapshot("saved-20261221T160000Z.db");
+    if (hasSurvivor) {
+      hosts.get(0).look.add(DATA);
+    }
+
+    assertThat(confirmed(NEWEST, survey(2), false)).isEmpty();
+    List<String> said = said();
+    assertThat(said.get(0))
+        .isEqualTo("x-k3s-m-3 does not answer, and may have newer data (is off)");
+    assertThat(said.get(2))
+        .contains("--yes is not enough while x-k3s-m-3 may have newer data")
+        .contains("gone for good: etcd-bootstrap up --restore --gone x-k3s-m-3 --yes\n");
+    assertThat(pending()).isEmpty();
+
+    assertThat(confirmed(NEWEST, survey(2), true)).as("the owner says no").isEmpty();
+    progress.yes = true;
+    assertThat(confirmed(NEWEST, survey(2), true)).isPresent();
+    assertThat(confirmed(Optional.of("saved-20261221T160000Z.db"), survey(2), false)).isPresent();
+    gone.add("x-k3s-m-2");
+    assertThat(confirmed(NEWEST, survey(2), false)).as("another member is silent").isEmpty();
+    gone.add(hasSurvivor ? "X-K3S-M-3" : "root@192.168.7.13");
+    assertThat(confirmed(NEWEST, survey(2), false)).isPresent();
+  }
+
+  @Test
+  void namesTheSilentMemberIfThereIsNoOtherData() {
+    saveMark();
+    assertThat(confirmed(NEWEST, survey(2), true)).isEmpty();
+    assertThat(said().get(1))
+        .startsWith("refused: only x-k3s-m-3 can have the data")
+        .contains("switch on and connect x-k3s-m-3");
+  }
+
+  @Test
+  void rejectsAGoneHostThatIsNoMember() {
+    gone.add("x-k3s-m-9");
+    assertThatThrownBy(() -> confirmed(NEWEST, survey(2), false))
+        .isInstanceOf(BadInput.class)
+        .hasMessageContaining("--gone x-k3s-m-9: this is not a member of k3s-edge");
   }
 
   @Test
@@ -408,9 +462,10 @@ class RestoreTest {
         .get(2)
         .files
         .put("/var/lib/etcd-bootstrap/snapshots/saved-20261220T160000Z.db", new byte[] {1});
-    assertThatThrownBy(() -> decision(Optional.of("saved-20261220T160000Z.db")).plan(fleet(), spec))
+    assertThatThrownBy(
+            () -> decision(Optional.of("saved-20261220T160000Z.db")).plan(fleet(), spec, gone))
         .hasMessageContaining("fetched.db is not an etcd database");
-    assertThatThrownBy(() -> decision(Optional.of("x/saved-1.db")).plan(fleet(), spec))
+    assertThatThrownBy(() -> decision(Optional.of("x/saved-1.db")).plan(fleet(), spec, gone))
         .hasMessageContaining("x/saved-1.db: there is no such file here or on a host");
   }
 
@@ -425,7 +480,7 @@ class RestoreTest {
           new RestoreDecision(
               upSeed(), work.folder(), progress, NEXT, NOW, Optional.of("other.db"));
       decision.read();
-      Plan plan = decision.plan(fleet(), spec);
+      Plan plan = decision.plan(fleet(), spec, gone);
       assertThat(plan.exit()).isEqualTo(ExitCode.CHANGES_PENDING);
       assertThat(plan.lines().get(0)).contains("starts with the state in other.db");
     }
