@@ -105,7 +105,7 @@ public record RestoreChoice(SeedSnapshots here, OwnersFolder work, NextUp next, 
                 new BadInput(
                     SafeText.text(chosen) + ": there is no such file here or on a host",
                     (chosen.contains("://") ? "this is a URL: download the file first; or " : "")
- + "list the snapshots: etcd-bootstrap snapshot list"));
+                        + "list the snapshots: etcd-bootstrap snapshot list"));
   }
 
   /**
