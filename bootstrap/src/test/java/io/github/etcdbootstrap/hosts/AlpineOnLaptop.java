@@ -11,7 +11,11 @@ record AlpineOnLaptop(Path folder) {
 
   /** Copies them to a folder of the laptop that hosts see. If apk cannot be had, skips the test. */
   static AlpineOnLaptop of(Laptop laptop, Class<?> test) {
-    Path folder = laptop.shared("apk");
+    return in(laptop.shared("apk"), test);
+  }
+
+  /** Copies them to a folder. If apk cannot be had, skips the test. */
+  static AlpineOnLaptop in(Path folder, Class<?> test) {
     String script = Path.of("..", "test-fixtures", "alpine", "apk").toAbsolutePath().toString();
     Result made = LocalCommand.run(Map.of(), FETCHING, List.of(script, folder.toString()));
     if (made.exit() != 0) {

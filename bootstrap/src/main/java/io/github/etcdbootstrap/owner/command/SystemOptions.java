@@ -6,6 +6,8 @@ import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import io.github.etcdbootstrap.owner.up.system.SystemRequest;
 import io.github.etcdbootstrap.owner.up.system.SystemRequest.Work;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import picocli.CommandLine.Option;
 
 /** The options for the system of the machines. */
@@ -13,6 +15,9 @@ final class SystemOptions {
   static final String UPDATE = "--update";
   static final String REBOOT = "--reboot";
   static final String REPLACE = "--replace";
+
+  /** Other spellings of a release, such as v3.23 or 3.23.1. */
+  private static final Pattern RELEASE = Pattern.compile("[vV]?(\\d{1,4}\\.\\d{1,4})(\\.\\d+)?");
 
   @Option(
       names = UPDATE,
@@ -63,10 +68,13 @@ final class SystemOptions {
           "run it alone");
     } else if (replace != null && replace.isBlank()) {
       throw new BadInput("--replace needs the name of a Pi", "name it: --replace x-k3s-m-3");
-    } else if (update != null && !update.matches("|\\d+\\.\\d+")) {
+    } else if (update != null && !update.matches("|\\d{1,4}\\.\\d{1,4}")) {
+      Matcher meant = RELEASE.matcher(update);
       throw new BadInput(
           "--update %s: this is no release of Alpine such as 3.23".formatted(SafeText.text(update)),
-          "leave it out to update all Pis to the newest packages of their release");
+          meant.matches()
+              ? "pass the release alone: --update " + meant.group(1)
+              : "leave it out to update all Pis to the newest packages of their release");
     }
     if (replace != null) {
       return new SystemRequest(

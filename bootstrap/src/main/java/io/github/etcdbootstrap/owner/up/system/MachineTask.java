@@ -1,6 +1,7 @@
 package io.github.etcdbootstrap.owner.up.system;
 
 import io.github.etcdbootstrap.core.model.SystemNote;
+import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.owner.up.host.SystemNotes;
 import io.github.etcdbootstrap.owner.up.system.SystemRequest.Work;
@@ -37,19 +38,22 @@ record MachineTask(
       SystemRequest request,
       Optional<RequestedRestarts> restarts) {
     boolean isUpdating = note.state() == SystemNote.State.UPDATING;
-    if (request.work() == Work.UPDATE || isUpdating) {
-      // An unfinished update to another release comes first, even if it seems to be there.
-      Optional<String> begun = note.release().filter(any -> isUpdating);
-      PackageUpdate update =
-          PackageUpdate.of(
-              machine.host(),
-              begun.or(() -> request.release().filter(named -> !runs(machine, named))));
-      if (!update.isEmpty() || !update.problems().isEmpty()) {
-        Work work = restarts.isPresent() ? request.work() : Work.UPDATE;
-        return Optional.of(new MachineTask(machine, work, Optional.of(update), update.problems()));
-      } else if (restarts.isEmpty() && machine.host().report().value("outdated").isPresent()) {
-        return Optional.of(of(machine, Work.RESTART));
-      }
+    boolean isWanted = request.work() == Work.UPDATE && !isAhead(machine, request);
+    // The card decides whether an update is unfinished: the note outlives a card that is replaced.
+    Optional<PackageUpdate> update =
+        Optional.of(note)
+            .filter(any -> isUpdating)
+            .map(begun -> PackageUpdate.of(machine.host(), begun.release()))
+            .filter(PackageUpdate::wasCut)
+            .or(() -> isWanted ? Optional.of(requested(machine, request)) : Optional.empty())
+            .filter(found -> !found.isEmpty() || !found.problems().isEmpty());
+    if (update.isPresent()) {
+      Work work = restarts.isPresent() ? request.work() : Work.UPDATE;
+      return Optional.of(new MachineTask(machine, work, update, update.get().problems()));
+    } else if ((isWanted || isUpdating)
+        && restarts.isEmpty()
+        && machine.host().report().value("outdated").isPresent()) {
+      return Optional.of(of(machine, Work.RESTART));
     }
     if (restarts.filter(wanted -> !wanted.isDone(machine)).isPresent()) {
       return Optional.of(of(machine, request.work()));
@@ -57,8 +61,37 @@ record MachineTask(
     return note.isUnfinished() ? Optional.of(of(machine, Work.NONE)) : Optional.empty();
   }
 
-  private static boolean runs(Machine machine, String release) {
-    return machine.host().report().value("system").orElse("").endsWith("v" + release);
+  private static PackageUpdate requested(Machine machine, SystemRequest request) {
+    return PackageUpdate.of(
+        machine.host(),
+        request.release().filter(named -> !AlpineRelease.find(named).equals(releaseOf(machine))));
+  }
+
+  private static Optional<AlpineRelease> releaseOf(Machine machine) {
+    return machine.host().report().value("system").flatMap(AlpineRelease::find);
+  }
+
+  /** Returns whether a machine runs a later release than was requested, as a new card may. */
+  private static boolean isAhead(Machine machine, SystemRequest request) {
+    return request
+        .release()
+        .flatMap(AlpineRelease::find)
+        .flatMap(wanted -> releaseOf(machine).filter(own -> own.isAfter(wanted)))
+        .isPresent();
+  }
+
+  /**
+   * Checks that the requested release is not in the past for all machines.
+   *
+   * @throws BadInput if it is
+   */
+  static void requireCurrentRelease(List<Machine> machines, SystemRequest request) {
+    if (machines.stream().allMatch(machine -> isAhead(machine, request))) {
+      throw new BadInput(
+          "--update %s: all machines run a later release of Alpine"
+              .formatted(request.release().orElseThrow()),
+          "leave the release out, or pass the next one");
+    }
   }
 
   boolean mayRestart() {

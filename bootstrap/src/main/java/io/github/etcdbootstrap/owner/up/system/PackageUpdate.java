@@ -1,5 +1,6 @@
 package io.github.etcdbootstrap.owner.up.system;
 
+import io.github.etcdbootstrap.core.message.KnownReasons;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.owner.up.host.HostReport;
@@ -7,7 +8,6 @@ import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -25,7 +25,8 @@ record PackageUpdate(ReachedHost host, Optional<String> release, HostReport repo
   /** A line of apk such as `Upgrading musl (1.2.5-r8 -> 1.2.5-r9)`. */
   private static final Pattern CHANGE = Pattern.compile("(\\w+) (\\S+).*");
 
-  private static final Pattern ALPINE = Pattern.compile("(\\d+)\\.(\\d+).*");
+  /** The script cuts apk's reason at this length too. */
+  private static final int LONGEST_REASON = 1000;
 
   /** The firmware of a Pi, which is only read when it starts. */
   private static final String FIRMWARE = "raspberrypi-bootloader.*|linux-firmware.*";
@@ -48,7 +49,7 @@ record PackageUpdate(ReachedHost host, Optional<String> release, HostReport repo
   }
 
   /** Returns whether the power was cut during an earlier update, which is not finished. */
-  private boolean wasCut() {
+  boolean wasCut() {
     return report.value("cut").isPresent();
   }
 
@@ -78,36 +79,66 @@ record PackageUpdate(ReachedHost host, Optional<String> release, HostReport repo
             Optional.of("remove " + String.join(", ", removed)).filter(any -> !removed.isEmpty()),
             Optional.of("with an older version of " + String.join(", ", older))
                 .filter(any -> !older.isEmpty()),
-            Optional.of(
-                    "keep what comes from "
-                        + report.values("other").stream()
-                            .map(SafeText::text)
-                            .collect(Collectors.joining(", ")))
-                .filter(any -> !report.values("other").isEmpty()))
+            Optional.of("keep what comes from " + String.join(", ", kept()))
+                .filter(any -> !kept().isEmpty()))
         .flatMap(Optional::stream)
         .collect(Collectors.joining(", "));
   }
 
-  /** Returns what would make the update fail. */
+  /** Returns the repositories that do not follow the new release, and provide no new package. */
+  private List<String> kept() {
+    List<String> sources =
+        report.values("from").stream().flatMap(line -> Stream.of(line.split(" "))).toList();
+    return report.values("other").stream()
+        .map(String::strip)
+        .filter(line -> !sources.contains(line))
+        .map(SafeText::uri)
+        .toList();
+  }
+
+  /** Returns a problem with apk's whole reason, and the remedy for that reason. */
+  Problem failure(String what, String reason) {
+    Optional<String> missingRelease =
+        release
+            .filter(wanted -> reason.contains("/v" + wanted))
+            .filter(
+                any -> reason.matches(".*(HTTP 404|remote server returned error|No such file).*"))
+            .map("wait until that repository has Alpine %s, or choose another mirror"::formatted);
+    return host.problem(
+        what + ": " + SafeText.text(reason.strip(), LONGEST_REASON),
+        missingRelease
+            .or(() -> KnownReasons.remedy(reason))
+            .orElse(
+                "solve that there, then run the same command again: %s apk upgrade --simulate"
+                    .formatted(host.remote().rootCommand())));
+  }
+
+  private static String unreadable(String reason) {
+    return reason.matches("(?i).*(time(d )?out|temporary error|network|DNS|refused).*")
+        ? "its package mirror does not answer"
+        : "apk cannot use one of its repositories";
+  }
+
+  /** Returns what would make the update fail. An interrupted one was checked before it began. */
   List<Problem> problems() {
-    List<Problem> all = new ArrayList<>(releaseProblem().stream().toList());
-    report
-        .value("unreachable")
-        .ifPresent(
-            why ->
-                all.add(
-                    host.problem(
-                        "its package mirror does not answer: " + SafeText.text(why),
-                        "check its Internet connection, then run the same command again")));
-    report
-        .value("conflict")
-        .ifPresent(
-            why ->
-                all.add(
-                    host.problem(
-                        "apk cannot update its packages: " + SafeText.text(why, 300),
-                        "solve that there: %s apk upgrade"
-                            .formatted(host.remote().rootCommand()))));
+    Optional<ReleaseCheck> check =
+        report
+            .value("alpine")
+            .filter(any -> !wasCut())
+            .flatMap(AlpineRelease::find)
+            .map(
+                now ->
+                    new ReleaseCheck(
+                        host, now, release.flatMap(AlpineRelease::find).orElse(now), report));
+    List<Problem> all = new ArrayList<>();
+    check
+        .flatMap(ReleaseCheck::skippedRelease)
+        .or(() -> report.value("unreachable").map(why -> failure(unreadable(why), why)))
+        .or(
+            () ->
+                report.value("conflict").map(why -> failure("apk cannot update its packages", why)))
+        .or(() -> check.flatMap(ReleaseCheck::otherRelease))
+        .ifPresent(all::add);
     room("free", "its card", LEAST_FREE).ifPresent(all::add);
     if (packages("\\w+").stream().anyMatch(name -> name.matches("linux-.*|" + FIRMWARE))) {
       room("boot", "its boot partition", 0).ifPresent(all::add);
@@ -129,21 +160,5 @@ record PackageUpdate(ReachedHost host, Optional<String> release, HostReport repo
             host.problem(
                 "%s has %d MB free, and the update needs %d MB".formatted(place, free, needed),
                 "delete what nobody needs there, then run the same command again"));
-  }
-
-  /** Alpine can only be updated to the next release, since older ones are not tested with it. */
-  private Optional<Problem> releaseProblem() {
-    Matcher now = ALPINE.matcher(report.value("alpine").orElse(""));
-    if (release.isEmpty() || !now.matches()) {
-      return Optional.empty();
-    }
-    String current = now.group(1) + "." + now.group(2);
-    String next = now.group(1) + "." + (Integer.parseInt(now.group(2)) + 1);
-    return release.get().equals(next) || release.get().equals(current)
-        ? Optional.empty()
-        : Optional.of(
-            host.problem(
-                "it runs Alpine %s, which can only be updated to %s".formatted(current, next),
-                "take one release after the other: --update " + next));
   }
 }
