@@ -26,8 +26,9 @@ final class KeepalivedOnLaptop {
 
   /** Copies it to a folder of the laptop that hosts see. */
   static void into(Laptop laptop) {
+    FixturePrograms.copyPackage("keepalived", laptop.shared("keepalived"));
     String unpack =
-        "cp -a $(../test-fixtures/hosts package keepalived)/. %1$s && mkdir -p %1$s/etc/init.d &&"
+        "mkdir -p %1$s/etc/init.d &&"
             + " cp ../test-fixtures/k3s/keepalived.initd %1$s/etc/init.d/keepalived";
     String line = unpack.formatted(laptop.shared("keepalived"));
     LocalCommand.run(Map.of(), UNPACKING, List.of("sh", "-c", line)).expect(0);
