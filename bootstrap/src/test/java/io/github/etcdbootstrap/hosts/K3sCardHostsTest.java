@@ -200,7 +200,7 @@ class K3sCardHostsTest {
     assertThat(back.out())
         .contains("K3s does not run on root@192.168.7.13, which it lists as a server")
         .contains("root@192.168.7.13: home/photos is restored as it was on ")
-        .contains("warning: root@192.168.7.13: these volumes of K3s were lost with the old card")
+        .contains("warning: root@192.168.7.13: these volumes of K3s have no copy, and begin empty")
         .contains("  home/movies: " + STORAGE + MOVIES)
         .doesNotContain("  home/photos: ", "Its application wrote meanwhile");
     assertThat(laptop.hosts.exec(3, "cat", STORAGE + PHOTOS + "/1.jpg").out()).isEqualTo("tree\n");
@@ -394,8 +394,6 @@ class K3sCardHostsTest {
   @Order(10)
   @Tag("up")
   void aRestoreInstallsK3sOnTwoNewCards() {
-    // An application uses the volume again that had no copy.
-    laptop.hosts.shell(3, "mkdir -p %1$s; touch %1$s/new".formatted(STORAGE + MOVIES)).expect(0);
     // The third card was prepared by `card`, so that the laptop expects its host key.
     laptop.newCards(1, 2);
     connect(1);

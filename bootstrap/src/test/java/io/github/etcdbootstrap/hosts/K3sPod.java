@@ -49,7 +49,7 @@ final class K3sPod {
         accessModes: [ReadWriteOnce]
         capacity: {storage: 2Gi}
         claimRef: {namespace: %2$s, name: %3$s}
-        hostPath: {path: /var/lib/rancher/k3s/storage/%1$s_%2$s_%3$s}
+        local: {path: /var/lib/rancher/k3s/storage/%1$s_%2$s_%3$s}
         nodeAffinity:
           required:
             nodeSelectorTerms:
@@ -57,7 +57,7 @@ final class K3sPod {
         storageClassName: local-path
       """;
 
-  private static final String OBJECTS =
+  private static final String CLAIM =
       """
       apiVersion: v1
       kind: PersistentVolumeClaim
@@ -67,7 +67,10 @@ final class K3sPod {
         resources: {requests: {storage: 2Gi}}
         storageClassName: local-path
         volumeName: %2$s
-      ---
+      """;
+
+  private static final String DEPLOYMENT =
+      """
       apiVersion: apps/v1
       kind: Deployment
       metadata: {name: writer, namespace: %1$s}
@@ -106,8 +109,8 @@ final class K3sPod {
     this.host = host;
     this.volume = volume;
     String[] name = volume.split("_", 3);
-    hosts.shell(host, "k3s kubectl create namespace " + name[1]).expect(0);
-    apply(hosts, host, OBJECTS.formatted(name[1], name[2]));
+    claim(hosts, volume);
+    apply(hosts, host, DEPLOYMENT.formatted(name[1], name[2]));
     awaitLines();
     first = lines().lines().findFirst().orElseThrow();
   }
@@ -120,6 +123,13 @@ final class K3sPod {
   static void listVolume(TestHosts hosts, int host, String volume) {
     String[] name = volume.split("_", 3);
     apply(hosts, 1, VOLUME.formatted(name[0], name[1], name[2], TestHosts.name(host)));
+  }
+
+  /** Creates the claim for a volume, and its namespace. */
+  static void claim(TestHosts hosts, String volume) {
+    String[] name = volume.split("_", 3);
+    String namespace = "{apiVersion: v1, kind: Namespace, metadata: {name: %s}}\n---\n";
+    apply(hosts, 1, "---\n" + namespace.formatted(name[1]) + CLAIM.formatted(name[1], name[2]));
   }
 
   private static void apply(TestHosts hosts, int server, String objects) {
@@ -136,7 +146,8 @@ final class K3sPod {
     return hosts.exec(host, "cat", "/var/lib/rancher/k3s/storage/" + volume + "/log").out();
   }
 
-  private void awaitLines() {
+  /** Waits until the pod writes another line. */
+  void awaitLines() {
     long before = lines().lines().count();
     Wait.until(
         "the pod writes to its volume",
@@ -156,7 +167,8 @@ final class K3sPod {
    */
   void freezable(Runnable action) {
     String id =
-        "k3s kubectl get pods -A -l app=writer --no-headers -o custom-columns=:.metadata.uid";
+        "k3s kubectl get pods -n %s -l app=writer --no-headers -o custom-columns=:.metadata.uid"
+            .formatted(volume.split("_")[1]);
     String pod = hosts.shell(host, id).expect(0).out().strip();
     String cgroup = FREEZER + "/kubepods/besteffort/pod" + pod;
     hosts.shell(host, FREEZABLE.formatted(FREEZER, cgroup, volume)).expect(0);

@@ -145,7 +145,7 @@ class VolumesHostsTest {
 
     assertThat(laptop.up().expect(0).out())
         .containsSubsequence(
-            "home/assist is restored as it was on ", " ago\n", "installing the K3s agent");
+            "home/assist is restored as it was on ", " ago, from ", "installing the K3s agent");
 
     assertThat(pod.rows(pod.folder)).isBetween(1, copied);
     pod.start();
@@ -224,21 +224,26 @@ class VolumesHostsTest {
     return status.split(", ")[6];
   }
 
-  /** The copies of both are on the third member. */
+  /** The copies of both are on the third member. The agent's volume was deleted meanwhile. */
   @Test
   @Order(5)
   void aRestoreBringsBackTheVolumesOfTwoDeadCards() {
     for (int host : new int[] {1, 2}) {
       pod(host).copy();
     }
+    pod(AGENT).stop();
+    laptop.hosts.shell(AGENT, "mv %1$s %1$s2".formatted(pod(AGENT).folder)).expect(0);
     laptop.newCards(1, 2);
     connect(1);
     connect(2);
 
     assertThat(laptop.up("--restore", "--yes").expect(0).out())
-        .contains("home/albums is restored as it was on ", "home/movies is restored as it was on ");
+        .contains("home/albums is restored as it was on ", "home/movies is restored as it was on ")
+        .contains("home/assist is restored as it was on ")
+        .containsSubsequence("K3s no longer knows these volumes", pod(AGENT).folder + "2");
 
-    for (int host : new int[] {1, 2}) {
+    laptop.hosts.shell(AGENT, "rm -r %s2".formatted(pod(AGENT).folder)).expect(0);
+    for (int host : new int[] {1, 2, AGENT}) {
       assertThat(pod(host).rows(pod(host).folder)).isPositive();
       pod(host).start();
     }
@@ -299,7 +304,7 @@ class VolumesHostsTest {
 
     Result restored = laptop.up("--restore", "--yes").expect(0);
 
-    assertThat(restored.out()).contains("no copies from 192.168.7.13: it does not answer");
+    assertThat(restored.out()).contains(" ago, from elsewhere");
     for (WritingPod pod : pods) {
       assertThat(restored.out()).contains(pod.claim + " is restored as it was on ");
       assertThat(pod.rows(pod.folder)).isPositive();

@@ -1,14 +1,17 @@
 package io.github.etcdbootstrap.owner.up;
 
+import io.github.etcdbootstrap.core.k3s.K3sNode;
 import io.github.etcdbootstrap.core.k3s.LocalVolume;
 import io.github.etcdbootstrap.core.port.Clock;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.SafeText;
+import io.github.etcdbootstrap.core.text.ShellWord;
 import io.github.etcdbootstrap.owner.up.agent.AgentList;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.k3s.K3sNodes;
+import io.github.etcdbootstrap.owner.up.k3s.ListedVolumes;
 import io.github.etcdbootstrap.owner.up.seed.UpHosts;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
@@ -48,11 +51,40 @@ record RestoreVolume(
                 () ->
                     new HostFailure(
                         "no volume is restored, since no server of K3s is up", "repair it first"));
-    LocalVolume volume = find(K3sNodes.volumes(server), wanted.get().claim());
+    LocalVolume volume = find(ListedVolumes.of(server), wanted.get().claim());
+    K3sNode node = nodeOf(volume, nodes);
     EarlierVolume earlier =
         new EarlierVolume(
-            host(now.usable(), nodes, volume.node()), server, volume, hosts.view(), clock);
-    return Optional.of(now.withExit(earlier.restore(wanted.get().day(), yes)));
+            hosts.seed(),
+            hosts.seed().spec().orElseThrow().members(),
+            host(now.usable(), nodes, node.name()),
+            server,
+            volume,
+            hosts.view(),
+            clock);
+    return Optional.of(now.withExit(earlier.restore(node, wanted.get().day(), yes)));
+  }
+
+  /** A `hostPath` volume may name no node. Then it is on the one that reports copies of it. */
+  private static K3sNode nodeOf(LocalVolume volume, K3sNodes nodes) {
+    List<K3sNode> found =
+        nodes.all().stream()
+            .filter(
+                node ->
+                    volume.node().isEmpty()
+                        ? node.copies().volumes().stream()
+                            .anyMatch(
+                                row -> row.claim().equals(volume.claim()) && row.good().isPresent())
+                        : node.name().equals(volume.node()))
+            .toList();
+    if (volume.node().isEmpty() && found.size() != 1) {
+      throw new BadInput(
+          "--restore-volume %s: K3s does not say which node has this volume"
+              .formatted(volume.claim()),
+          "run this on that node: /usr/local/lib/etcd-bootstrap/k3s-volumes restore "
+              + ShellWord.of(volume.folder()));
+    }
+    return found.stream().findFirst().orElse(K3sNode.named(volume.node()));
   }
 
   private static LocalVolume find(List<LocalVolume> volumes, String claim) {
@@ -62,11 +94,13 @@ record RestoreVolume(
         .orElseThrow(
             () ->
                 new BadInput(
-                    "--restore-volume %s: K3s' default storage has no such volume"
+                    "--restore-volume %s: K3s has no such volume on a Pi"
                         .formatted(SafeText.text(claim)),
                     "name one of these: "
                         + volumes.stream()
                             .map(LocalVolume::claim)
+                            .filter(name -> !name.isEmpty())
+                            .distinct()
                             .sorted()
                             .collect(Collectors.joining(", "))));
   }

@@ -125,7 +125,7 @@ public final class AgentRun {
                 version.get(),
                 members.get(0),
                 nodes,
-                new LostVolumes(seed, allMembers(), view, new SystemClock()),
+                new LostVolumes(seed, allMembers(), view, new SystemClock(), members),
                 k3sRequest,
                 view));
   }

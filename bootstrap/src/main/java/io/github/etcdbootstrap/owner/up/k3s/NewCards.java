@@ -1,11 +1,9 @@
 package io.github.etcdbootstrap.owner.up.k3s;
 
 import io.github.etcdbootstrap.core.k3s.K3sNode;
-import io.github.etcdbootstrap.core.k3s.LocalVolume;
 import io.github.etcdbootstrap.core.k3s.ServerSettings;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.text.Enumeration;
-import io.github.etcdbootstrap.core.text.ShellWord;
 import io.github.etcdbootstrap.owner.up.host.HostResult;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
@@ -14,8 +12,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Pis whose card was replaced, so that K3s knows them by the old one. Before K3s starts there
@@ -36,7 +32,8 @@ public record NewCards(K3sNodes nodes, LostVolumes volumes, Progress view) {
         // A stolen Pi is no longer listed, but its volumes are.
         K3sNode unlisted = K3sNode.named(host.name().toLowerCase(Locale.ROOT));
         if (!nodes.all().isEmpty()) {
-          admit(host, nodes.server(host).orElse(unlisted), host);
+          new NewCards(nodes, volumes.asking(servers), view)
+              .admit(host, nodes.server(host).orElse(unlisted), host);
         }
       } catch (HostFailure e) {
         refused.add(HostResult.failed(host, e.problem()));
@@ -52,21 +49,10 @@ public record NewCards(K3sNodes nodes, LostVolumes volumes, Progress view) {
    * @throws HostFailure if K3s must not start there yet
    */
   public void admit(ReachedHost host, K3sNode node, ReachedHost member) {
-    List<LocalVolume> listed = K3sNodes.volumes(member, node);
-    List<String> existing =
-        existing(
-            host, Stream.concat(Stream.of(PASSWORD), listed.stream().map(LocalVolume::folder)));
-    if (existing.contains(PASSWORD)) {
+    if (hasRunK3s(host)) {
       return;
     }
-    List<LocalVolume> lost =
-        volumes.restore(
-            host,
-            node,
-            listed.stream().filter(volume -> !existing.contains(volume.folder())).toList());
-    if (!lost.isEmpty()) {
-      view.say(lostVolumes(host, lost));
-    }
+    volumes.restore(host, node, ListedVolumes.of(member));
     if (!node.hiddenOptions().isEmpty()) {
       view.say(
           """
@@ -86,22 +72,12 @@ public record NewCards(K3sNodes nodes, LostVolumes volumes, Progress view) {
         "run the same command again");
   }
 
-  private static List<String> existing(ReachedHost host, Stream<String> paths) {
-    String line = paths.map(ShellWord::of).collect(Collectors.joining(" ", "ls -d ", ""));
-    return host.remote().ask(QUERY_TIMEOUT, line).out().lines().toList();
-  }
-
-  private static String lostVolumes(ReachedHost host, List<LocalVolume> lost) {
-    return """
-    warning: %s: these volumes of K3s were lost with the old card:
-    %s
-      There is no copy of them, and K3s creates them again, empty. If the old card can still
-      be read, copy them from there.\
-    """
-        .formatted(
-            host.login(),
-            lost.stream()
-                .map(volume -> "  %s: %s".formatted(volume.claim(), volume.folder()))
-                .collect(Collectors.joining("\n")));
+  /** If `ls` fails, the card counts as new. That is safe: folders with files are left alone. */
+  private static boolean hasRunK3s(ReachedHost host) {
+    return host.remote()
+        .ask(QUERY_TIMEOUT, "ls -d " + PASSWORD)
+        .out()
+        .lines()
+        .anyMatch(PASSWORD::equals);
   }
 }

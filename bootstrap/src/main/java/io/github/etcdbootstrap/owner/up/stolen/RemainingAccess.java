@@ -9,6 +9,7 @@ import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.k3s.K3sNodes;
 import io.github.etcdbootstrap.owner.up.seed.UpHosts;
+import io.github.etcdbootstrap.owner.up.volumes.OwnStore;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -100,6 +101,8 @@ record RemainingAccess(UpHosts hosts, Theft theft, List<ReachedHost> members, In
   }
 
   Optional<String> volumeStore() {
+    List<String> files = OwnStore.namedFiles(hosts.seed().folder());
+    String keys = ". The Pis also had these files for it, so replace any key among them: ";
     return hosts
         .seed()
         .folder()
@@ -107,7 +110,8 @@ record RemainingAccess(UpHosts hosts, Theft theft, List<ReachedHost> members, In
         .map(
             any ->
                 "change the login for the place where K3s' volumes are copied, and write it into "
-                    + ShellWord.of(hosts.seed().folder().nameOf(Seed.VOLUME_STORE)));
+                    + ShellWord.of(hosts.seed().folder().nameOf(Seed.VOLUME_STORE))
+                    + (files.isEmpty() ? "" : keys + String.join(", ", files)));
   }
 
   Optional<String> snapshots() {

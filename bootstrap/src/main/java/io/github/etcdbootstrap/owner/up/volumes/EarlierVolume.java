@@ -1,33 +1,47 @@
 package io.github.etcdbootstrap.owner.up.volumes;
 
 import io.github.etcdbootstrap.core.host.Commands;
-import io.github.etcdbootstrap.core.host.OutputListener;
+import io.github.etcdbootstrap.core.k3s.K3sNode;
 import io.github.etcdbootstrap.core.k3s.LocalVolume;
-import io.github.etcdbootstrap.core.model.HostPath;
+import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.port.Clock;
 import io.github.etcdbootstrap.core.port.ExitCode;
+import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.core.text.ShellWord;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.seed.UpSeed;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.LocalDate;
-import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Brings a volume back to an earlier day while K3s runs. The pods that use it are deleted after
  * that: their controllers start others, which find the restored folder.
  *
+ * @param members all members, in the order of the inventory
  * @param host the node with the volume
  * @param server a server of K3s
  */
 public record EarlierVolume(
-    ReachedHost host, ReachedHost server, LocalVolume volume, Progress view, Clock clock) {
+    UpSeed seed,
+    List<Member> members,
+    ReachedHost host,
+    ReachedHost server,
+    LocalVolume volume,
+    Progress view,
+    Clock clock) {
   private static final Duration SHORT = Duration.ofMinutes(2);
 
   /** Prints the name of each pod that uses a claim, and the kind of its controller. */
@@ -42,13 +56,19 @@ public record EarlierVolume(
   /** A pod that uses the volume. */
   private record Pod(String name, boolean hasController) {}
 
+  /** A copy, with the stores and the list of the node that made it. */
+  private record Offer(NodeStores stores, CopyList list, VolumeCopy copy) {}
+
   /**
    * Restores the volume after a question, and returns the exit code.
    *
-   * @param day the day of the copy; empty for the newest one
+   * @param node the node on the host
+   * @param day the day of the copy; empty for the newest good one
+   * @param yes answers the question for the copy that was asked for, but for no other
    */
-  public int restore(Optional<LocalDate> day, boolean yes) {
-    VolumeCopy copy = choose(copies(), day);
+  public int restore(K3sNode node, Optional<LocalDate> day, boolean yes) {
+    List<Offer> offers = offers(node, day);
+    requireDisk(offers.get(0).list);
     List<Pod> pods = pods();
     Optional<Pod> alone = pods.stream().filter(pod -> !pod.hasController).findFirst();
     if (alone.isPresent()) {
@@ -59,71 +79,142 @@ public record EarlierVolume(
               "delete it, run the same command again, and then start it"));
       return ExitCode.REFUSED;
     }
-    view.say(
-        "%s: %s will be %s. What is there now is kept beside it.%s"
-            .formatted(host.login(), volume.claim(), copy.words(clock.now()), replaced(pods)));
-    if (!yes && !view.confirm("Restore it?")) {
-      view.say("Nothing was restored.");
-      return ExitCode.OK;
+    for (Offer offer : offers) {
+      Optional<String> doubt =
+          day.isPresent() && offer.copy.isComplete() ? Optional.empty() : doubt(offer, node);
+      view.say(describe(offer.copy, pods));
+      doubt.ifPresent(why -> view.say("warning: %s: %s".formatted(volume.claim(), why)));
+      if (yes && doubt.isEmpty() || view.confirm("Restore it?")) {
+        restore(offer, pods);
+        return ExitCode.OK;
+      }
     }
-    Commands.Outcome restored =
-        VolumeScript.K3S_VOLUMES.run(
-            host,
-            LostVolumes.RESTORE_TIMEOUT,
-            view.detail(host),
-            "restore",
-            copy.folder(),
-            copy.snapshot());
-    host.requireSuccess(
-        restored,
-        volume.claim() + " was not restored",
-        "fix that, then run the same command again");
-    if (!pods.isEmpty()) {
-      delete(pods);
+    if (yes) {
+      view.say(
+          new Problem(
+              "nothing was restored, since --yes does not accept this copy",
+              "answer on a terminal; or, if it is complete, ask for it by its day: --from "
+                  + offers.get(0).copy.day()));
+      return ExitCode.REFUSED;
     }
-    // A login shell may print a greeting before it.
-    restored.out().lines().reduce((greeting, last) -> last).ifPresent(view::say);
+    view.say("Nothing was restored.");
     return ExitCode.OK;
   }
 
-  private List<VolumeCopy> copies() {
-    Commands.Outcome listed =
-        VolumeScript.K3S_VOLUMES.run(
-            host,
-            LostVolumes.LIST_TIMEOUT,
-            OutputListener.NONE,
-            "list",
-            HostPath.of(volume.folder()).name());
-    host.requireSuccess(
-        listed,
-        "the copies of its volumes cannot be listed",
-        "switch on the Pis that store them, then run the same command again");
-    return VolumeCopy.readAll(listed.out()).stream().filter(VolumeCopy::isGood).toList();
+  /**
+   * Returns the best copy of each volume that the claim has had, beginning with the present one. A
+   * claim that was made again may have had its earlier volume on another node.
+   */
+  private List<Offer> offers(K3sNode node, Optional<LocalDate> day) {
+    Predicate<Offer> fits = offer -> day.map(offer.copy.day()::equals).orElse(offer.copy.isGood());
+    List<String> failures = new ArrayList<>();
+    List<Offer> all = new ArrayList<>(copiesOf(node.name(), failures));
+    for (String other : new VolumeKeys(seed.folder()).nodes().toList()) {
+      if (!other.equals(node.name()) && all.stream().noneMatch(fits)) {
+        all.addAll(copiesOf(other, failures));
+      }
+    }
+    Map<String, Offer> best = new LinkedHashMap<>();
+    all.stream()
+        .filter(fits)
+        .sorted(Comparator.comparing(offer -> !offer.copy.isOf(volume)))
+        .forEach(offer -> best.putIfAbsent(offer.copy.name(), offer));
+    if (best.isEmpty()) {
+      throw notFound(day, all, failures);
+    }
+    return List.copyOf(best.values());
   }
 
-  private VolumeCopy choose(List<VolumeCopy> copies, Optional<LocalDate> day) {
-    return copies.stream()
-        .filter(copy -> day.isEmpty() || day.get().equals(day(copy)))
-        .max(Comparator.comparing(VolumeCopy::taken))
-        .orElseThrow(
-            () ->
-                new BadInput(
-                    "there is no good copy of %s%s"
-                        .formatted(volume.claim(), day.map(date -> " from " + date).orElse("")),
-                    copies.isEmpty()
-                        ? "wait for the next night"
-                        : "choose one of these days: " + days(copies)));
+  private List<Offer> copiesOf(String node, List<String> failures) {
+    NodeStores stores = new NodeStores(seed, members, host, node, view);
+    CopyList list = stores.list();
+    if (!list.failed().isEmpty() && !failures.contains(list.failures())) {
+      failures.add(list.failures());
+      view.say("warning: %s: %s".formatted(host.login(), list.failures()));
+    }
+    return list.ranked(copy -> copy.isOf(volume.claim()) || copy.isOf(volume), clock.now()).stream()
+        .map(copy -> new Offer(stores, list, copy))
+        .toList();
   }
 
-  private static String days(List<VolumeCopy> copies) {
-    return copies.stream()
-        .map(copy -> day(copy).toString())
-        .distinct()
-        .collect(Collectors.joining(", "));
+  private RuntimeException notFound(
+      Optional<LocalDate> day, List<Offer> all, List<String> failures) {
+    String what =
+        day.map(date -> "copy of %s from %s".formatted(volume.claim(), date))
+            .orElse("good copy of " + volume.claim());
+    String days =
+        all.stream()
+            .map(offer -> offer.copy.day())
+            .distinct()
+            .sorted(Comparator.reverseOrder())
+            .map(LocalDate::toString)
+            .collect(Collectors.joining(", "));
+    String choose = "choose one of these days: " + days;
+    return failures.isEmpty()
+        ? new BadInput("there is no " + what, all.isEmpty() ? "wait for the next night" : choose)
+        : new HostFailure(
+            "the stores that answer have no " + what,
+            "switch on the others, then run the same command again"
+                + (all.isEmpty() ? "" : "; or " + choose));
   }
 
-  private static LocalDate day(VolumeCopy copy) {
-    return LocalDate.ofInstant(copy.taken(), ZoneId.systemDefault());
+  private void requireDisk(CopyList list) {
+    if (new VolumeFolders(host)
+        .lacking(List.of(volume)).stream()
+            .anyMatch(
+                gap ->
+                    (gap.isMissing() || gap.isUnmounted())
+                        && gap.mayBeOnAbsentDisk(list, clock.now()))) {
+      throw new HostFailure(
+          host.problem(
+              "%s seems to be on a disk that is not mounted: %s"
+                  .formatted(volume.claim(), volume.folder()),
+              "mount it, or create that folder on the card. Then run the same command again"));
+    }
+  }
+
+  /** Returns why a copy may not be what the owner means by the newest one. */
+  private Optional<String> doubt(Offer offer, K3sNode node) {
+    Instant now = clock.now();
+    return offer.copy.isOf(volume)
+        ? offer.list.doubt(offer.copy, offer.list.reported(node, volume, now), now)
+        : Optional.of("this is not a copy of its present volume");
+  }
+
+  private String describe(VolumeCopy copy, List<Pod> pods) {
+    return "%s: %s will be %s%s%s. What is there now is kept beside it.%s"
+        .formatted(
+            host.login(),
+            volume.claim(),
+            copy.words(clock.now()),
+            copy.isOf(volume) ? "" : ", before the claim was deleted and made again",
+            copy.caution(),
+            replaced(pods));
+  }
+
+  /** Restores a copy, or after another question an older one of the same volume. */
+  private void restore(Offer offer, List<Pod> pods) {
+    Instant now = clock.now();
+    List<VolumeCopy> older =
+        offer.list.ranked(
+            copy ->
+                copy.name().equals(offer.copy.name())
+                    && copy.isOf(offer.copy.claim())
+                    && copy.isGood()
+                    && copy.taken().isBefore(offer.copy.taken()),
+            now);
+    List<VolumeCopy> copies = Stream.concat(Stream.of(offer.copy), older.stream()).toList();
+    Optional<String> failure =
+        offer.stores.restore(volume, offer.list, copies, Optional.empty(), now);
+    if (failure.isPresent()) {
+      throw new HostFailure(
+          host.problem(
+              volume.claim() + " was not restored: " + failure.get(),
+              "fix that and run the same command again, or choose another day with --from"));
+    }
+    if (!pods.isEmpty()) {
+      delete(pods);
+    }
   }
 
   private static String replaced(List<Pod> pods) {

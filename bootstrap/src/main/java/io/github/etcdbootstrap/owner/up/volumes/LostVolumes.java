@@ -1,98 +1,121 @@
 package io.github.etcdbootstrap.owner.up.volumes;
 
-import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.host.OutputListener;
 import io.github.etcdbootstrap.core.k3s.K3sNode;
 import io.github.etcdbootstrap.core.k3s.LocalVolume;
 import io.github.etcdbootstrap.core.model.HostPath;
+import io.github.etcdbootstrap.core.model.IpAddress;
 import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.model.NodeFile;
 import io.github.etcdbootstrap.core.port.Clock;
 import io.github.etcdbootstrap.core.port.HostFailure;
+import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.core.text.ShellWord;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
+import io.github.etcdbootstrap.owner.up.volumes.VolumeFolders.Gap;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Brings back the volumes of K3s that were lost with a card, before K3s starts on the new one: it
- * would create them again, empty.
+ * Brings back the volumes that K3s lists on a host, but whose files are not there: after a new
+ * card, or after a restore of the cluster. Each gets a copy or an empty folder, before K3s starts.
  *
  * @param members all members, in the order of the inventory
+ * @param reached members that can be asked whether they store any copies, if their store is off
  */
-public record LostVolumes(UpSeed seed, List<Member> members, Progress view, Clock clock) {
+public record LostVolumes(
+    UpSeed seed, List<Member> members, Progress view, Clock clock, List<ReachedHost> reached) {
   static final Duration LIST_TIMEOUT = Duration.ofMinutes(15);
 
   /** Time for a large volume, a slow card and a slow network. */
   static final Duration RESTORE_TIMEOUT = Duration.ofHours(24);
 
-  /** The exit code of the script `k3s-volumes` if none of the places with copies answers. */
-  private static final int NO_STORE = 4;
-
   /** The answer that lets volumes begin empty. Nobody types it by mistake. */
   private static final String EMPTY = "empty";
 
+  /** The answer that puts the volumes of another disk on the card. */
+  private static final String CARD = "card";
+
+  private static final String STORED = "/var/lib/volume-store/copies/";
+
+  public LostVolumes(UpSeed seed, List<Member> members, Progress view, Clock clock) {
+    this(seed, members, view, clock, List.of());
+  }
+
+  /** Returns a copy that can ask these members. */
+  public LostVolumes asking(List<ReachedHost> hosts) {
+    return new LostVolumes(seed, members, view, clock, hosts);
+  }
+
   /**
-   * Restores these volumes on a host, and returns those that have no copy.
+   * Restores the volumes of a host whose folder is missing or empty, and no others.
    *
    * @param node the node that K3s lists for this host
-   * @throws HostFailure if a copy cannot be fetched, and the owner has not agreed to lose it
+   * @param listed the volumes of all nodes
+   * @throws HostFailure if a volume cannot be had, and the owner has not agreed to lose it
    */
-  public List<LocalVolume> restore(ReachedHost host, K3sNode node, List<LocalVolume> lost) {
-    if (lost.isEmpty() || !wasCopied(node)) {
-      return lost;
+  public void restore(ReachedHost host, K3sNode node, List<LocalVolume> listed) {
+    VolumeFolders folders = new VolumeFolders(host);
+    List<Gap> gaps =
+        folders.lacking(
+            listed.stream()
+                .filter(volume -> !volume.claim().isEmpty() && volume.folder().startsWith("/"))
+                .filter(volume -> volume.node().equals(node.name()) || volume.node().isEmpty())
+                .toList());
+    if (gaps.isEmpty()) {
+      return;
     }
+    NodeStores stores = new NodeStores(seed, members, host, node.name(), view);
+    CopyList copies = wasCopied(node) ? copies(stores, node) : CopyList.NONE;
+    Instant now = clock.now();
+    List<Gap> lost = gaps.stream().filter(gap -> isLost(gap, node, copies)).toList();
+    askAboutDisks(host, lost.stream().filter(gap -> gap.mayBeOnAbsentDisk(copies, now)).toList());
     List<LocalVolume> withoutCopy = new ArrayList<>();
     Map<LocalVolume, String> failed = new LinkedHashMap<>();
-    List<VolumeCopy> copies = List.of();
-    try {
-      copies = copies(host, node, lost);
-    } catch (HostFailure e) {
-      lost.forEach(volume -> failed.put(volume, e.problem().cause()));
-    }
-    for (LocalVolume volume : failed.isEmpty() ? lost : List.<LocalVolume>of()) {
-      Optional<VolumeCopy> copy = VolumeCopy.best(copies, nameOf(volume));
-      if (copy.isPresent()) {
-        restore(host, volume, copy.get()).ifPresent(reason -> failed.put(volume, reason));
-      } else if (hadCopy(node, volume)) {
-        failed.put(volume, "its copies are not on the Pis that answer");
+    for (LocalVolume volume : lost.stream().map(Gap::volume).toList()) {
+      List<VolumeCopy> ranked = copies.ranked(copy -> copy.isOf(volume), now);
+      Optional<Instant> reported = copies.reported(node, volume, now);
+      if (!ranked.isEmpty()) {
+        stores
+            .restore(volume, copies, ranked, copies.doubt(ranked.get(0), reported, now), now)
+            .ifPresentOrElse(why -> failed.put(volume, why), () -> offerLater(volume, ranked));
+      } else if (reported.isPresent()) {
+        failed.put(volume, copies.notFound(reported.get(), now));
+      } else if (!copies.failed().isEmpty()) {
+        failed.put(volume, "it may have a copy; " + copies.failures());
       } else {
         withoutCopy.add(volume);
       }
     }
     if (!failed.isEmpty()) {
-      beginEmpty(host, failed);
+      askToBeginEmpty(host, failed);
     }
+    folders.create(Stream.concat(withoutCopy.stream(), failed.keySet().stream()).toList());
+    tellOfEmpty(host, withoutCopy, copies);
     keys().replaceIfLost(node.name());
-    return withoutCopy;
   }
 
-  /** Restores those of these volumes whose folder is missing or empty, and no others. */
-  public void restoreMissing(ReachedHost host, K3sNode node, List<LocalVolume> all) {
-    String each =
-        "for folder; do [ \"$(ls -A \"$folder\" 2>/dev/null)\" ] || echo \"$folder\"; done";
-    String folders =
-        all.stream().map(volume -> ShellWord.of(volume.folder())).collect(Collectors.joining(" "));
-    List<String> missing =
-        host.remote()
-            .run(LIST_TIMEOUT, "sh -c %s up %s".formatted(ShellWord.of(each), folders))
-            .out()
-            .lines()
-            .toList();
-    restore(host, node, all.stream().filter(v -> missing.contains(v.folder())).toList());
-  }
-
-  private static boolean hadCopy(K3sNode node, LocalVolume volume) {
-    return node.copies().volumes().stream()
-        .anyMatch(copied -> copied.claim().equals(volume.claim()) && copied.good().isPresent());
+  /**
+   * Returns false if nothing shows that this host ever had files there: a volume may be empty, and
+   * one without a node may be in use on another host. An empty mount point shows nothing.
+   */
+  private boolean isLost(Gap gap, K3sNode node, CopyList copies) {
+    LocalVolume volume = gap.volume();
+    boolean mayBeMountPoint = volume.isByHand() && gap.mayBeOnAbsentDisk(copies, clock.now());
+    return !volume.node().isEmpty() && (gap.isMissing() || mayBeMountPoint)
+        || copies.all().stream().anyMatch(copy -> copy.isOf(volume))
+        || copies.reported(node, volume, clock.now()).isPresent();
   }
 
   /** Returns false if this node never made a copy, as far as this machine and K3s know. */
@@ -104,96 +127,150 @@ public record LostVolumes(UpSeed seed, List<Member> members, Progress view, Cloc
     return new VolumeKeys(seed.folder());
   }
 
-  private static String nameOf(LocalVolume volume) {
-    return HostPath.of(volume.folder()).name();
+  private CopyList copies(NodeStores stores, K3sNode node) {
+    view.step(stores.host().destination(), "looking for copies of its volumes");
+    try {
+      if (keys().of(node.name()).isPresent()) {
+        install(stores.host(), node);
+      }
+      CopyList listed = stores.list();
+      Map<String, String> failed = new LinkedHashMap<>(listed.failed());
+      failed.keySet().removeIf(store -> storesNothing(store, node));
+      CopyList copies = new CopyList(listed.all(), failed);
+      if (!failed.isEmpty()) {
+        view.say("warning: %s: %s".formatted(stores.host().login(), copies.failures()));
+      }
+      return copies;
+    } catch (HostFailure e) {
+      return CopyList.unknown(e.problem().cause());
+    }
   }
 
-  /** Lists the copies of these volumes. */
-  private List<VolumeCopy> copies(ReachedHost host, K3sNode node, List<LocalVolume> lost) {
-    if (keys().of(node.name()).isEmpty()) {
-      throw new HostFailure(
-          "their password is missing: " + keys().nameOf(node.name()),
-          "copy that file from your earlier laptop");
-    }
-    view.step(host.destination(), "looking for copies of its volumes");
-    VolumeSettings settings =
-        VolumeSettings.in(seed.folder())
-            .orElse(new VolumeSettings(VolumeSettings.Copies.ON, List.of()));
-    HostPath storage = HostPath.of(lost.get(0).folder()).parent();
-    List<NodeFile> files =
-        Stream.concat(
-                new VolumeFiles(seed, settings, members).toRestore(node, storage).stream(),
-                Stream.of(keys().file(host, node.name())))
-            .toList();
-    host.receive(VolumeFiles.lacking(host, files));
-    String[] list =
-        Stream.concat(Stream.of("list"), lost.stream().map(LostVolumes::nameOf))
-            .toArray(String[]::new);
-    run(host, VolumeCopies.INSTALL_TIMEOUT, OutputListener.NONE, "install");
-    OutputListener troubles =
-        new OutputListener(line -> {}, line -> view.step(host.destination(), line.strip()));
-    return VolumeCopy.readAll(run(host, LIST_TIMEOUT, troubles, list).out());
-  }
-
-  private static Commands.Outcome run(
-      ReachedHost host, Duration limit, OutputListener listener, String... arguments) {
-    Commands.Outcome ended = VolumeScript.K3S_VOLUMES.run(host, limit, listener, arguments);
-    if (!ended.succeeded()) {
-      // The output may be no more than the greeting of the login shell.
-      String reason =
-          ended.exit() == NO_STORE ? "no place with their copies answers" : ended.reason();
-      throw new HostFailure(reason, "fix that, then run the same command again");
-    }
-    return ended;
-  }
-
-  /** Restores a volume, and returns the reason if that fails. */
-  private Optional<String> restore(ReachedHost host, LocalVolume volume, VolumeCopy copy) {
-    view.step(host.destination(), "restoring " + volume.claim());
-    Commands.Outcome ended =
-        VolumeScript.K3S_VOLUMES.run(
-            host, RESTORE_TIMEOUT, view.detail(host), "restore", copy.folder(), copy.snapshot());
-    if (!ended.succeeded()) {
-      return Optional.of(ended.reason());
-    }
-    view.say(
-        "%s: %s is restored %s".formatted(host.login(), volume.claim(), copy.words(clock.now())));
-    return Optional.empty();
+  /** Returns true if a member has no folder for the node's copies, such as on a new card. */
+  private boolean storesNothing(String store, K3sNode node) {
+    String test = "test -e " + ShellWord.of(STORED + node.name());
+    return reached.stream()
+        .filter(host -> host.address().map(IpAddress::value).equals(Optional.of(store)))
+        .anyMatch(host -> host.question("its store", test).exitCode(host.remote()) == 1);
   }
 
   /**
-   * Creates empty folders for these volumes if the owner agrees. So the next run does not ask again
-   * if K3s cannot be installed in this one.
-   *
-   * @param failed the volumes, each with the reason why it is not restored
+   * Brings the programs that restore copies. A card that has settings and a password keeps them.
    */
-  private void beginEmpty(ReachedHost host, Map<LocalVolume, String> failed) {
-    String volumes =
-        failed.entrySet().stream()
-            .map(volume -> "  %s: %s".formatted(volume.getKey().claim(), volume.getValue()))
-            .collect(Collectors.joining("\n"));
+  private void install(ReachedHost host, K3sNode node) {
+    VolumeSettings settings =
+        VolumeSettings.in(seed.folder())
+            .orElse(new VolumeSettings(VolumeSettings.Copies.ON, List.of()));
+    List<NodeFile> files =
+        new ArrayList<>(
+            new VolumeFiles(seed, settings, members)
+                .toRestore(node, K3sNode.storage(List.of(node))));
+    boolean isSetUp = VolumeScript.K3S_VOLUMES.isSetUpOn(host);
+    if (isSetUp) {
+      files.removeIf(file -> file.path().name().equals("settings"));
+    } else {
+      files.add(keys().file(host, node.name()));
+    }
+    host.receive(VolumeFiles.lacking(host, files));
+    host.requireSuccess(
+        VolumeScript.K3S_VOLUMES.run(
+            host, VolumeCopies.INSTALL_TIMEOUT, OutputListener.NONE, "install"),
+        "restic cannot be installed",
+        "fix that, then run the same command again");
+  }
+
+  /** Names the volumes of disks that are not mounted, and goes on only if the owner says so. */
+  private void askAboutDisks(ReachedHost host, List<Gap> gaps) {
+    if (!gaps.isEmpty()) {
+      requireAnswer(
+          "%s: these volumes seem to be on another disk, which is not mounted:\n%s"
+              .formatted(host.login(), table(gaps.stream().map(Gap::volume), LocalVolume::folder)),
+          "If there is no such disk any more, they can go on the card. For that, type",
+          CARD,
+          host.problem(
+              "K3s was not started, because a disk with its volumes is not mounted",
+              "mount it there, and add it to /etc/fstab. Then run the same command again. On a"
+                  + " terminal it asks whether the volumes may go on the card"));
+    }
+  }
+
+  private void askToBeginEmpty(ReachedHost host, Map<LocalVolume, String> failed) {
+    requireAnswer(
+        "%s: K3s does not start there yet, because these volumes were not restored:\n%s"
+            .formatted(host.login(), table(failed.keySet().stream(), failed::get)),
+        "To let them begin empty and give up what they contained, type",
+        EMPTY,
+        host.problem(
+            "K3s was not started, because it would begin with empty volumes",
+            "switch on the Pis or the NAS with their copies, or fix what is named above. Then run"
+                + " the same command again. On a terminal it offers older copies, and asks whether"
+                + " the volumes may begin empty"));
+  }
+
+  private void requireAnswer(String situation, String question, String word, Problem otherwise) {
     // Several agents may have new cards.
     synchronized (LostVolumes.class) {
-      view.say(
-          "%s: K3s does not start there yet, because these volumes were not restored:\n%s"
-              .formatted(host.login(), volumes));
-      String typed =
-          view.ask(
-              "To let them begin empty and give up what they contained, type %s:".formatted(EMPTY));
-      if (!typed.strip().equals(EMPTY)) {
-        throw new HostFailure(
-            host.login() + ": K3s was not started, because it would begin with empty volumes",
-            "switch on the Pis or the NAS with their copies, then run the same command again. On a terminal"
-                + " it asks whether the volumes may begin empty");
+      view.say(situation);
+      if (!view.ask(question + " " + word + ":").strip().equals(word)) {
+        throw new HostFailure(otherwise);
       }
     }
-    String folders =
-        failed.keySet().stream()
-            .map(volume -> ShellWord.of(volume.folder()))
-            .collect(Collectors.joining(" "));
-    host.requireSuccess(
-        host.remote().run(LIST_TIMEOUT, "mkdir -p -m 777 " + folders),
-        "the folders of its volumes cannot be created",
-        "fix that there, then run the same command again");
+  }
+
+  private static String table(Stream<LocalVolume> volumes, Function<LocalVolume, String> text) {
+    return volumes
+        .map(volume -> "  %s: %s".formatted(volume.claim(), text.apply(volume)))
+        .collect(Collectors.joining("\n"));
+  }
+
+  private void tellOfEmpty(ReachedHost host, List<LocalVolume> volumes, CopyList copies) {
+    if (volumes.isEmpty()) {
+      return;
+    }
+    view.say(
+        """
+        warning: %s: these volumes of K3s have no copy, and begin empty:
+        %s
+          If an old card with them can still be read, copy them from there.\
+        """
+            .formatted(host.login(), table(volumes.stream(), LocalVolume::folder)));
+    for (LocalVolume volume : volumes) {
+      copies.ranked(copy -> copy.isOf(volume.claim()), clock.now()).stream()
+          .findFirst()
+          .ifPresent(
+              copy ->
+                  offer(volume, copy, "was deleted and made again. Its earlier volume has a copy"));
+    }
+  }
+
+  /** Offers a copy with a later date than the best one: it is unfrozen, or its date is wrong. */
+  private void offerLater(LocalVolume volume, List<VolumeCopy> ranked) {
+    ranked.stream()
+        .filter(copy -> copy.isComplete() && copy.day().isAfter(ranked.get(0).day()))
+        .max(Comparator.comparing(VolumeCopy::taken))
+        .ifPresent(
+            copy ->
+                offer(
+                    volume,
+                    copy,
+                    copy.isGood()
+                        ? "also has a copy that is dated in the future"
+                        : "also has a later copy, during which its application wrote"));
+  }
+
+  private void offer(LocalVolume volume, VolumeCopy copy, String what) {
+    view.say(
+        "%1$s %2$s. To restore that, run `up` with: --restore-volume %1$s --from %3$s"
+            .formatted(volume.claim(), what, copy.day()));
+  }
+
+  /** Names the folders on a host that K3s no longer knows, as after a restore of older data. */
+  public void tellOfUnlisted(ReachedHost host, HostPath storage, List<LocalVolume> listed) {
+    List<String> folders = new VolumeFolders(host).unlisted(storage, listed);
+    if (!folders.isEmpty()) {
+      view.say(
+          "warning: %s: K3s no longer knows these volumes. Their files stay until you delete them:\n  %s"
+              .formatted(host.login(), String.join("\n  ", folders)));
+    }
   }
 }

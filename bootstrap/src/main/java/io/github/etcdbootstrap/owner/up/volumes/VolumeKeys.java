@@ -86,7 +86,7 @@ record VolumeKeys(OwnersFolder seed) {
     nodes().forEach(node -> replace(node, lost));
   }
 
-  private Stream<String> nodes() {
+  Stream<String> nodes() {
     return folder().names().stream().filter(name -> !name.contains("_"));
   }
 

@@ -59,10 +59,19 @@ enum VolumeScript {
 
   Commands.Outcome run(
       ReachedHost host, Duration limit, OutputListener listener, String... arguments) {
+    return run(host, limit, CommandInput.NONE, listener, List.of(arguments));
+  }
+
+  Commands.Outcome run(
+      ReachedHost host,
+      Duration limit,
+      CommandInput input,
+      OutputListener listener,
+      List<String> arguments) {
     String line =
-        Stream.concat(Stream.of(path(files.get(0)).value()), Stream.of(arguments))
+        Stream.concat(Stream.of(path(files.get(0)).value()), arguments.stream())
             .map(ShellWord::of)
             .collect(Collectors.joining(" "));
-    return host.remote().run(limit, CommandInput.NONE, listener, line);
+    return host.remote().run(limit, input, listener, line);
   }
 }

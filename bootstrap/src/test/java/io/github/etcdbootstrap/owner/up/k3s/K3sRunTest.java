@@ -176,6 +176,8 @@ class K3sRunTest {
     String volume = Files.readString(Path.of("src/test/resources/k3s/volume")).strip();
     String json = "{\"kvs\":[{\"key\":\"eA==\",\"value\":\"%s\"}],\"count\":1}";
     hosts.get(2).says.put("persistentvolumes", json.formatted(volume));
+    String folder = "/var/lib/rancher/k3s/storage/pvc-6f1f4b0e-1111-4222-8333-444455556666";
+    hosts.get(2).says.put("empty", "missing card " + folder + "_home_photos");
     String node = Files.readString(Path.of("src/test/resources/k3s/node")).strip();
     hosts.get(0).says.put("minions", json.formatted(node));
     nodes = K3sNodes.of(hosts.get(0).reached());

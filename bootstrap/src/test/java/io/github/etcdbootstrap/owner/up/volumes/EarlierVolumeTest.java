@@ -3,76 +3,134 @@ package io.github.etcdbootstrap.owner.up.volumes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.etcdbootstrap.core.k3s.K3sNode;
 import io.github.etcdbootstrap.core.k3s.LocalVolume;
 import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.member.plan.ExampleCluster;
 import io.github.etcdbootstrap.member.plan.FakeClock;
 import io.github.etcdbootstrap.owner.up.FakeRemote;
 import io.github.etcdbootstrap.owner.up.RecordedProgress;
+import io.github.etcdbootstrap.owner.up.seed.UpSeed;
+import java.nio.file.Path;
 import java.time.LocalDate;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests how one volume goes back to an earlier day. */
+/** Tests how one volume goes back to an earlier day. Today is 23 November. */
 class EarlierVolumeTest {
-  private static final String FOLDER = "pvc-1_home_photos";
-  private static final Optional<LocalDate> SECOND = Optional.of(LocalDate.of(2026, 1, 2));
+  private static final LocalVolume PHOTOS = FakeStores.volume("1", "photos");
+  private static final String RESTORED = "restore " + PHOTOS.folder() + " from 192.168.7.11=day";
 
-  private final List<String> done = new ArrayList<>();
-  private final FakeRemote server = new FakeRemote(1, done);
-  private final FakeRemote host = new FakeRemote(3, done);
+  @TempDir private Path folder;
+  private final FakeStores host = new FakeStores();
+  private final FakeRemote server = new FakeRemote(1, host.done);
   private final RecordedProgress view = new RecordedProgress();
+  private K3sNode node = FakeStores.reporting(21);
+  private UpSeed seed;
 
   @BeforeEach
   void threeCopies() {
-    String line = FOLDER + "\t2026-01-0%dT12:10:00Z\t%s\t5000\tid-%1$d\t192.168.7.11\n";
-    host.says.put(
-        "k3s-volumes list " + FOLDER,
-        line.formatted(3, "unfrozen") + line.formatted(2, "good") + line.formatted(1, "good"));
+    seed = FakeStores.seed(folder, "x-k3s-m-2", "x-k3s-m-3");
+    host.copy(PHOTOS, 22, "unfrozen");
+    host.copy(PHOTOS, 21, "good");
+    host.copy(PHOTOS, 20, "good");
     server.says.put("pods", "pod gallery-x ReplicaSet\n");
   }
 
-  private int restore(Optional<LocalDate> day) {
-    LocalVolume volume =
-        new LocalVolume("x-k3s-m-3", "home/photos", "/var/lib/rancher/k3s/storage/" + FOLDER);
-    return new EarlierVolume(host.reached(), server.reached(), volume, view, new FakeClock())
-        .restore(day, false);
+  /** Restores the copy of a day in November, or the newest one for 0. */
+  private int restore(int day, boolean yes) {
+    return new EarlierVolume(
+            seed,
+            ExampleCluster.spec().members(),
+            host.reached(),
+            server.reached(),
+            PHOTOS,
+            view,
+            new FakeClock())
+        .restore(
+            node,
+            Optional.of(day).filter(any -> day > 0).map(any -> LocalDate.of(2026, 11, day)),
+            yes);
   }
 
-  @Test
-  void restoresTheCopyOfADayAndThenReplacesThePods() {
-    view.yes = true;
-    assertThat(restore(Optional.of(LocalDate.of(2026, 1, 1)))).isZero();
-    assertThat(done)
-        .endsWith(
-            "x-k3s-m-3 k3s-volumes restore " + FOLDER + " id-1", "x-k3s-m-1 delete pod gallery-x");
+  @ParameterizedTest
+  @CsvSource({"0, 21", "20, 20", "22, 22"})
+  void restoresTheCopyOfADayAndThenReplacesThePods(int asked, int taken) {
+    assertThat(restore(asked, true)).isZero();
+    assertThat(host.done).endsWith(RESTORED + taken, "x-k3s-m-1 delete pod gallery-x");
   }
 
   @Test
   void changesNothingAfterANo() {
-    assertThat(restore(SECOND)).isZero();
-    assertThat(done).noneMatch(line -> line.contains("restore") || line.contains("delete"));
-    assertThat(view.said)
-        .anyMatch(said -> said.contains("as it was on 2 January") && said.endsWith("gallery-x"));
+    assertThat(restore(22, false)).isZero();
+    assertThat(host.done).isEmpty();
+    assertThat(view.said.get(0)).contains("on 22 November", "check its data").endsWith("gallery-x");
   }
 
   /** Nobody would start it again. */
   @Test
   void refusesAPodWithoutAController() {
     server.says.put("pods", "pod by-hand \n");
-    view.yes = true;
-    assertThat(restore(SECOND)).isEqualTo(ExitCode.REFUSED);
-    assertThat(done).noneMatch(line -> line.contains("restore") || line.contains("delete"));
+    assertThat(restore(21, true)).isEqualTo(ExitCode.REFUSED);
+    assertThat(host.done).isEmpty();
   }
 
   @Test
-  void namesTheDaysThatHaveAGoodCopy() {
-    assertThatThrownBy(() -> restore(Optional.of(LocalDate.of(2026, 1, 3))))
+  void namesTheDaysThatHaveACopy() {
+    assertThatThrownBy(() -> restore(3, true))
         .isInstanceOf(BadInput.class)
-        .hasMessageContaining("no good copy of home/photos from 2026-01-03")
-        .hasMessageEndingWith("choose one of these days: 2026-01-02, 2026-01-01");
+        .hasMessageEndingWith("choose one of these days: 2026-11-22, 2026-11-21, 2026-11-20");
+    host.switchOff(FakeStores.SECOND);
+    assertThatThrownBy(() -> restore(3, true)).hasMessageContaining("the stores that answer");
+  }
+
+  @Test
+  void yesDoesNotAcceptAnOlderCopy() {
+    node = FakeStores.reporting(22);
+    assertThat(restore(0, true)).isEqualTo(ExitCode.REFUSED);
+    host.damaged.add("day21");
+    assertThatThrownBy(() -> restore(21, true)).hasMessageContaining("another copy, of 2026-11-20");
+    assertThat(host.done).isEmpty();
+    view.yes = true;
+    restore(21, true);
+    assertThat(host.changes()).containsExactly(RESTORED + 20);
+  }
+
+  @Test
+  void offersTheEarlierVolumeOfAClaimAlsoFromAnotherNode() {
+    host.lists.clear();
+    host.copy(new LocalVolume("x-k3s-m-2", "home/photos", "/s/pvc-0_home_photos"), 19, "good");
+    assertThat(restore(0, true)).isEqualTo(ExitCode.REFUSED);
+    assertThat(view.said.get(0)).contains("before the claim was deleted and made again");
+    assertThat(restore(19, true)).isZero();
+    assertThat(host.changes()).containsExactly(RESTORED + 19);
+  }
+
+  @Test
+  void listsEachCopyOnceAndNamesStoresThatAreOff() {
+    host.remote.look.add("sum %s  /etc/periodic/hourly/k3s-volumes".formatted("0".repeat(64)));
+    host.copy(PHOTOS, 21, "good", "elsewhere", "/");
+    host.copy(FakeStores.volume("2", "notes"), 21, "good");
+    host.switchOff(FakeStores.SECOND);
+    VolumeList list =
+        VolumeList.of(
+            seed,
+            ExampleCluster.spec().members(),
+            List.of(host.reached()),
+            Optional.of("home/photos"),
+            view);
+    assertThat(list.table().lines().filter(line -> line.contains("home/")))
+        .hasSize(3)
+        .element(1)
+        .asString()
+        .contains("2026-11-21", "good", "192.168.7.11, elsewhere");
+    assertThat(list.failures())
+        .containsExactly("x-k3s-m-3: no copies from 192.168.7.12: it does not answer");
   }
 }

@@ -5,158 +5,196 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.etcdbootstrap.core.k3s.K3sNode;
 import io.github.etcdbootstrap.core.k3s.LocalVolume;
-import io.github.etcdbootstrap.core.k3s.VolumeReport;
-import io.github.etcdbootstrap.core.model.Content;
-import io.github.etcdbootstrap.core.port.Folder;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.member.plan.ExampleCluster;
 import io.github.etcdbootstrap.member.plan.FakeClock;
 import io.github.etcdbootstrap.owner.up.FakeRemote;
 import io.github.etcdbootstrap.owner.up.RecordedProgress;
+import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
-import io.github.etcdbootstrap.owner.up.volumes.VolumeSettings.Copies;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests what happens to the volumes of a card that died. */
+/** Tests what happens to the volumes of a card that died. Today is 23 November. */
 class LostVolumesTest {
-  private static final K3sNode NODE = VolumesBuilder.node("x-k3s-m-3", "server");
-  private static final LocalVolume PHOTOS = volume("photos");
-  private static final LocalVolume NOTES = volume("notes");
-  private static final String LIST = "k3s-volumes list pvc-1_home_photos pvc-1_home_notes";
-  private static final String RESTORE = "k3s-volumes restore pvc-1_home_photos ";
+  private static final LocalVolume PHOTOS = FakeStores.volume("1", "photos");
+  private static final LocalVolume ON_SSD =
+      new LocalVolume("x-k3s-m-3", "home/films", "/mnt/ssd/pvc-2_home_films");
 
   @TempDir private Path folder;
-  private final List<String> done = new ArrayList<>();
-  private final FakeRemote host = new FakeRemote(3, done);
+  private final FakeStores host = new FakeStores();
   private final RecordedProgress view = new RecordedProgress();
+  private K3sNode node = VolumesBuilder.node("x-k3s-m-3", "server");
+  private List<ReachedHost> reached = List.of();
   private UpSeed seed;
 
-  private static LocalVolume volume(String name) {
-    return new LocalVolume(
-        "x-k3s-m-3", "home/" + name, "/var/lib/rancher/k3s/storage/pvc-1_home_" + name);
-  }
-
   @BeforeEach
-  void copyVolumes() {
-    seed = VolumesBuilder.seed(folder, Copies.ON);
-    OwnersFolder keys = OwnersFolder.at(folder.resolve("volume-keys").toString());
-    keys.make(Folder.Access.OWNER_ALONE);
-    keys.replace("x-k3s-m-3", Content.of("secret\n"), Folder.Access.OWNER_ALONE);
+  void aSeed() {
+    seed = FakeStores.seed(folder, "x-k3s-m-3");
   }
 
-  private List<LocalVolume> restore() {
-    return new LostVolumes(seed, ExampleCluster.spec().members(), view, new FakeClock())
-        .restore(host.reached(), NODE, List.of(PHOTOS, NOTES));
+  private void restore(LocalVolume... volumes) {
+    Stream.of(volumes).forEach(volume -> host.gaps.putIfAbsent(volume.folder(), "missing card"));
+    new LostVolumes(seed, ExampleCluster.spec().members(), view, new FakeClock(), reached)
+        .restore(host.reached(), node, List.of(volumes));
   }
 
-  private static String copy(LocalVolume volume, String day, String kind) {
-    String name = volume.folder().replaceFirst(".*/", "");
-    return "%s\t2026-01-%sT02:10:00Z\t%s\t5000\tid-%s\t192.168.7.11\n"
-        .formatted(name, day, kind, day);
+  private void refuses(String said, LocalVolume volume) {
+    assertThatThrownBy(() -> restore(volume)).hasMessageContaining("K3s was not started");
+    assertThat(said()).contains(said);
+    assertThat(host.changes()).isEmpty();
+  }
+
+  private String said() {
+    return String.join("\n", view.said);
+  }
+
+  private static String restored(LocalVolume volume, int day) {
+    return "restore %s from 192.168.7.11=day%d".formatted(volume.folder(), day);
   }
 
   @Test
-  void restoresTheNewestGoodCopyAndReturnsVolumesWithoutAny() {
-    host.says.put(
-        LIST,
-        "Welcome!\n"
-            + copy(PHOTOS, "03", "unfrozen")
-            + copy(PHOTOS, "02", "good")
-            + copy(PHOTOS, "01", "good"));
+  void eachVolumeGetsItsNewestGoodCopyInItsOwnFolder() {
+    host.copy(PHOTOS, 22, "unfrozen");
+    host.copy(PHOTOS, 21, "good");
+    host.copy(PHOTOS, 21, "good", FakeStores.SECOND, "/");
+    host.copy(PHOTOS, 20, "good");
+    host.copy(ON_SSD, 22, "good");
+    restore(ON_SSD, PHOTOS);
+    assertThat(host.changes())
+        .containsExactly(restored(ON_SSD, 22), restored(PHOTOS, 21) + " 192.168.7.12=day21");
+    assertThat(said())
+        .contains("home/photos is restored as it was on 21 November", " ago, from 192.168.7.11")
+        .contains("--restore-volume home/photos --from 2026-11-22");
+  }
 
-    assertThat(restore()).containsExactly(NOTES);
-
-    assertThat(done)
-        .containsSubsequence(
-            "x-k3s-m-3 take", "x-k3s-m-3 k3s-volumes install", "x-k3s-m-3 " + RESTORE + "id-02");
-    assertThat(view.said)
-        .anyMatch(said -> said.contains("home/photos is restored as it was on 2 January"));
-    assertThat(host.given.get(0)).contains("secret", "store 192.168.7.11", "store 192.168.7.12");
+  @Test
+  void aVolumeIsNotCalledRestoredUnlessItsFolderHasFiles() {
+    host.copy(PHOTOS, 22, "good");
+    host.restoresInPlace = false;
+    assertThatThrownBy(() -> restore(PHOTOS)).isInstanceOf(HostFailure.class);
+    assertThat(said()).contains("its files are not in").doesNotContain("is restored");
   }
 
   @Test
   void anUnfrozenCopyIsBetterThanNoneAndIsNamed() {
-    host.says.put(LIST, copy(PHOTOS, "03", "unfrozen"));
-    restore();
-    assertThat(view.said).anyMatch(said -> said.endsWith("so check its data"));
+    host.copy(PHOTOS, 22, "unfrozen");
+    restore(PHOTOS);
+    assertThat(said()).endsWith("so check its data");
   }
 
   @Test
-  void aVolumeBeginsEmptyOnlyIfTheOwnerHasTypedThat() {
-    host.exits.put(LIST, 4);
+  void anIncompleteCopyNeedsConsent() {
+    host.copy(PHOTOS, 22, "incomplete");
+    refuses("Some of its files were lost", PHOTOS);
+  }
+
+  @Test
+  void aDateInTheFutureDoesNotMakeACopyTheNewest() {
+    node = FakeStores.reporting(30);
+    host.copy(PHOTOS, 30, "good");
+    host.copy(PHOTOS, 22, "good");
+    restore(PHOTOS);
+    assertThat(host.changes()).containsExactly(restored(PHOTOS, 22));
+    assertThat(said()).contains("dated in the future");
+  }
+
+  @Test
+  void anOlderCopyNeedsConsentIfTheNewestIsDamaged() {
+    host.copy(PHOTOS, 22, "good");
+    host.copy(PHOTOS, 21, "good");
+    host.damaged.add("day22");
+    refuses("it is damaged. There is another copy, of 2026-11-21", PHOTOS);
     view.yes = true;
-    assertThatThrownBy(this::restore)
-        .isInstanceOf(HostFailure.class)
-        .hasMessageContaining("K3s was not started");
-    assertThat(done).noneMatch(line -> line.contains("mkdir"));
-
-    view.typed = "empty";
-    assertThat(restore()).isEmpty();
-    assertThat(done).endsWith("x-k3s-m-3 mkdir");
+    restore(PHOTOS);
+    assertThat(host.changes()).containsExactly(restored(PHOTOS, 21));
   }
 
   @Test
-  void oneFailureDoesNotKeepOthersFromBeingRestored() {
-    host.says.put(LIST, copy(PHOTOS, "02", "good") + copy(NOTES, "01", "good"));
-    host.exits.put(RESTORE + "id-02", 1);
-    assertThatThrownBy(this::restore).isInstanceOf(HostFailure.class);
-    assertThat(view.said)
-        .anyMatch(said -> said.contains("home/notes is restored"))
-        .anyMatch(said -> said.contains("were not restored:\n  home/photos: "));
+  void anOlderCopyNeedsConsentIfANewerOneWasReported() {
+    node = FakeStores.reporting(22);
+    refuses("its copy of 22 November", PHOTOS);
+    host.copy(PHOTOS, 21, "good");
+    refuses("Take that copy?", PHOTOS);
+  }
+
+  @Test
+  void noCopyIsNeverConcludedWhileAStoreIsOff() {
+    host.switchOff(FakeStores.SECOND);
+    view.yes = true;
+    refuses("it may have a copy; no copies from 192.168.7.12", PHOTOS);
+    view.typed = "empty";
+    restore(PHOTOS);
+    assertThat(host.changes()).containsExactly("create " + PHOTOS.folder());
+  }
+
+  @Test
+  void anOldCopyNeedsConsentWhileAStoreIsOff() {
+    host.switchOff(FakeStores.SECOND);
+    host.copy(PHOTOS, 2, "good");
+    refuses("there may be a newer copy", PHOTOS);
+  }
+
+  @Test
+  void aMemberWithoutAnyCopiesNeedsNoStore() {
+    host.switchOff(FakeStores.SECOND);
+    FakeRemote member = new FakeRemote(2);
+    reached = List.of(member.reached());
+    refuses("it may have a copy", PHOTOS);
+    member.exits.put("test", 1);
+    restore(PHOTOS);
+    assertThat(host.changes()).containsExactly("create " + PHOTOS.folder());
+  }
+
+  @Test
+  void theCopiesOfAClaimThatWasMadeAgainAreOnlyOffered() {
+    node = FakeStores.reporting(22);
+    host.copy(FakeStores.volume("0", "photos"), 22, "good");
+    view.yes = true;
+    restore(PHOTOS);
+    assertThat(host.changes()).containsExactly("create " + PHOTOS.folder());
+    assertThat(said()).contains("made again", "--restore-volume home/photos --from 2026-11-22");
   }
 
   /** Copies were never turned on, or the mirror lacked a program. */
   @Test
-  void looksForNoCopiesIfThereNeverWereAny() {
+  void aVolumeThatWasNeverCopiedGetsAnEmptyFolder() {
     OwnersFolder.at(folder.resolve("volume-keys").toString()).remove("x-k3s-m-3");
-    assertThat(restore()).containsExactly(PHOTOS, NOTES);
-    assertThat(done).isEmpty();
+    restore(PHOTOS);
+    assertThat(host.done).containsExactly("create " + PHOTOS.folder());
   }
 
-  /** K3s has heard of a copy, but the Pis that answer do not have it. */
   @Test
-  void aCopyThatIsNotFoundIsNotTakenForNone() {
-    VolumeReport report =
-        VolumeReport.read(
-            "{\"volumes\":[{\"claim\":\"home/photos\",\"good\":\"2026-01-02T02:10:00Z\"}]}");
-    K3sNode copied = new K3sNode("x-k3s-m-3", "", Optional.empty(), List.of(), true, report);
-    assertThatThrownBy(
-            () ->
-                new LostVolumes(seed, ExampleCluster.spec().members(), view, new FakeClock())
-                    .restore(host.reached(), copied, List.of(PHOTOS)))
-        .isInstanceOf(HostFailure.class);
+  void aVolumeOfAnotherDiskWaitsForIt() {
+    refuses("home/films: /mnt/ssd/pvc-2_home_films", ON_SSD);
+    host.copy(PHOTOS, 22, "good", FakeStores.FIRST, "/var/lib/rancher");
+    refuses("home/photos: " + PHOTOS.folder(), PHOTOS);
+    view.typed = "card";
+    host.gaps.put(ON_SSD.folder(), "missing disk");
+    restore(PHOTOS, ON_SSD);
+    assertThat(host.changes()).containsExactly(restored(PHOTOS, 22), "create " + ON_SSD.folder());
+  }
+
+  @Test
+  void aHandMadeVolumeWithoutANodeComesBackWhereItWasCopied() {
+    LocalVolume here = new LocalVolume("", "home/wiki", "/srv/wiki/data", true);
+    host.copy(new LocalVolume("x-k3s-m-3", here.claim(), here.folder()), 22, "good");
+    restore(here, new LocalVolume("", "home/blog", "/srv/blog/data", true));
+    assertThat(host.changes()).containsExactly(restored(here, 22));
   }
 
   @Test
   void aStolenPiGetsAnotherPasswordOnceItsVolumesAreRestored() {
     VolumeCopies.replacePasswords(seed.folder(), Optional.of("x-k3s-m-3"));
-    host.says.put(LIST, copy(PHOTOS, "02", "good"));
-
-    restore();
-
-    assertThat(host.given.get(0)).contains("secret");
+    host.copy(PHOTOS, 22, "good");
+    restore(PHOTOS);
     assertThat(folder.resolve("volume-keys/x-k3s-m-3_stolen")).hasContent("secret");
     assertThat(folder.resolve("volume-keys/x-k3s-m-3")).content().doesNotContain("secret");
-  }
-
-  /** After `up --restore`, K3s lists volumes that were deleted since the backup. */
-  @Test
-  void restoresOnlyFoldersThatAreMissingOrEmpty() {
-    host.says.put("empty", PHOTOS.folder() + "\n");
-    host.says.put("k3s-volumes list pvc-1_home_photos", copy(PHOTOS, "02", "good"));
-
-    new LostVolumes(seed, ExampleCluster.spec().members(), view, new FakeClock())
-        .restoreMissing(host.reached(), NODE, List.of(PHOTOS, NOTES));
-
-    assertThat(done)
-        .contains("x-k3s-m-3 " + RESTORE + "id-02")
-        .noneMatch(line -> line.contains("notes"));
   }
 }

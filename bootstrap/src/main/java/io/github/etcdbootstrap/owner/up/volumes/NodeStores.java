@@ -1,0 +1,143 @@
+package io.github.etcdbootstrap.owner.up.volumes;
+
+import io.github.etcdbootstrap.core.host.Commands;
+import io.github.etcdbootstrap.core.host.OutputListener;
+import io.github.etcdbootstrap.core.k3s.LocalVolume;
+import io.github.etcdbootstrap.core.model.Content;
+import io.github.etcdbootstrap.core.model.Member;
+import io.github.etcdbootstrap.core.port.HostFailure;
+import io.github.etcdbootstrap.core.text.SafeText;
+import io.github.etcdbootstrap.owner.up.host.Progress;
+import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.seed.UpSeed;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The stores with the copies of one node, as a host reaches them. Any member may have copies, since
+ * the inventory may have changed.
+ *
+ * @param host runs restic. It gets the node's password for the time of a command
+ * @param node the name of the node that made the copies
+ */
+record NodeStores(UpSeed seed, List<Member> members, ReachedHost host, String node, Progress view) {
+  private static final String FAILED = "failed ";
+  private static final String RESTORED = "restored from ";
+  private static final int LONGEST_REASON = 400;
+
+  /**
+   * Lists all copies of the node.
+   *
+   * @throws HostFailure if the host cannot ask the stores
+   */
+  CopyList list() {
+    Commands.Outcome listed =
+        run(LostVolumes.LIST_TIMEOUT, OutputListener.NONE, "", Stream.of("list", "--for-up"));
+    if (listed.out().lines().noneMatch("end ."::equals)) {
+      throw new HostFailure(
+          host.problem(
+              "the copies cannot be listed: " + SafeText.text(listed.reason(), LONGEST_REASON),
+              "fix that, then run the same command again"));
+    }
+    Map<String, String> failed = new LinkedHashMap<>();
+    listed
+        .out()
+        .lines()
+        .filter(line -> line.startsWith(FAILED) && line.contains("\t"))
+        .map(line -> line.substring(FAILED.length()).split("\t", 2))
+        .forEach(fields -> failed.put(fields[0], SafeText.text(fields[1], LONGEST_REASON)));
+    return new CopyList(VolumeCopy.readAll(listed.out()), failed);
+  }
+
+  /**
+   * Restores the first of these copies that can be read, and says which one that was. Any but the
+   * first needs the owner's consent, which `--yes` does not give.
+   *
+   * @param doubt why the first one needs it too
+   * @return the reason if the volume is not restored
+   */
+  Optional<String> restore(
+      LocalVolume volume,
+      CopyList list,
+      List<VolumeCopy> copies,
+      Optional<String> doubt,
+      Instant now) {
+    Optional<String> reason = doubt;
+    for (VolumeCopy copy : copies) {
+      if (reason.isPresent() && !isAccepted(volume, copy, reason.get(), now)) {
+        return Optional.of(reason.get() + ". There is another copy, of " + copy.day());
+      }
+      reason = restore(volume, list.sources(copy), now);
+      if (reason.isEmpty()) {
+        break;
+      }
+    }
+    return reason;
+  }
+
+  private boolean isAccepted(LocalVolume volume, VolumeCopy copy, String reason, Instant now) {
+    // Several agents may have new cards.
+    synchronized (LostVolumes.class) {
+      view.say("%s: %s: %s".formatted(host.login(), volume.claim(), reason));
+      return view.confirm(
+          "It can be restored %s%s. Take that copy?".formatted(copy.words(now), copy.caution()));
+    }
+  }
+
+  private Optional<String> restore(LocalVolume volume, List<VolumeCopy> sources, Instant now) {
+    VolumeCopy copy = sources.get(0);
+    view.step(host.destination(), "restoring " + volume.claim());
+    Commands.Outcome ended =
+        run(
+            LostVolumes.RESTORE_TIMEOUT,
+            view.detail(host),
+            "folder " + volume.folder() + "\n",
+            Stream.concat(
+                Stream.of("restore", "--for-up", copy.name()),
+                sources.stream().map(source -> source.store() + "=" + source.snapshot())));
+    if (!ended.succeeded()) {
+      return Optional.of(SafeText.text(ended.reason(), LONGEST_REASON));
+    } else if (new VolumeFolders(host)
+        .lacking(List.of(volume)).stream().anyMatch(gap -> gap.isMissing() || copy.bytes() > 0)) {
+      return Optional.of("its files are not in " + volume.folder() + " after the restore");
+    }
+    String prefix = host.login() + ": " + volume.claim();
+    ended.err().lines().forEach(line -> view.say("warning: %s: %s".formatted(prefix, line)));
+    String store = lines(ended, RESTORED).findFirst().orElse("").replace(RESTORED, "");
+    view.say(
+        "%s is restored %s, from %s%s".formatted(prefix, copy.words(now), store, copy.caution()));
+    lines(ended, "what was there").forEach(line -> view.say(prefix + ": " + line));
+    return Optional.empty();
+  }
+
+  private static Stream<String> lines(Commands.Outcome ended, String beginning) {
+    return ended.out().lines().filter(line -> line.startsWith(beginning));
+  }
+
+  private Commands.Outcome run(
+      Duration limit, OutputListener listener, String more, Stream<String> arguments) {
+    VolumeKeys keys = new VolumeKeys(seed.folder());
+    String password =
+        keys.of(node)
+            .orElseThrow(
+                () ->
+                    new HostFailure(
+                        "the password of the copies is missing: " + keys.nameOf(node),
+                        "copy that file from your earlier laptop"));
+    String stores =
+        members.stream()
+            .filter(member -> !member.name().value().equalsIgnoreCase(node))
+            .map(member -> "store " + member.address() + "\n")
+            .collect(Collectors.joining());
+    Content settings =
+        Content.of("name %s\npassword %s\n%s%s".formatted(node, password, stores, more));
+    return VolumeScript.K3S_VOLUMES.run(
+        host, limit, stdin -> stdin.write(settings.bytes()), listener, arguments.toList());
+  }
+}

@@ -1,0 +1,182 @@
+package io.github.etcdbootstrap.owner.up.volumes;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.github.etcdbootstrap.core.host.CommandInput;
+import io.github.etcdbootstrap.core.host.Commands;
+import io.github.etcdbootstrap.core.host.OutputListener;
+import io.github.etcdbootstrap.core.k3s.K3sNode;
+import io.github.etcdbootstrap.core.k3s.LocalVolume;
+import io.github.etcdbootstrap.core.k3s.VolumeReport;
+import io.github.etcdbootstrap.core.model.Content;
+import io.github.etcdbootstrap.core.port.Folder;
+import io.github.etcdbootstrap.core.seed.OwnersFolder;
+import io.github.etcdbootstrap.owner.up.FakeRemote;
+import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.seed.UpSeed;
+import io.github.etcdbootstrap.owner.up.ssh.RemoteHost;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** A host with folders of volumes, and stores with copies of them. */
+final class FakeStores implements RemoteHost {
+  static final String STORAGE = "/var/lib/rancher/k3s/storage/";
+  static final String FIRST = "192.168.7.11";
+  static final String SECOND = "192.168.7.12";
+
+  final List<String> done = new ArrayList<>();
+  final FakeRemote remote = new FakeRemote(3, done);
+
+  /** The state of each folder without files, such as `missing card`. */
+  final Map<String, String> gaps = new HashMap<>();
+
+  /** The lines of each node's list. */
+  final Map<String, String> lists = new HashMap<>(Map.of("x-k3s-m-3", ""));
+
+  /** The snapshots that cannot be read. */
+  final List<String> damaged = new ArrayList<>();
+
+  /** False if a restore exits with 0, but puts the files elsewhere. */
+  boolean restoresInPlace = true;
+
+  static LocalVolume volume(String uid, String name) {
+    return new LocalVolume(
+        "x-k3s-m-3", "home/" + name, STORAGE + "pvc-%s_home_%s".formatted(uid, name));
+  }
+
+  static UpSeed seed(Path folder, String... nodes) {
+    OwnersFolder keys = OwnersFolder.at(folder.resolve("volume-keys").toString());
+    keys.make(Folder.Access.OWNER_ALONE);
+    Stream.of(nodes)
+        .forEach(node -> keys.replace(node, Content.of("secret\n"), Folder.Access.OWNER_ALONE));
+    return VolumesBuilder.seed(folder, VolumeSettings.Copies.ON);
+  }
+
+  /** Returns the node, which has reported a good copy of home/photos on a day in November. */
+  static K3sNode reporting(int day) {
+    String report =
+        "{\"volumes\":[{\"claim\":\"home/photos\",\"good\":\"2026-11-%02dT12:00:00Z\"}]}";
+    return new K3sNode(
+        "x-k3s-m-3",
+        "",
+        Optional.empty(),
+        List.of(),
+        true,
+        VolumeReport.read(report.formatted(day)));
+  }
+
+  ReachedHost reached() {
+    ReachedHost host = remote.reached();
+    return new ReachedHost(host.destination(), this, host.report());
+  }
+
+  /** Adds a copy of a day in November, with the ID `dayDAY`, of a volume on the card. */
+  void copy(LocalVolume volume, int day, String kind) {
+    copy(volume, day, kind, FIRST, "/");
+  }
+
+  void copy(LocalVolume volume, int day, String kind, String store, String disk) {
+    String line =
+        "%s\t2026-11-%02dT12:00:00Z\t%s\t5000\tday%2$d\t%s\t%s\t%s\t%s\n"
+            .formatted(volume.name(), day, kind, store, volume.folder(), volume.claim(), disk);
+    lists.merge(volume.node(), line, String::concat);
+  }
+
+  void switchOff(String store) {
+    lists.merge("x-k3s-m-3", "failed " + store + "\tit does not answer\n", String::concat);
+  }
+
+  @Override
+  public Commands.Outcome run(
+      Duration limit, CommandInput input, OutputListener heard, String line) {
+    if (line.endsWith("list --for-up")) {
+      return outcome(0, "Welcome!\n" + lists.getOrDefault(setting(input, "name"), "") + "end .");
+    } else if (line.contains("restore --for-up")) {
+      return restore(
+          setting(input, "folder"), line.replace("'", "").replaceFirst(".*--for-up \\S+ ", ""));
+    } else if (line.contains("mkdir -p -m 777")) {
+      Stream.of(folders(line)).forEach(folder -> done.add("create " + folder));
+      return outcome(0, "");
+    } else if (line.contains("ls -A")) {
+      return FakeRemote.framed(line, this::look);
+    }
+    return remote.run(limit, input, heard, line);
+  }
+
+  private Commands.Outcome look(String line) {
+    return outcome(
+        0,
+        Stream.of(folders(line))
+            .filter(gaps::containsKey)
+            .map(folder -> gaps.get(folder) + " " + folder)
+            .collect(Collectors.joining("\n")));
+  }
+
+  private static String[] folders(String line) {
+    return line.replaceFirst("(?s).* up ", "").split(" ");
+  }
+
+  private Commands.Outcome restore(String folder, String sources) {
+    if (damaged.stream().anyMatch(sources::endsWith)) {
+      return outcome(1, "it is damaged");
+    }
+    done.add("restore %s from %s".formatted(folder, sources));
+    if (restoresInPlace) {
+      gaps.remove(folder);
+    }
+    return outcome(0, "restored from " + sources.replaceFirst("=.*", ""));
+  }
+
+  /** Returns what was restored and created. */
+  List<String> changes() {
+    return done.stream().filter(line -> line.matches("(restore|create) .*")).toList();
+  }
+
+  private static String setting(CommandInput input, String key) {
+    ByteArrayOutputStream given = new ByteArrayOutputStream();
+    try {
+      input.writeTo(given);
+    } catch (IOException | InterruptedException e) {
+      throw new IllegalStateException(e);
+    }
+    return given.toString(UTF_8).replaceFirst("(?ms).*^" + key + " ([^\n]*).*", "$1");
+  }
+
+  private static Commands.Outcome outcome(int exit, String out) {
+    return new Commands.Outcome("fake", exit, out, "");
+  }
+
+  @Override
+  public String rootCommand() {
+    return remote.rootCommand();
+  }
+
+  @Override
+  public boolean needsPassword() {
+    return false;
+  }
+
+  @Override
+  public Optional<String> newLogin(Optional<String> identity) {
+    return remote.newLogin(identity);
+  }
+
+  @Override
+  public List<String> identities() {
+    return remote.identities();
+  }
+
+  @Override
+  public Commands.Outcome runInto(Duration limit, String to, String line) {
+    return remote.runInto(limit, to, line);
+  }
+}
