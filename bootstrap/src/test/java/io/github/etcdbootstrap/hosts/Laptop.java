@@ -25,7 +25,10 @@ final class Laptop implements AutoCloseable {
   private static final Duration UP = Duration.ofMinutes(10);
   private static final String SERVER =
       Path.of("..", "test-fixtures", "ssh-server").toAbsolutePath().normalize().toString();
-  private static final Path JAR = Path.of("target/etcd-bootstrap.jar").toAbsolutePath();
+
+  /** The program on the laptop. `-Dlaptop.jar=FILE` selects another one, such as an earlier one. */
+  private static final Path JAR =
+      Path.of(System.getProperty("laptop.jar", "target/etcd-bootstrap.jar")).toAbsolutePath();
 
   final TestHosts hosts;
   private final Path ssh;
@@ -185,7 +188,12 @@ final class Laptop implements AutoCloseable {
     return shell(typing.formatted(typed, java(arguments)));
   }
 
-  /** Runs it in the same way until it prints a text, and then presses Ctrl-C. */
+  /** Runs the program without a terminal, but with the same files `log` and `pid`. */
+  Result logged(String... arguments) {
+    return shell("echo $$ >pid; exec %s >log 2>&1".formatted(java(arguments)));
+  }
+
+  /** Runs it on a terminal until it prints a text, and then presses Ctrl-C. */
   void cutAt(String said, String typed, String... arguments) {
     Path log = home.resolve("log");
     Folder.remove(log);

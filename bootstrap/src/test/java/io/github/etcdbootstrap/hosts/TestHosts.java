@@ -1,5 +1,6 @@
 package io.github.etcdbootstrap.hosts;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -170,6 +171,24 @@ final class TestHosts implements AutoCloseable {
 
   private boolean isOn(int host) {
     return exec(host, "true").exit() == 0;
+  }
+
+  /**
+   * Returns the TCP sockets of a host as the kernel lists them; empty if the host is off. This
+   * starts no process, so it can be called many times a second.
+   */
+  Optional<String> sockets(int host) {
+    String temporary = System.getenv().getOrDefault("TMPDIR", "/tmp");
+    Path pid = Path.of(temporary, "etcd-bootstrap-hosts-" + fleet.get("FLEET"), name(host), "pid");
+    try {
+      Path net = Path.of("/proc", Files.readString(pid).split(" ")[0], "net");
+      Path ipv6 = net.resolve("tcp6");
+      return Optional.of(
+          Files.readString(net.resolve("tcp"))
+              + (Files.exists(ipv6) ? Files.readString(ipv6) : ""));
+    } catch (IOException e) {
+      return Optional.empty();
+    }
   }
 
   void newCard(Integer... hosts) {

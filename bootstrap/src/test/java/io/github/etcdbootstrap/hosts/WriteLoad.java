@@ -56,6 +56,11 @@ final class WriteLoad implements AutoCloseable {
     return cluster.hosts.fromOutside(LONGEST.plusSeconds(20), command.toArray(String[]::new));
   }
 
+  /** Returns the number of writes that were acknowledged so far. */
+  int count() {
+    return notesSoFar(notes).size();
+  }
+
   /** Waits until a few more writes are acknowledged. */
   void awaitMore() {
     int before = notesSoFar(notes).size();
@@ -103,7 +108,16 @@ final class WriteLoad implements AutoCloseable {
     return endAndFindAll(cluster.all());
   }
 
-  /** Does the same for the given members, of which the first one asks the quorum. */
+  /** Stops writing, and returns the number of acknowledged writes that the quorum lacks. */
+  int endAndCountLost(int member) {
+    Acknowledged acknowledged = Acknowledged.of(end());
+    return missing(acknowledged, cluster.etcdctl(member, get("l")).expect(0)).size();
+  }
+
+  /**
+   * Does the same as {@link #endAndFindAll()} for the given members, of which the first one asks
+   * the quorum.
+   */
   Acknowledged endAndFindAll(Integer... members) {
     awaitMore();
     Acknowledged acknowledged = Acknowledged.of(end());

@@ -1,0 +1,169 @@
+package io.github.etcdbootstrap.hosts;
+
+import static io.github.etcdbootstrap.hosts.Job.Cost.FILES;
+import static io.github.etcdbootstrap.hosts.Job.Cost.MAJORITY;
+import static io.github.etcdbootstrap.hosts.Job.Cost.WRITES;
+import static io.github.etcdbootstrap.hosts.JobCluster.AGENT;
+import static io.github.etcdbootstrap.hosts.JobCluster.MEMBERS;
+import static io.github.etcdbootstrap.hosts.JobCluster.NEW;
+import static io.github.etcdbootstrap.hosts.JobCluster.NODES;
+import static io.github.etcdbootstrap.hosts.JobCluster.THIRD;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+
+/** The jobs that change the members, data, keys or settings of etcd. */
+final class EtcdJobs {
+  private static final String SETTING_UP = "7[.]1[123]: .*setting up etcd";
+  private static final String OWN = "ETCDCTL_ENDPOINTS=https://127.0.0.1:2379 ";
+  private static final String IS_HEALTHY = OWN + "etcdctl --command-timeout=30s get x";
+  private static final String NEXT_VERSION = "3.5.35";
+
+  /** Succeeds on a member that trusts nothing of the CA that {@link #rememberCa} has seen. */
+  private static final String HAS_NEW_CA =
+      "! grep -qF $(cat /root/old-ca) $ETCDCTL_CACERT && " + IS_HEALTHY;
+
+  /** Leaves 60 MB of free space in the database. */
+  private static final String FILL =
+      """
+      head -c 1200000 /dev/zero | tr '\\0' x >/tmp/value
+      for i in $(seq 50); do etcdctl --command-timeout=60s put filler </tmp/value || exit; done
+      revision=$(etcdctl put filler none -w fields | sed -n 's/"Revision" : //p')
+      etcdctl --command-timeout=60s compact --physical $revision
+      """;
+
+  private EtcdJobs() {}
+
+  static List<Job> all() {
+    return List.of(
+        new Job("remove-member", "--remove x-k3s-m-3 --yes")
+            .removing(THIRD)
+            .without(BadDay.HOST_TYPED, "it names its host anyway")
+            .warning("home/photos", FILES)
+            .middle("leaves the cluster")
+            .done(cluster -> !isVoter(cluster, THIRD) && isClean(cluster, THIRD)),
+        new Job("restore-survivor", "--restore --yes")
+            .after(EtcdJobs::loseTwoCards)
+            .middle("copying the data to restore|starting the cluster from")
+            .doneOn(MEMBERS, IS_HEALTHY),
+        new Job("restore-backup", "--restore backup.db")
+            .after(EtcdJobs::saveBackup)
+            .answering("k3s")
+            .warning("This restores", MAJORITY, WRITES)
+            .middle("stopping etcd")
+            .doneOn(MEMBERS, OWN + "etcdctl get state | grep -x saved"),
+        new Job("stolen-pi", "--stolen x-k3s-m-3 --yes")
+            .after(EtcdJobs::stealThird)
+            .removing(THIRD)
+            .warning("It is interrupted", MAJORITY)
+            .warning("x-k3s-m-3 is removed", FILES)
+            .middle("new CA, step 2")
+            .done(cluster -> !isVoter(cluster, THIRD) && haveNewCa(cluster, List.of(1, 2))),
+        new Job("stolen-laptop", "--stolen --yes")
+            .after(EtcdJobs::rememberCa)
+            .middle("new CA, step 2")
+            .done(cluster -> haveNewCa(cluster, MEMBERS)),
+        new Job("remove-cluster", "--remove")
+            .removing(AGENT)
+            .answering("k3s")
+            .without(BadDay.HOST_TYPED, "that is the job remove-member")
+            .warning("This deletes K3s", MAJORITY, WRITES, FILES)
+            .endingK3s()
+            .middle("removing K3s and etcd")
+            .done(cluster -> NODES.stream().allMatch(host -> isClean(cluster, host))),
+        new Job("add-member", Laptop.login(NEW))
+            .after(cluster -> cluster.newCards(NEW))
+            .changingCluster()
+            .middle("7[.]15: .*setting up etcd")
+            .done(cluster -> isVoter(cluster, NEW)),
+        new Job("etcd-version", "--etcd " + NEXT_VERSION)
+            .after(cluster -> cluster.laptop.want(NEXT_VERSION))
+            .changingCluster()
+            .middle(SETTING_UP)
+            .doneOn(
+                MEMBERS, OWN + "etcdctl endpoint status | grep -F ', %s,'".formatted(NEXT_VERSION)),
+        new Job("new-ca", "--yes")
+            .after(EtcdJobs::rotateCa)
+            .middle("new CA, step 2")
+            .done(cluster -> haveNewCa(cluster, MEMBERS)),
+        new Job("defrag", "--defrag")
+            .after(cluster -> cluster.on(1, FILL))
+            .changingCluster()
+            .middle("MB → ")
+            .doneOn(MEMBERS, "[ $(stat -c %s /var/lib/etcd/member/snap/db) -lt 30000000 ]"),
+        new Job("alert", "--alert-file address")
+            .after(EtcdJobs::chooseAlertCommand)
+            .changingCluster()
+            .middle("7[.]1[123]: .*copying")
+            .doneOn(MEMBERS, "grep -rqF /bin/cat /etc/etcd-bootstrap /etc/etcd"),
+        new Job("new-cluster", "--wait 5")
+            .from(JobCluster.Stage.BARE)
+            .middle(SETTING_UP)
+            .doneOn(MEMBERS, IS_HEALTHY));
+  }
+
+  /** Asks the first or the second member, since one of them may be off. */
+  static boolean isVoter(JobCluster cluster, int host) {
+    String listed = "%setcdctl member list | grep ', %s, .*false$'";
+    return MEMBERS.stream()
+        .limit(2)
+        .anyMatch(member -> cluster.holds(member, listed.formatted(OWN, TestHosts.name(host))));
+  }
+
+  private static boolean isClean(JobCluster cluster, int host) {
+    return cluster.holds(host, "[ ! -e /var/lib/etcd/member ] && [ ! -e /usr/local/bin/k3s ]");
+  }
+
+  /**
+   * Leaves the member that is off on some days as the only one with data. As the leader it has all
+   * acknowledged writes, while the laptop has an older snapshot.
+   */
+  private static void loseTwoCards(JobCluster cluster) {
+    cluster.volume().copy();
+    cluster.etcd.lead(JobCell.OFF);
+    cluster.newCards(1, THIRD);
+  }
+
+  private static void saveBackup(JobCluster cluster) {
+    String save = "etcdctl put state saved; %setcdctl snapshot save /root/backup.db".formatted(OWN);
+    cluster.on(1, save + " && etcdctl put state later");
+    try {
+      Path backup = cluster.hosts.disk(1).resolve("root/backup.db");
+      Files.copy(backup, cluster.home().resolve("backup.db"), StandardCopyOption.REPLACE_EXISTING);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static void rememberCa(JobCluster cluster) {
+    // The last full line of a certificate is a part of its signature.
+    String remember = "grep -x '.\\{64\\}' $ETCDCTL_CACERT | tail -n 1 >/root/old-ca";
+    MEMBERS.forEach(host -> cluster.on(host, remember));
+  }
+
+  private static boolean haveNewCa(JobCluster cluster, List<Integer> members) {
+    return members.stream().allMatch(host -> cluster.holds(host, HAS_NEW_CA));
+  }
+
+  private static void stealThird(JobCluster cluster) {
+    rememberCa(cluster);
+    cluster.hosts.powerCut(THIRD);
+  }
+
+  private static void rotateCa(JobCluster cluster) {
+    rememberCa(cluster);
+    cluster.laptop.run("certs", "rotate", "--seed", "seed").expect(0);
+  }
+
+  private static void chooseAlertCommand(JobCluster cluster) {
+    try {
+      Files.writeString(cluster.home().resolve("address"), "/bin/cat\n");
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

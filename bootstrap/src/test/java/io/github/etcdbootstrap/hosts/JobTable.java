@@ -1,0 +1,81 @@
+package io.github.etcdbootstrap.hosts;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The results of the cells, which are saved in a folder after each one. */
+final class JobTable {
+  private final Path folder;
+  private final List<Job> jobs;
+  private final Map<String, String> cells = new HashMap<>();
+  private final List<String> faults = new ArrayList<>();
+
+  JobTable(Path folder, List<Job> jobs) {
+    this.folder = folder;
+    this.jobs = jobs;
+  }
+
+  /** Runs a cell, and saves its result and its transcript. */
+  void fill(JobCluster cluster, Job job, BadDay day) {
+    long start = System.nanoTime();
+    JobCell cell = new JobCell(cluster, job, day);
+    List<String> findings = cell.run();
+    String finding = findings.isEmpty() ? "ok" : "**" + String.join("; ", findings) + "**";
+    long seconds = (System.nanoTime() - start) / 1_000_000_000;
+    String result = "%s %s %d s".formatted(finding, cell.exits(), seconds);
+    String name = name(job, day);
+    System.out.println(name + ": " + result);
+    synchronized (this) {
+      cells.put(name, result);
+      findings.forEach(found -> faults.add(name + ": " + found));
+      save(name + ".log", result + "\n" + cell.transcript() + "\n");
+      save("table.md", toString());
+    }
+  }
+
+  synchronized List<String> faults() {
+    return List.copyOf(faults);
+  }
+
+  private static String name(Job job, BadDay day) {
+    return job.name + "." + day;
+  }
+
+  private void save(String file, String text) {
+    try {
+      Files.writeString(Files.createDirectories(folder).resolve(file), text);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Returns Markdown. A cell has its finding, the exit code of each command, and its time. */
+  @Override
+  public synchronized String toString() {
+    return line("job", day -> day.title)
+        + line("---", day -> "---")
+        + jobs.stream()
+            .map(job -> line(job.name, day -> cell(job, day)))
+            .collect(Collectors.joining());
+  }
+
+  private String cell(Job job, BadDay day) {
+    return job.senseless.containsKey(day)
+        ? "n/a: " + job.senseless.get(day)
+        : cells.getOrDefault(name(job, day), "not run");
+  }
+
+  private static String line(String first, Function<BadDay, String> cell) {
+    return Stream.concat(Stream.of(first), Stream.of(BadDay.values()).map(cell))
+        .collect(Collectors.joining(" | ", "| ", " |\n"));
+  }
+}
