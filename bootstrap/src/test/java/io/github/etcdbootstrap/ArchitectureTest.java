@@ -15,6 +15,7 @@ import static io.github.etcdbootstrap.Packages.CONF;
 import static io.github.etcdbootstrap.Packages.CORE;
 import static io.github.etcdbootstrap.Packages.ETCD;
 import static io.github.etcdbootstrap.Packages.FACTS;
+import static io.github.etcdbootstrap.Packages.GATE;
 import static io.github.etcdbootstrap.Packages.HOST;
 import static io.github.etcdbootstrap.Packages.K3S;
 import static io.github.etcdbootstrap.Packages.LAB;
@@ -94,7 +95,8 @@ class ArchitectureTest {
 
   @ArchTest
   static final ArchRule spareDependencies =
-      knowsOnlyOf(UP, UP + ".spare", UP + ".agent", UP + ".k3s", UP_STEP, UP_SEED, UP_HOST, SSH);
+      knowsOnlyOf(
+          UP, UP + ".spare", GATE, UP + ".agent", UP + ".k3s", UP_STEP, UP_SEED, UP_HOST, SSH);
 
   @ArchTest
   static final ArchRule cardStandsAlone = knowsNothingOf(CARD, UP, BAKE, LAB, OWNER_COMMAND);
@@ -109,6 +111,7 @@ class ArchitectureTest {
 
   @ArchTest static final ArchRule upHostDependencies = knowsOnlyOf(UP, UP_HOST, SSH);
 
+  @ArchTest static final ArchRule gateDependencies = knowsOnlyOf(UP, GATE, UP_HOST, SSH);
   @ArchTest static final ArchRule upSeedDependencies = knowsOnlyOf(UP, UP_SEED, UP_HOST, SSH);
 
   @ArchTest
@@ -116,7 +119,7 @@ class ArchitectureTest {
 
   @ArchTest
   static final ArchRule restoreDependencies =
-      knowsOnlyOf(UP, UP + ".restore", UP_STEP, UP_SEED, UP_HOST, SSH);
+      knowsOnlyOf(UP, UP + ".restore", GATE, UP_STEP, UP_SEED, UP_HOST, SSH);
 
   @ArchTest
   static final ArchRule volumesDependencies =
@@ -128,7 +131,8 @@ class ArchitectureTest {
       knowsOnlyOf(UP, UP + ".k3s", UP + ".volumes", UP_SEED, UP_HOST, SSH);
 
   @ArchTest
-  static final ArchRule alpineDependencies = knowsOnlyOf(UP, UP + ".alpine", UP_SEED, UP_HOST, SSH);
+  static final ArchRule alpineDependencies =
+      knowsOnlyOf(UP, UP + ".alpine", GATE, UP_SEED, UP_HOST, SSH);
 
   @ArchTest
   static final ArchRule reportDependencies = knowsOnlyOf(UP, UP + ".report", UP_HOST, SSH);

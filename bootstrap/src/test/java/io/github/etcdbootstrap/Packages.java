@@ -65,6 +65,7 @@ final class Packages {
 
   static final String UP_SEED = UP + ".seed";
 
+  static final String GATE = UP + ".gate";
   static final String UP_STEP = UP + ".step";
 
   static final String CARD = OWNER + ".card";

@@ -41,7 +41,7 @@ final class UpHelp {
             "--k3s-airgap"));
     GROUPS.put(
         "Before and on the bad day",
-        List.of("--alert", "--replace", "--restore", "--spare", "--stolen", "--remove"));
+        List.of("--alert", "--replace", "--restore", "--gone", "--spare", "--stolen", "--remove"));
     GROUPS.put("Every few weeks", List.of("--update", "--reboot", "--off"));
     GROUPS.put("Each run", List.of("--plan", "--yes", "--wait"));
   }

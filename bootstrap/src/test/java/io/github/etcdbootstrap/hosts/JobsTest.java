@@ -23,6 +23,7 @@ class JobsTest {
           "--k3s-extra-args",
           "--k3s-airgap",
           "--from",
+          "--gone",
           "--alert", // It asks for what --alert-file reads.
           "--ca-dir",
           "--validity",

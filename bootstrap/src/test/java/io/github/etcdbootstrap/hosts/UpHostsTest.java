@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -74,9 +75,24 @@ class UpHostsTest {
     System.out.printf("up: %.1f s, then %.1f s%n", first.seconds(), second.seconds());
   }
 
-  /** Tries each option that changes something. */
+  /** The host on the line answers, but the members come from etcd's own list. */
   @Test
   @Order(2)
+  void noSecondMemberGoesDown() {
+    laptop.hosts.shell(3, "rc-service etcd stop").expect(0);
+    String gate = HostScript.GATE.line(List.of());
+    assertThat(laptop.hosts.shell(2, gate).out()).contains("down x-k3s-m-3", "permit no");
+    assertThat(laptop.hosts.shell(3, gate).out()).contains("permit yes");
+    laptop.hosts.powerCut(3);
+    Result refused = laptop.up(Laptop.login(1), "--replace", "x-k3s-m-2", "--yes").expect(1);
+    assertThat(refused.out()).contains("it stays on, since x-k3s-m-3 is down");
+    laptop.hosts.shell(2, "etcdctl member list").expect(0);
+    laptop.hosts.boot(3);
+  }
+
+  /** Tries each option that changes something. */
+  @Test
+  @Order(3)
   @Tag("up")
   void aPlanChangesNothingWhateverElseIsTyped() throws IOException {
     laptop.up(ALL).expect(0);
@@ -128,7 +144,7 @@ class UpHostsTest {
 
   /** Uses K3s' own installer with a stand-in for K3s. */
   @Test
-  @Order(3)
+  @Order(4)
   @Tag("up")
   void installsK3sOnOneHostAtATimeAndOnlyOnce() {
     laptop.up(ALL).expect(0);
@@ -171,7 +187,7 @@ class UpHostsTest {
   }
 
   @Test
-  @Order(4)
+  @Order(5)
   @Tag("up")
   void aHostIsRemovedAsThePlanSays() {
     Result plan = laptop.up("--plan --remove x-k3s-m-3").expect(3);

@@ -61,6 +61,7 @@ public final class UpCommand extends Subcommand implements Callable<Integer> {
           CommonOptions.SEED,
           "--cluster",
           "--restore",
+          "--gone",
           "--install",
           "--alert",
           "--alert-file",
@@ -105,7 +106,7 @@ public final class UpCommand extends Subcommand implements Callable<Integer> {
       names = "--yes",
       description = {
         "With --k3s: install K3s without asking.",
-        "With --restore: restore without asking, unless the cluster may be running.",
+        "With --restore: restore without asking, unless newer data may be lost.",
         "With --restore-volume: restore without asking.",
         "With --remove HOST: remove it without asking.",
         "With --stolen: replace all keys without asking, except ssh keys.",
@@ -124,6 +125,13 @@ public final class UpCommand extends Subcommand implements Callable<Integer> {
           "Restore the cluster after asking: from the newest data that is left, on a host"
               + " or in a snapshot, or from this backup.")
   private String restore;
+
+  @Option(
+      names = "--gone",
+      paramLabel = "MEMBER",
+      description =
+          "With --restore: this silent member is gone for good, so restore without its data. Repeatable.")
+  private List<String> gone = List.of();
 
   @Option(
       names = "--stolen",
@@ -207,11 +215,7 @@ public final class UpCommand extends Subcommand implements Callable<Integer> {
   private void requireOptionsThatFit() {
     k3sRequest();
     system.request();
-    if (remove.isWanted() && (restore != null || stolen != null)) {
-      throw new BadInput(
-          "--remove does not go together with " + (restore != null ? "--restore" : "--stolen"),
-          "leave one of the two out");
-    }
+    OptionRules.check(spec.commandLine().getParseResult(), hosts);
   }
 
   private void requireUseOfYes(SeedMaker maker) {
@@ -258,6 +262,7 @@ public final class UpCommand extends Subcommand implements Callable<Integer> {
         defrag,
         k3sRequest(),
         Optional.ofNullable(restore).map(file -> restoreHasHost() ? "" : file),
+        gone,
         // A plan does not say the address, so nobody has to type it.
         planOnly && alert.isAsked() ? Optional.of(Content.of("")) : alert.address(),
         k3s.address(),

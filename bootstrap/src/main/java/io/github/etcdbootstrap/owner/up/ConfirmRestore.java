@@ -18,10 +18,6 @@ import java.util.Optional;
  */
 record ConfirmRestore(UpHosts hosts, RestoreDecision restore, List<String> gone, boolean yes)
     implements Step {
-  ConfirmRestore(UpHosts hosts, RestoreDecision restore, boolean yes) {
-    this(hosts, restore, List.of(), yes);
-  }
-
   @Override
   public Plan plan(Fleet now) {
     return now.hosts().isEmpty() || !restore.isWanted(now.hosts())

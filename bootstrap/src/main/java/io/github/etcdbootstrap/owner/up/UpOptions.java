@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param k3s whether and how to install K3s once all members are healthy
  * @param restore the file to restore the cluster from; an empty name stands for the newest data
  *     that is left
+ * @param gone the silent members that a restore need not wait for
  * @param alert the address that gets messages from now on; a first one is sent at once
  * @param k3sAddress the address that K3s' servers share from now on; an empty text takes it off
  * @param volumes the copies of K3s' volumes
@@ -33,6 +34,7 @@ public record UpOptions(
     boolean defrag,
     K3sRequest k3s,
     Optional<String> restore,
+    List<String> gone,
     Optional<Content> alert,
     Optional<Content> k3sAddress,
     VolumeRequest volumes,
@@ -58,6 +60,7 @@ public record UpOptions(
         defrag,
         k3s,
         Optional.empty(),
+        List.of(),
         Optional.empty(),
         Optional.empty(),
         volumes,

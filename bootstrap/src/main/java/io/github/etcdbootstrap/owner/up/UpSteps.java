@@ -42,6 +42,7 @@ record UpSteps(UpHosts hosts, Installation alpine, OwnersFolder work, SystemCloc
         new LockHosts(view),
         new CheckFilesForK3s(options.k3s().files()),
         new TakeNewerSeed(seed.sync(), view),
+        new ReadOwnStore(seed.folder(), view),
         new RemoveHost(hosts, options.remove(), options.yes(), clock),
         new SetAgentsApart(hosts),
         new AdoptSpareCards(hosts, options.spare(), options.stolen(), clock),
@@ -56,7 +57,7 @@ record UpSteps(UpHosts hosts, Installation alpine, OwnersFolder work, SystemCloc
         new CheckK3sAddress(hosts, options.k3sAddress()),
         new AskAboutExistingK3s(options.k3s(), view),
         new CopyNewestSnapshot(seed.snapshots(), options.isBackupCopied(), clock, view),
-        new ConfirmRestore(hosts, restore, options.yes()),
+        new ConfirmRestore(hosts, restore, options.gone(), options.yes()),
         new UnlessRestoring(
             restore, new RefuseNewCards(new LostClusterAdvice(seed, next, clock.now()), view)),
         new SaveAlertAddress(seed, options.alert()),

@@ -276,6 +276,7 @@ public final class FakeRemote implements RemoteHost {
         record("gets the card of " + lastArgument(line));
         yield result("card", "");
       }
+      case ASK_GATE -> success(says.getOrDefault("gate", "permit yes"));
       case UPDATE_SYSTEM -> runScript("update", line, heard);
       case MOVE_PODS -> runScript("node", line, heard);
       case LOOK -> success(String.join("\n", look) + "\n" + lookAtSeed() + "\nend .");

@@ -22,6 +22,7 @@ enum RemoteTask {
   DELETE_PODS("delete pod "),
   DELETE_NODE("kubectl delete node"),
   WRITE_CARD("/etcd-bootstrap\\.new"),
+  ASK_GATE("may_go_down"),
   UPDATE_SYSTEM("apk --wait"),
   MOVE_PODS("kubectl drain"),
   LOOK("say end \\."),

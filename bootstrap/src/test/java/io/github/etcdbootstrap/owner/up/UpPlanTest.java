@@ -162,6 +162,7 @@ class UpPlanTest {
             Optional.empty(),
             false),
         Optional.of(top.resolve("backup.db").toString()).filter(any -> typed == Typed.RESTORE),
+        List.of(),
         Optional.of(Content.of("echo")).filter(any -> typed == Typed.ALERT),
         Optional.of(Content.of("192.168.7.10\n")).filter(any -> typed == Typed.K3S_ADDRESS),
         new VolumeRequest(

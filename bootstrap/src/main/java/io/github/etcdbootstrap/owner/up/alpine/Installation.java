@@ -9,6 +9,7 @@ import io.github.etcdbootstrap.core.seed.PreparedCards;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.InputProblems;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.owner.up.gate.MemberGate;
 import io.github.etcdbootstrap.owner.up.host.HostProblems;
 import io.github.etcdbootstrap.owner.up.host.HostReport;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
@@ -49,7 +50,6 @@ public record Installation(
     Progress view,
     boolean terminal,
     boolean onWord) {
-  private static final Duration SHORT = Duration.ofMinutes(1);
 
   /** A Pi needs up to two minutes. */
   private static final Duration START_TIMEOUT = Duration.ofMinutes(10);
@@ -255,11 +255,7 @@ public record Installation(
   }
 
   private DisklessHost restart(DisklessHost before) {
-    try {
-      before.host().remote().run(SHORT, "reboot");
-    } catch (SshException e) {
-      // The connection may end before the answer arrives.
-    }
+    MemberGate.toStop(before.host()).restart();
     Optional<String> lastBoot = before.host().report().value("boot");
     return reconnected(
         before, "restarting from its card", look -> !look.value("boot").equals(lastBoot));

@@ -1,6 +1,7 @@
 package io.github.etcdbootstrap.owner.up.remove;
 
 import io.github.etcdbootstrap.owner.up.agent.AgentList;
+import io.github.etcdbootstrap.owner.up.gate.MemberGate;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.seed.UpHosts;
@@ -42,7 +43,8 @@ record AgentRemoval(
     Progress view = hosts.view();
     if (agent.isPresent()) {
       HostCleanup cleanup = new HostCleanup(view);
-      DepartedHost host = DepartedHost.confirmedBy(members, agent.get());
+      // A member is refused before the question is asked.
+      MemberGate.toErase(agent.get(), members);
       List<String> description = description(agent.get()).toList();
       view.end();
       description.forEach(view::say);
@@ -51,7 +53,7 @@ record AgentRemoval(
         return false;
       }
       view.resume(Stream.concat(agent.stream(), members.stream()).toList());
-      cleanup.clean(host);
+      cleanup.clean(MemberGate.toErase(agent.get(), members));
       cleanup.deleteNode(agent.get(), members);
       HostCleanup.deleteNotes(agent.get().name(), members);
     }

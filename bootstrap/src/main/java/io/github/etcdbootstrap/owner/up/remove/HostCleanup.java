@@ -7,6 +7,7 @@ import io.github.etcdbootstrap.core.model.SystemNote;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.core.text.ShellWord;
+import io.github.etcdbootstrap.owner.up.gate.ErasePermit;
 import io.github.etcdbootstrap.owner.up.host.HostReport;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
@@ -21,9 +22,6 @@ import java.util.stream.Stream;
 /** Removes K3s, etcd and this program from hosts. What was there before stays. */
 public record HostCleanup(Progress view) {
   private static final Duration QUERY_TIMEOUT = Duration.ofMinutes(5);
-
-  /** K3s has to end its containers, and an etcd without a majority takes a minute to stop. */
-  private static final Duration REMOVAL_TIMEOUT = Duration.ofMinutes(20);
 
   /** K3s names the folder of a volume pvc-ID_NAMESPACE_CLAIM. */
   private static final String VOLUME = "(\\d{1,15}) [^_]*_([^_]+)_(.+)";
@@ -66,13 +64,10 @@ public record HostCleanup(Progress view) {
    *
    * @throws HostFailure if something cannot be removed
    */
-  void clean(DepartedHost departed) {
-    ReachedHost host = departed.host();
+  void clean(ErasePermit permit) {
+    ReachedHost host = permit.host();
     view.step(host.destination(), "removing K3s and etcd");
-    host.requireSuccess(
-        host.remote().run(REMOVAL_TIMEOUT, HostScript.REMOVE.line(List.of(departed.what()))),
-        "not everything could be removed",
-        "fix that there, then run the same command again: it continues from here");
+    permit.erase();
     view.step(host.destination(), "removed");
   }
 

@@ -9,6 +9,7 @@ import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.seed.EditedClusterFile;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.owner.up.agent.AgentList;
+import io.github.etcdbootstrap.owner.up.gate.MemberGate;
 import io.github.etcdbootstrap.owner.up.host.HostResult;
 import io.github.etcdbootstrap.owner.up.host.ListedMembers;
 import io.github.etcdbootstrap.owner.up.host.Progress;
@@ -88,7 +89,7 @@ final class MemberRemoval {
       return false;
     }
     host.filter(HostCleanup::isNeeded)
-        .ifPresent(left -> cleanup.clean(DepartedHost.confirmedBy(others, left)));
+        .ifPresent(left -> cleanup.clean(MemberGate.toErase(left, others)));
     host.ifPresent(removed -> cleanup.deleteNode(removed, others));
     HostCleanup.deleteNotes(member.name().value(), others);
     deleteFromSeed();

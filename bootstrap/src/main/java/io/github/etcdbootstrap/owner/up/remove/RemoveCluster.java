@@ -7,6 +7,8 @@ import io.github.etcdbootstrap.core.port.MessageText;
 import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.owner.up.agent.AgentList;
+import io.github.etcdbootstrap.owner.up.gate.ErasePermit;
+import io.github.etcdbootstrap.owner.up.gate.MemberGate;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
@@ -77,7 +79,7 @@ public record RemoveCluster(UpHosts hosts, Clock clock) implements Step {
     List<ReachedHost> left = left(survey, ofAgents);
     if (!left.isEmpty()) {
       snapshot.save(left);
-      Optional<List<DepartedHost>> confirmed = confirmed(left, snapshot);
+      Optional<List<ErasePermit>> confirmed = confirmed(left, snapshot);
       if (confirmed.isEmpty()) {
         return false;
       }
@@ -132,7 +134,7 @@ public record RemoveCluster(UpHosts hosts, Clock clock) implements Step {
   }
 
   /** Asks the owner to type the name of the cluster; empty if that was not done. */
-  private Optional<List<DepartedHost>> confirmed(List<ReachedHost> left, LastSnapshot snapshot) {
+  private Optional<List<ErasePermit>> confirmed(List<ReachedHost> left, LastSnapshot snapshot) {
     Progress view = hosts.view();
     List<String> description = description(left);
     view.end();
@@ -147,12 +149,13 @@ public record RemoveCluster(UpHosts hosts, Clock clock) implements Step {
     }
     String typed =
         view.ask("To continue, type the name of the cluster, %s:".formatted(spec().cluster()));
-    Optional<List<DepartedHost>> confirmed = DepartedHost.ofWholeCluster(spec(), typed, left);
+    Optional<List<ErasePermit>> confirmed =
+        MemberGate.toEraseCluster(spec().cluster(), typed, left);
     confirmed.ifPresentOrElse(any -> view.resume(left), () -> view.say("Nothing was removed."));
     return confirmed;
   }
 
-  private DepartedHost clean(DepartedHost host) {
+  private ErasePermit clean(ErasePermit host) {
     new HostCleanup(hosts.view()).clean(host);
     return host;
   }

@@ -9,8 +9,10 @@ import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.text.ShellWord;
+import io.github.etcdbootstrap.owner.up.gate.MemberGate;
 import io.github.etcdbootstrap.owner.up.host.HostReport;
 import io.github.etcdbootstrap.owner.up.host.HostResult;
+import io.github.etcdbootstrap.owner.up.host.HostService;
 import io.github.etcdbootstrap.owner.up.host.HostSnapshot;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
@@ -22,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -45,20 +48,6 @@ record RestoreSteps(SeedSnapshots here, ClusterSpec spec, Progress view, Instant
    * a boot.
    */
   private static final String STOPPED = "/run/etcd-bootstrap/k3s-stopped";
-
-  /**
-   * OpenRC refuses a command while another one is running for the same service, such as one that an
-   * interrupted run left.
-   */
-  private static final String RETRY =
-      """
-      left=120
-      until said=$(rc-service %s 2>&1); do
-        left=$((left - 1))
-        [ $left -gt 0 ] || { echo "$said" >&2; exit 1; }
-        sleep 1
-      done
-      """;
 
   /** Restores the data on one host, and returns the result of its command. */
   HostResult restoreOn(PendingRestore pending, List<ReachedHost> hosts) {
@@ -159,33 +148,27 @@ record RestoreSteps(SeedSnapshots here, ClusterSpec spec, Progress view, Instant
 
   private void stopK3s(ReachedHost host) {
     view.step(host.destination(), "stopping K3s while its data is replaced");
-    service(
-        host,
-        "[ -d %1$s ] || mkdir -m 755 %1$s; : >%2$s; "
-                .formatted(HostPath.of(STOPPED).parent(), STOPPED)
-            + RETRY.formatted("k3s stop"),
-        "K3s does not stop");
+    new HostService(host)
+        .run(
+            "[ -d %1$s ] || mkdir -m 755 %1$s; : >%2$s; "
+                    .formatted(HostPath.of(STOPPED).parent(), STOPPED)
+                + HostService.command("k3s stop"),
+            "K3s does not stop");
   }
 
   static void startK3s(ReachedHost host) {
-    service(host, RETRY.formatted("k3s start") + "rm -f " + STOPPED, "K3s does not start");
+    new HostService(host)
+        .run(HostService.command("k3s start") + "rm -f " + STOPPED, "K3s does not start");
   }
 
   private void stopEtcd(ReachedHost host) {
     view.step(host.destination(), "stopping etcd");
-    service(host, RETRY.formatted("etcd stop"), "etcd does not stop");
+    MemberGate.toStop(host, Set.of(MemberGate.Interruption.RESTORE)).stopEtcd();
     if (host.again().report().runsEtcd()) {
       throw new HostFailure(
           host.login() + ": etcd was stopped, but is still running",
           "see what is wrong there, then run it again");
     }
-  }
-
-  private static void service(ReachedHost host, String line, String failure) {
-    host.requireSuccess(
-        shell(host, STOP_TIMEOUT, CommandInput.NONE, line),
-        failure,
-        "fix that there, then run it again: it continues from here");
   }
 
   private static Commands.Outcome shell(

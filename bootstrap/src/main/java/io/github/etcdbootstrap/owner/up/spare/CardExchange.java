@@ -13,10 +13,10 @@ import io.github.etcdbootstrap.core.seed.SpareCards;
 import io.github.etcdbootstrap.owner.card.CardNetwork;
 import io.github.etcdbootstrap.owner.card.HostCard;
 import io.github.etcdbootstrap.owner.card.LoginKeys;
+import io.github.etcdbootstrap.owner.up.gate.MemberGate;
 import io.github.etcdbootstrap.owner.up.host.HostAddress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.ssh.HostScript;
-import io.github.etcdbootstrap.owner.up.ssh.SshException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -59,11 +59,7 @@ record CardExchange(Folder seed, Map<String, String> environment) {
         "its card cannot be written",
         "take another card");
     card.recordIn(seed);
-    try {
-      host.remote().run(TIMEOUT, "reboot");
-    } catch (SshException e) {
-      // The connection may end before the answer arrives.
-    }
+    MemberGate.toStop(host).restart();
     // Until now, ssh knew the Pi by this list.
     new SpareCards(seed).remove(pi.card().number());
   }

@@ -32,6 +32,7 @@ public enum HostScript {
   ADDRESS,
   REPORT,
   UPDATE,
+  GATE,
   NODE;
 
   private static final String FOLDER = "/io/github/etcdbootstrap/owner/up/ssh/";

@@ -4,6 +4,7 @@ import io.github.etcdbootstrap.core.k3s.LocalVolume;
 import io.github.etcdbootstrap.core.model.DiskWarning;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.core.text.ShellWord;
+import io.github.etcdbootstrap.owner.up.gate.MemberGate;
 import io.github.etcdbootstrap.owner.up.host.NextUp;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.host.SystemNotes;
@@ -22,8 +23,7 @@ import java.util.stream.Stream;
  */
 record CardReplacement(Machine machine, ReachedHost member, NextUp next) {
   /** Returns why its card cannot be taken out now. */
-  List<Problem> problems(Machines all, SystemNotes notes) {
-    long members = all.members().count();
+  List<Problem> problems(SystemNotes notes) {
     return Stream.of(
             Optional.of(
                     new Problem(
@@ -31,9 +31,13 @@ record CardReplacement(Machine machine, ReachedHost member, NextUp next) {
                             .formatted(machine.name()),
                         "add Pis until there are three members: "
                             + next.with("root@ADDRESS-OF-A-NEW-PI")))
-                .filter(any -> machine.isMember() && 2 * (members - 1) <= members),
+                .filter(any -> MemberGate.smallCluster(machine.host()).isPresent()),
             notes.all().values().stream()
-                .filter(note -> note.isUnfinished() && !note.machine().equals(machine.name()))
+                .filter(
+                    note ->
+                        note.isUnfinished()
+                            && !note.machine().equals(machine.name())
+                            && !machine.isDown())
                 .findFirst()
                 .map(
                     other ->

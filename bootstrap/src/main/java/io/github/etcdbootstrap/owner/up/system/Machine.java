@@ -19,6 +19,15 @@ record Machine(ReachedHost host, boolean isMember, Optional<String> node) {
     return host.destination();
   }
 
+  /** Returns whether it is a member whose etcd was not healthy when it was asked last. */
+  boolean isDown() {
+    return isMember && !host.report().isHealthy();
+  }
+
+  Optional<String> cardId() {
+    return host.report().value("card-id").filter(id -> id.matches("[0-9a-f]{12}"));
+  }
+
   Machine with(ReachedHost other) {
     return new Machine(other, isMember, node);
   }

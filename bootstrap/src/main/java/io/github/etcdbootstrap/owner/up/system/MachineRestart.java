@@ -4,21 +4,34 @@ import io.github.etcdbootstrap.core.port.Clock;
 import io.github.etcdbootstrap.core.port.Deadline;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.owner.up.gate.MemberGate;
+import io.github.etcdbootstrap.owner.up.gate.StopPermit;
 import io.github.etcdbootstrap.owner.up.host.HostReport;
 import io.github.etcdbootstrap.owner.up.host.HostResult;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.K3sService;
+import io.github.etcdbootstrap.owner.up.host.ListedMembers;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.k3s.K3sInstallation;
 import io.github.etcdbootstrap.owner.up.seed.UpHosts;
-import io.github.etcdbootstrap.owner.up.ssh.SshException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
-/** Restarts a machine, and waits until its etcd and K3s are healthy. */
-record MachineRestart(UpHosts hosts, Machine machine, Clock clock) {
-  private static final Duration SHORT = Duration.ofMinutes(1);
+/**
+ * Restarts a machine, and waits until its etcd and K3s are healthy.
+ *
+ * @param others the other members that were healthy
+ * @param announced the interruptions of the cluster that the owner has agreed to
+ */
+record MachineRestart(
+    UpHosts hosts,
+    Machine machine,
+    List<ReachedHost> others,
+    Set<MemberGate.Interruption> announced,
+    Clock clock) {
   private static final Duration PAUSE = Duration.ofSeconds(2);
 
   /** The owner may move house with a machine that was switched off. */
@@ -32,21 +45,51 @@ record MachineRestart(UpHosts hosts, Machine machine, Clock clock) {
    */
   Machine run(boolean isOff) {
     String message = isOff ? "switched off; switch it on again to continue" : "restarting";
-    order(isOff ? "poweroff" : "reboot", message);
+    order(isOff, message);
     Optional<ReachedHost> last = Optional.empty();
-    boolean isLocked = !machine.isMember();
+    boolean isPrepared = false;
+    boolean isWarned = !isOff || !machine.isMember();
     Duration longest = isOff ? LONGEST_OFF : hosts.line().timeout();
     for (Deadline end = Deadline.in(clock, longest); !end.isOver(); clock.sleep(PAUSE)) {
       last = reach(message);
-      if (!isLocked && last.filter(host -> hasRestarted(host.report())).isPresent()) {
-        HostSurvey.lockAgain(last.get());
-        isLocked = true;
+      if (!isPrepared && last.filter(host -> hasRestarted(host.report())).isPresent()) {
+        prepare(last.get());
+        isPrepared = true;
+      } else if (!isWarned && last.isEmpty()) {
+        isWarned = warnOfOutage();
       }
       if (last.filter(host -> isBack(host.report())).isPresent()) {
         return machine.with(last.get());
       }
     }
     throw new HostFailure(last.map(host -> unhealthy(host.report())).orElseGet(this::missing));
+  }
+
+  /** Restores what a machine loses by a restart: the lock of this run, and the time. */
+  private void prepare(ReachedHost restarted) {
+    if (machine.isMember()) {
+      HostSurvey.lockAgain(restarted);
+    }
+    if (restarted.isBehind(clock.now())) {
+      restarted.setClock(clock.now());
+    }
+  }
+
+  /** Returns true after a warning that the other members have lost their majority. */
+  private boolean warnOfOutage() {
+    // One round may fail while they elect a leader.
+    boolean isOut =
+        !others.isEmpty()
+            && announced.isEmpty()
+            && Stream.of(others, others).noneMatch(round -> ListedMembers.of(round).areKnown());
+    if (isOut) {
+      hosts
+          .view()
+          .say(
+              "warning: another member has failed, so etcd and K3s stand still. Switch %s on now"
+                  .formatted(machine.name()));
+    }
+    return isOut;
   }
 
   /**
@@ -56,7 +99,7 @@ record MachineRestart(UpHosts hosts, Machine machine, Clock clock) {
    */
   void switchOff() {
     String message = "switching off";
-    order("poweroff", message);
+    order(true, message);
     Deadline end = Deadline.in(clock, hosts.line().timeout());
     while (reach(message).isPresent()) {
       if (end.isOver()) {
@@ -67,12 +110,13 @@ record MachineRestart(UpHosts hosts, Machine machine, Clock clock) {
     }
   }
 
-  private void order(String command, String message) {
+  private void order(boolean isOff, String message) {
+    StopPermit permit = MemberGate.toStop(machine.host(), announced);
     hosts.view().step(machine.destination(), message);
-    try {
-      machine.host().remote().run(SHORT, command);
-    } catch (SshException e) {
-      // The connection may end before the answer arrives.
+    if (isOff) {
+      permit.switchOff();
+    } else {
+      permit.restart();
     }
   }
 
@@ -124,6 +168,7 @@ record MachineRestart(UpHosts hosts, Machine machine, Clock clock) {
     if (k3s.isEmpty()) {
       return;
     }
+    hosts.view().step(machine.destination(), "waiting for its node of K3s");
     // K3s may still be starting, so the earlier report tells where its files are.
     ReachedHost host =
         new ReachedHost(after.destination(), after.host().remote(), machine.host().report());

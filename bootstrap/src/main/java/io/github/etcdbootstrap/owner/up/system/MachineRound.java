@@ -4,6 +4,7 @@ import io.github.etcdbootstrap.core.port.Clock;
 import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.owner.up.gate.MemberGate;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.seed.UpHosts;
@@ -14,15 +15,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Works on one machine after the other, and stops at the first trouble. */
 final class MachineRound {
-  /** With fewer members, none may be down. */
-  private static final int LEAST_MEMBERS = 3;
-
   private final UpHosts hosts;
   private final List<MachineTask> tasks;
   private final Optional<RequestedRestarts> restarts;
@@ -30,6 +29,7 @@ final class MachineRound {
   private final Clock clock;
   private final Progress view;
   private Machines machines;
+  private Set<MemberGate.Interruption> announced = Set.of();
 
   /**
    * @param machines all machines, also those without a task
@@ -52,9 +52,13 @@ final class MachineRound {
     this.view = hosts.view();
   }
 
-  /** Returns the members as they were reached last. */
-  List<ReachedHost> members() {
-    return machines.members().map(Machine::host).toList();
+  /** Returns the machines as they were reached last. */
+  Machines machines() {
+    return machines;
+  }
+
+  private ReachedHost member() {
+    return machines.memberBeside(tasks.get(0).machine());
   }
 
   /** Does everything, and returns the exit code. */
@@ -67,20 +71,22 @@ final class MachineRound {
       return ExitCode.REFUSED;
     }
     boolean mayRestart = tasks.stream().anyMatch(MachineTask::mayRestart);
+    announcePause();
     if (mayRestart && !isAgreed && !isConfirmed()) {
-      return ExitCode.OK;
+      view.say("No machine was touched." + (hosts.terminal() ? "" : " To do it, add --yes."));
+      return ExitCode.REFUSED;
     }
     if (mayRestart) {
       view.say(
           "Saved a snapshot before that: "
-              + hosts.seed().snapshots().create("saved", members().get(0), clock.now()));
+              + hosts.seed().snapshots().create("saved", member(), clock.now()));
     }
-    restarts.ifPresent(wanted -> wanted.save(members().get(0)));
+    restarts.ifPresent(wanted -> wanted.save(member()));
     view.resume(machines.all().stream().map(Machine::host).toList());
     try {
       tasks.forEach(this::run);
       view.end();
-      restarts.ifPresent(done -> RequestedRestarts.forget(members().get(0)));
+      restarts.ifPresent(done -> RequestedRestarts.forget(member()));
       tasks.stream()
           .filter(task -> task.work() == Work.REPLACE)
           .map(task -> CardReplacement.farewell(task.machine().name(), hosts))
@@ -96,6 +102,10 @@ final class MachineRound {
 
   private void run(MachineTask task) {
     if (task.mayRestart()) {
+      // The gate is asked again just before the restart. This spares the pods a needless move.
+      MemberGate.toStop(task.machine().host(), announced);
+    }
+    if (task.mayRestart() && !task.machine().isDown()) {
       machines
           .trouble(task.machine())
           .ifPresent(
@@ -103,25 +113,31 @@ final class MachineRound {
                 throw new HostFailure(why);
               });
     }
-    Machine after =
-        new MachineWork(
-                hosts, task, machines.memberBeside(task.machine()), podsOf(task.machine()), clock)
-            .run();
-    machines = task.work() == Work.REPLACE ? machines.without(after) : machines.with(after);
+    machines = new MachineWork(hosts, task, machines, announced, clock).run();
   }
 
-  private Optional<NodePods> podsOf(Machine machine) {
-    return machine
-        .node()
-        .flatMap(node -> machines.serverBeside(machine).map(server -> new NodePods(server, node)));
+  /** Says so if the cluster is too small to do without a member that restarts. */
+  private void announcePause() {
+    tasks.stream()
+        .filter(task -> task.mayRestart() && task.machine().isMember())
+        .findFirst()
+        .flatMap(task -> MemberGate.smallCluster(task.machine().host()))
+        .ifPresent(
+            members -> {
+              view.say(
+                  "With %s, etcd and K3s pause while one restarts."
+                      .formatted(members == 1 ? "one member" : members + " members"));
+              announced = Set.of(MemberGate.Interruption.SMALL_CLUSTER);
+            });
   }
 
   /** Returns the pods that fit, by the machine on which they are. */
   private Map<Machine, String> pods(Predicate<Pod> which) {
     Map<Machine, String> found = new LinkedHashMap<>();
-    for (MachineTask task : tasks.stream().filter(MachineTask::mayRestart).toList()) {
+    for (MachineTask task :
+        tasks.stream().filter(one -> one.mayRestart() && !one.machine().isDown()).toList()) {
       String names =
-          podsOf(task.machine()).map(NodePods::all).orElse(List.of()).stream()
+          machines.podsOf(task.machine()).map(NodePods::all).orElse(List.of()).stream()
               .filter(which)
               .map(Pod::name)
               .collect(Collectors.joining(", "));
@@ -154,12 +170,6 @@ final class MachineRound {
                 lines.add(
                     "These pods on %s lose the files in their emptyDir volumes: %s"
                         .formatted(machine.name(), names)));
-    int members = members().size();
-    if (members < LEAST_MEMBERS && tasks.stream().anyMatch(task -> task.machine().isMember())) {
-      lines.add(
-          "With %s, etcd and K3s pause while one restarts."
-              .formatted(members == 1 ? "one member" : members + " members"));
-    }
     lines.forEach(view::say);
     return view.confirm(
         tasks.size() == 1 ? "Continue?" : "Do this on one machine after the other?");

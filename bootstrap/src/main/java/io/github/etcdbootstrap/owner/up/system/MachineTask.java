@@ -21,10 +21,12 @@ record MachineTask(
     return new MachineTask(machine, work, Optional.empty(), List.of());
   }
 
-  /** Returns the task to take a machine out of service for a new card. */
-  static MachineTask of(CardReplacement card, Machines all, SystemNotes notes) {
-    return new MachineTask(
-        card.machine(), Work.REPLACE, Optional.empty(), card.problems(all, notes));
+  /** Returns the task to take a machine out of service, or to end that once it has its new card. */
+  static MachineTask of(CardReplacement card, SystemNotes notes) {
+    Machine machine = card.machine();
+    return notes.about(machine.name()).hasNewCard(machine.cardId())
+        ? of(machine, Work.NONE)
+        : new MachineTask(machine, Work.REPLACE, Optional.empty(), card.problems(notes));
   }
 
   /**

@@ -4,10 +4,10 @@ import io.github.etcdbootstrap.core.k3s.K3sNode;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.owner.up.host.HostReport;
+import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.k3s.K3sNodes;
 import io.github.etcdbootstrap.owner.up.ssh.HostScript;
-import io.github.etcdbootstrap.owner.up.ssh.HostTasks;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -21,7 +21,8 @@ record Machines(List<Machine> all) {
 
   /** Lists agents first, and the leader of etcd last, so that it changes only once. */
   static Machines of(List<ReachedHost> members, List<ReachedHost> agents) {
-    K3sNodes nodes = K3sNodes.ofAny(members);
+    K3sNodes nodes =
+        K3sNodes.ofAny(members.stream().filter(host -> host.report().isHealthy()).toList());
     Stream<Machine> first =
         agents.stream().map(host -> new Machine(host, false, nodes.node(host).map(K3sNode::name)));
     Stream<Machine> last =
@@ -47,33 +48,82 @@ record Machines(List<Machine> all) {
     return all.stream().filter(Machine::isMember);
   }
 
-  /** Returns a member that can be asked while this machine restarts, or itself if it is alone. */
+  /** Asks all machines for their state again, and leaves out those that do not answer now. */
+  Machines again() {
+    HostSurvey survey = new HostSurvey(all.stream().map(Machine::host).toList(), List.of()).again();
+    return new Machines(
+        all.stream()
+            .flatMap(
+                one ->
+                    survey.hosts().stream()
+                        .filter(host -> host.destination().equals(one.destination()))
+                        .map(one::with))
+            .toList());
+  }
+
+  /**
+   * Returns a healthy member that can be asked while this machine restarts, or itself if it is
+   * alone.
+   *
+   * @throws HostFailure if no member is healthy
+   */
   ReachedHost memberBeside(Machine machine) {
-    return beside(machine, members()).orElseThrow();
+    return healthyBeside(machine)
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new HostFailure(
+                    "no member of etcd is healthy", "switch all Pis on, then run `up`"));
   }
 
-  /** Returns a K3s server that can be asked while this machine restarts, or itself. */
-  Optional<ReachedHost> serverBeside(Machine machine) {
-    return beside(machine, members().filter(one -> one.host().report().runsK3s()));
+  /** Returns the pods on a machine; empty if it has no node of K3s, or no server runs. */
+  Optional<NodePods> podsOf(Machine machine) {
+    List<ReachedHost> servers =
+        healthyBeside(machine).filter(host -> host.report().runsK3s()).toList();
+    return machine
+        .node()
+        .filter(any -> !servers.isEmpty())
+        .map(node -> new NodePods(servers, node));
   }
 
-  private static Optional<ReachedHost> beside(Machine machine, Stream<Machine> those) {
-    return those
-        .min(Comparator.comparing(one -> one.destination().equals(machine.destination())))
+  List<ReachedHost> healthyWithout(Machine machine) {
+    return without(machine).healthyBeside(machine).toList();
+  }
+
+  /** Lists the healthy members, and this machine last. */
+  private Stream<ReachedHost> healthyBeside(Machine machine) {
+    return members()
+        .filter(one -> !one.isDown())
+        .sorted(Comparator.comparing(one -> one.destination().equals(machine.destination())))
         .map(Machine::host);
   }
 
   /**
-   * Returns the reason why this machine may not be restarted now. Its own K3s need not be ready: an
-   * update may have been interrupted there.
+   * Lets pods in again on a machine that this program has closed, through any server that answers.
+   *
+   * @throws HostFailure if none does
+   */
+  void open(Machine machine) {
+    if (machine.node().isPresent()) {
+      podsOf(machine)
+          .orElseThrow(
+              () ->
+                  new HostFailure(
+                      machine
+                          .host()
+                          .problem(
+                              "no K3s server runs that could let pods in again", "run `up` again")))
+          .open();
+    }
+  }
+
+  /**
+   * Returns the reason why K3s cannot spare this machine now; the gate speaks for etcd. Its own K3s
+   * need not be ready: an update may have been interrupted there.
    */
   Optional<Problem> trouble(Machine next) {
-    List<Machine> now = HostTasks.map(all, machine -> machine.with(machine.host().again()));
-    K3sNodes nodes = K3sNodes.ofAny(members().map(Machine::host).toList());
+    K3sNodes nodes = K3sNodes.of(memberBeside(next));
     return Stream.of(
-            now.stream()
-                .filter(one -> one.isMember() && !one.host().report().isHealthy())
-                .map(one -> one.host().problem("its etcd is not healthy", "run `up` to repair it")),
             nodes.all().stream()
                 .filter(
                     node ->
@@ -85,7 +135,7 @@ record Machines(List<Machine> all) {
                         new Problem(
                             "the node %s of K3s is not ready".formatted(node.name()),
                             "run `up` to repair it")),
-            now.stream()
+            all.stream()
                 .filter(Machines::isCopying)
                 .map(
                     one ->

@@ -19,10 +19,10 @@ import java.util.stream.Stream;
 /**
  * The pods of a K3s node, which leave it before its machine restarts.
  *
- * @param server a server of K3s, if possible on another machine
+ * @param servers the servers of K3s; the first one is on another machine if possible
  * @param node the name by which K3s lists the node
  */
-record NodePods(ReachedHost server, String node) {
+record NodePods(List<ReachedHost> servers, String node) {
   private static final Duration SHORT = Duration.ofMinutes(2);
 
   /** Most pods end within 30 s. Those of an application that is starting elsewhere may wait. */
@@ -62,14 +62,11 @@ record NodePods(ReachedHost server, String node) {
 
   /** Lists the pods that have to leave. */
   List<Pod> all() {
-    Commands.Outcome said = server.remote().ask(SHORT, line("pods"));
-    if (said.out().lines().noneMatch("end ."::equals)) {
-      throw new HostFailure(
-          "%s: K3s does not list the pods on %s: %s"
-              .formatted(server.login(), node, SafeText.text(said.reason())),
-          "run the same command again");
-    }
-    return said.out()
+    return servers
+        .get(0)
+        .question("the pods on " + node, line("pods"))
+        .withTimeout(SHORT)
+        .answer(servers.get(0).remote())
         .lines()
         .filter(line -> line.startsWith("pod "))
         .flatMap(line -> Pod.read(line.substring("pod ".length())))
@@ -86,7 +83,7 @@ record NodePods(ReachedHost server, String node) {
     OutputListener heard = view.detail(machine.host());
     String close = line("close", String.valueOf(LONGEST_MOVE.toSeconds()));
     Commands.Outcome moved =
-        server.remote().run(LONGEST_MOVE.plus(SHORT), CommandInput.NONE, heard, close);
+        servers.get(0).remote().run(LONGEST_MOVE.plus(SHORT), CommandInput.NONE, heard, close);
     if (!moved.succeeded()) {
       throw new HostFailure(stayed(machine, moved.out()));
     }
@@ -114,12 +111,25 @@ record NodePods(ReachedHost server, String node) {
                 + " the same command again");
   }
 
-  /** Lets pods in again, unless the node's owner has closed it. */
+  /**
+   * Lets pods in again, unless the node's owner has closed it.
+   *
+   * @throws HostFailure with the last server's reason if no server does that
+   */
   void open() {
-    server.requireSuccess(
-        server.remote().run(SHORT, line("open")),
-        "K3s does not let pods in again on " + node,
-        "run `up` again");
+    for (ReachedHost server : servers) {
+      try {
+        server.requireSuccess(
+            server.remote().run(SHORT, line("open")),
+            "K3s does not let pods in again on " + node,
+            "run `up` again");
+        return;
+      } catch (HostFailure e) {
+        if (server.equals(servers.get(servers.size() - 1))) {
+          throw e;
+        }
+      }
+    }
   }
 
   private String line(String action, String... more) {

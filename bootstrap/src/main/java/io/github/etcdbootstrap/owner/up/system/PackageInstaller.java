@@ -5,6 +5,7 @@ import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.core.text.SafeText;
+import io.github.etcdbootstrap.owner.up.gate.MemberGate;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.ssh.HostScript;
@@ -27,7 +28,7 @@ record PackageInstaller(ReachedHost host, PackageUpdate update, Progress view) {
    */
   void download() {
     view.step(host.destination(), "downloading its packages");
-    Commands.Outcome outcome = run("fetch");
+    Commands.Outcome outcome = run("fetch", CommandInput.NONE);
     if (!outcome.succeeded()) {
       throw new HostFailure(update.failure("its packages were not downloaded", reason(outcome)));
     }
@@ -36,7 +37,7 @@ record PackageInstaller(ReachedHost host, PackageUpdate update, Progress view) {
   /** Installs the packages, and returns the problem if apk fails. */
   Optional<Problem> install() {
     view.step(host.destination(), "updating its packages");
-    Commands.Outcome outcome = run("run");
+    Commands.Outcome outcome = run("run", MemberGate.rule());
     if (!outcome.succeeded()) {
       return Optional.of(
           update.failure("it was not restarted, since its update failed", reason(outcome)));
@@ -56,10 +57,9 @@ record PackageInstaller(ReachedHost host, PackageUpdate update, Progress view) {
     return Optional.empty();
   }
 
-  private Commands.Outcome run(String action) {
+  private Commands.Outcome run(String action, CommandInput input) {
     List<String> words = Stream.concat(Stream.of(action), update.release().stream()).toList();
-    return host.remote()
-        .run(TIMEOUT, CommandInput.NONE, view.detail(host), HostScript.UPDATE.line(words));
+    return host.remote().run(TIMEOUT, input, view.detail(host), HostScript.UPDATE.line(words));
   }
 
   /** The script prints apk's reason as its last line. */

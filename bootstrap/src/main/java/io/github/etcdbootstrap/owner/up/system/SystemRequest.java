@@ -24,6 +24,10 @@ public record SystemRequest(Work work, Optional<String> release, Optional<Destin
     REPLACE
   }
 
+  boolean isRestart() {
+    return work == Work.RESTART || work == Work.OFF;
+  }
+
   public boolean isWanted() {
     return work != Work.NONE;
   }

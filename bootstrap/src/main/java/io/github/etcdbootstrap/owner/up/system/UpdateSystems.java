@@ -3,10 +3,12 @@ package io.github.etcdbootstrap.owner.up.system;
 import io.github.etcdbootstrap.core.model.SystemNote;
 import io.github.etcdbootstrap.core.port.Clock;
 import io.github.etcdbootstrap.core.port.ExitCode;
+import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.MessageText;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.owner.up.agent.AgentList;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
+import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.host.SystemNotes;
 import io.github.etcdbootstrap.owner.up.seed.UpHosts;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
@@ -17,7 +19,9 @@ import io.github.etcdbootstrap.owner.up.step.Step;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Updates or restarts the system of one machine after the other, each only while all others are
@@ -31,14 +35,14 @@ public record UpdateSystems(UpHosts hosts, SystemRequest request, boolean yes, C
     if (now.healthy().isEmpty()) {
       return Plan.nothing(now);
     }
-    if (awaitingCard(now).isPresent()) {
+    SystemNotes notes = SystemNotes.of(now.healthy().get(0));
+    if (awaitingCard(now, notes).isPresent()) {
       return Plan.nothing(now);
     }
-    SystemNotes notes = SystemNotes.of(now.healthy().get(0));
     if (!request.isWanted() && !notes.areUnfinished()) {
       return Plan.nothing(now);
     }
-    Machines machines = Machines.of(now.healthy(), agents(notes).hosts());
+    Machines machines = Machines.of(now.hosts(), agents(notes).hosts());
     List<MachineTask> tasks = tasks(machines, notes, restarts(machines));
     List<String> lines =
         tasks.stream()
@@ -55,25 +59,39 @@ public record UpdateSystems(UpHosts hosts, SystemRequest request, boolean yes, C
 
   @Override
   public Optional<Fleet> run(Fleet now) {
-    if (!now.isLastPass() || now.usable().isEmpty()) {
+    if (!now.isLastPass()) {
       return Optional.of(now);
     }
-    Optional<String> away = awaitingCard(now);
+    Optional<Machine> down = downMemberToRestart(now);
+    if (down.isPresent()) {
+      return Optional.of(now.withExit(restartAlone(down.get())));
+    } else if (now.usable().isEmpty()) {
+      return Optional.of(now.withExit(touchNothing()));
+    }
+    ReachedHost member = now.usable().get(0);
+    SystemNotes notes = SystemNotes.of(member).withReports(now.usable(), member);
+    Optional<String> away = awaitingCard(now, notes);
     if (away.isPresent()) {
       hosts.view().say(CardReplacement.farewell(away.get(), hosts));
       return Optional.of(now);
-    } else if (now.exit() != ExitCode.OK) {
-      if (request.isWanted()) {
-        hosts.view().say("No machine was touched, since not all are healthy.");
-      }
+    } else if (!request.isWanted() && !notes.areUnfinished()) {
       return Optional.of(now);
     }
-    SystemNotes notes =
-        SystemNotes.of(now.usable().get(0)).withReports(now.usable(), now.usable().get(0));
-    if (!request.isWanted() && !notes.areUnfinished()) {
-      return Optional.of(now);
+    HostSurvey members = now.survey().again();
+    HostSurvey agents = agents(notes).locked(hosts.view());
+    Machines machines = Machines.of(members.hosts(), agents.hosts());
+    boolean isAllWell =
+        now.exit() == ExitCode.OK
+            && members.missing().isEmpty()
+            && (agents.missing().isEmpty() || request.only().isPresent() || !request.isWanted());
+    // A card that is about to die is often why not all is well. The gate still decides.
+    if (!isAllWell && request.work() != SystemRequest.Work.REPLACE) {
+      return Optional.of(now.withExit(touchNothing()).withExit(openClosedNodes(machines)));
     }
-    Machines machines = Machines.of(now.usable(), agents(notes).locked(hosts.view()).hosts());
+    return Optional.of(work(now, machines, notes));
+  }
+
+  private Fleet work(Fleet now, Machines machines, SystemNotes notes) {
     Optional<RequestedRestarts> restarts = restarts(machines);
     List<MachineTask> tasks = tasks(machines, notes, restarts);
     if (tasks.isEmpty()) {
@@ -83,22 +101,86 @@ public record UpdateSystems(UpHosts hosts, SystemRequest request, boolean yes, C
       } else if (request.isWanted()) {
         hosts.view().say("The system of all machines is up to date.");
       }
-      return Optional.of(now);
+      return now;
     }
     MachineRound round =
         new MachineRound(hosts, machines, tasks, restarts, yes || !request.isWanted(), clock);
     int exit = round.run();
-    return Optional.of(
-        now.with(new HostSurvey(round.members(), now.survey().missing())).withExit(exit));
+    if (exit != ExitCode.OK) {
+      openClosedNodes(round.machines().again());
+    }
+    List<ReachedHost> members = round.machines().members().map(Machine::host).toList();
+    return now.with(new HostSurvey(members, now.survey().missing())).withExit(exit);
+  }
+
+  /** Says that the request was not carried out, if there is one, and returns the exit code. */
+  private int touchNothing() {
+    if (!request.isWanted()) {
+      return ExitCode.OK;
+    }
+    hosts
+        .view()
+        .say(
+            "No machine was touched, since not all are healthy. Once they are:\n  "
+                + hosts.line().next().again(Stream.of()));
+    return ExitCode.FAILED;
+  }
+
+  /**
+   * Lets pods in again on all of these machines that this program has closed, and returns the exit
+   * code. The note of an unfinished update stays for a later run.
+   */
+  private int openClosedNodes(Machines machines) {
+    for (Machine machine : machines.all()) {
+      try {
+        ReachedHost member = machines.memberBeside(machine);
+        SystemNotes notes = SystemNotes.of(member);
+        SystemNote note = notes.about(machine.name());
+        if (note.isUnfinished()) {
+          machines.open(machine);
+          notes.save(note.opened(), member);
+        }
+      } catch (HostFailure e) {
+        hosts.view().say(e.problem());
+        return ExitCode.FAILED;
+      }
+    }
+    return ExitCode.OK;
+  }
+
+  /** Returns the member that the owner wants to restart or switch off, if its etcd is down. */
+  private Optional<Machine> downMemberToRestart(Fleet now) {
+    return now.hosts().stream()
+        .filter(host -> request.isRestart() && !now.usable().contains(host))
+        .map(host -> new Machine(host, true, Optional.empty()))
+        .filter(machine -> request.only().filter(machine::isMeantBy).isPresent())
+        .map(machine -> machine.with(machine.host().again()))
+        .filter(Machine::isDown)
+        .findFirst();
+  }
+
+  /** Restarts a member that is down. That may repair it, so it needs neither etcd nor K3s. */
+  private int restartAlone(Machine down) {
+    if (!yes && !hosts.view().confirm("%s is down. Restart it?".formatted(down.name()))) {
+      return ExitCode.REFUSED;
+    }
+    hosts.view().resume(List.of(down.host()));
+    new MachineRestart(hosts, down, List.of(), Set.of(), clock)
+        .run(request.work() == SystemRequest.Work.OFF);
+    hosts.view().end();
+    hosts
+        .view()
+        .say("%s is healthy again. Check the rest: %s".formatted(down.name(), hosts.line().next()));
+    return ExitCode.OK;
   }
 
   /**
    * Returns the machine that is meant if an earlier run has already switched it off for a new card.
    */
-  private Optional<String> awaitingCard(Fleet now) {
+  private Optional<String> awaitingCard(Fleet now, SystemNotes notes) {
     return request.work() != SystemRequest.Work.REPLACE
         ? Optional.empty()
-        : SystemNotes.of(now.hosts().get(0)).all().values().stream()
+        : notes.all().values().stream()
             .filter(note -> note.state() == SystemNote.State.AWAITING_CARD)
             .map(SystemNote::machine)
             .filter(name -> request.only().filter(typed -> typed.host().equals(name)).isPresent())
@@ -134,22 +216,23 @@ public record UpdateSystems(UpHosts hosts, SystemRequest request, boolean yes, C
   }
 
   private Optional<RequestedRestarts> restarts(Machines machines) {
-    return request.work() == SystemRequest.Work.RESTART || request.work() == SystemRequest.Work.OFF
+    return request.isRestart()
         ? Optional.of(
             RequestedRestarts.of(
-                meant(machines), machines.members().findFirst().orElseThrow().host(), clock.now()))
+                meant(machines), machines.memberBeside(machines.all().get(0)), clock.now()))
         : Optional.empty();
   }
 
   private List<MachineTask> tasks(
       Machines machines, SystemNotes notes, Optional<RequestedRestarts> restarts) {
     List<Machine> meant = meant(machines);
+    MachineTask.requireCurrentRelease(meant, request);
     if (request.work() == SystemRequest.Work.REPLACE) {
       return meant.stream()
           .map(
               machine ->
                   new CardReplacement(machine, machines.memberBeside(machine), hosts.line().next()))
-          .map(card -> MachineTask.of(card, machines, notes))
+          .map(card -> MachineTask.of(card, notes))
           .toList();
     }
     return HostTasks.map(

@@ -19,6 +19,7 @@ import io.github.etcdbootstrap.owner.up.RecordedProgress;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
+import io.github.etcdbootstrap.owner.up.ssh.Question;
 import io.github.etcdbootstrap.owner.up.ssh.RemoteHost;
 import io.github.etcdbootstrap.owner.up.ssh.SshException;
 import java.nio.file.Path;
@@ -83,6 +84,9 @@ class InstallationTest {
         boot++;
         done.add("reboot");
         throw SshException.of(Destination.of("root@pi"), new Commands.Outcome("ssh", 255, "", ""));
+      } else if (line.contains("may_go_down")) {
+        String answer = "%s\npermit yes\n%s0".formatted(Question.BEGIN, Question.END);
+        return new Commands.Outcome("gate", 0, answer, "");
       } else if (line.contains("flock /run") || line.contains("up.lock")) {
         heard.out().accept("locked");
         return new Commands.Outcome("lock", 0, "", "");

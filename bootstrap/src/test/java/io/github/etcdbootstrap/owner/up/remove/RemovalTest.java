@@ -18,6 +18,7 @@ import io.github.etcdbootstrap.member.plan.FakeClock;
 import io.github.etcdbootstrap.owner.up.FakeRemote;
 import io.github.etcdbootstrap.owner.up.RecordedProgress;
 import io.github.etcdbootstrap.owner.up.agent.AgentList;
+import io.github.etcdbootstrap.owner.up.gate.MemberGate;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.NextUp;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
@@ -210,11 +211,11 @@ class RemovalTest {
   @Test
   void noHostIsCleanedBeforeItHasLeft() {
     List<ReachedHost> all = FakeRemote.reached(hosts);
-    assertThatThrownBy(() -> DepartedHost.confirmedBy(all.subList(0, 2), all.get(2)))
+    assertThatThrownBy(() -> MemberGate.toErase(all.get(2), all.subList(0, 2)))
         .isInstanceOf(HostFailure.class)
         .hasMessageContaining("still lists it as a member");
     hosts.forEach(host -> host.says.remove("members"));
-    assertThatThrownBy(() -> DepartedHost.confirmedBy(all.subList(0, 2), all.get(2)))
+    assertThatThrownBy(() -> MemberGate.toErase(all.get(2), all.subList(0, 2)))
         .isInstanceOf(HostFailure.class)
         .hasMessageContaining("no majority of the cluster can confirm");
   }

@@ -7,12 +7,13 @@ import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.owner.up.FakeRemote;
 import io.github.etcdbootstrap.owner.up.RecordedProgress;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class NodePodsTest {
   private final FakeRemote server = new FakeRemote(1, new ArrayList<>());
-  private final NodePods node = new NodePods(server.reached(), "pi");
+  private final NodePods node = new NodePods(List.of(server.reached()), "pi");
 
   /** The pods of DaemonSets and finished jobs stay, and K3s' own ones lose nothing. */
   @Test

@@ -17,8 +17,6 @@ import io.github.etcdbootstrap.owner.up.RecordedProgress;
 import io.github.etcdbootstrap.owner.up.host.HostResult;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.NextUp;
-import io.github.etcdbootstrap.owner.up.host.ReachedHost;
-import io.github.etcdbootstrap.owner.up.host.SystemNotes;
 import io.github.etcdbootstrap.owner.up.seed.UpHosts;
 import io.github.etcdbootstrap.owner.up.seed.UpLine;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
@@ -32,7 +30,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -122,7 +119,7 @@ class UpdateSystemsTest {
         .containsExactly("x-k3s-m-2 reboot", "x-k3s-m-3 reboot", "x-k3s-m-1 reboot");
     assertThat(done)
         .containsSubsequence(
-            "x-k3s-m-2 keeps",
+            "x-k3s-m-3 keeps",
             "x-k3s-m-2 update fetch",
             "x-k3s-m-3 put /etcd-bootstrap/system/x-k3s-m-2 \"unknown updating\"",
             "x-k3s-m-2 update run",
@@ -215,12 +212,11 @@ class UpdateSystemsTest {
 
   @Test
   void touchesNothingWhileAnotherMemberIsDown() {
-    hosts.get(2).look.removeIf(line -> line.startsWith("health"));
-
+    hosts.forEach(host -> host.says.put("gate", "down x-k3s-m-4\nvoters 4\npermit no"));
     assertThat(run(request(Work.RESTART))).isEqualTo(ExitCode.FAILED);
 
     assertThat(restarted()).isEmpty();
-    assertThat(String.join("\n", view.said)).contains("root@x-k3s-m-3: its etcd is not healthy");
+    assertThat(String.join("\n", view.said)).contains("it stays on, since x-k3s-m-4 is down");
   }
 
   @Test
@@ -235,8 +231,7 @@ class UpdateSystemsTest {
   @Test
   void asksFirst() {
     view.yes = false;
-
-    assertThat(run(UPDATE)).isEqualTo(ExitCode.OK);
+    assertThat(run(UPDATE)).isEqualTo(ExitCode.REFUSED);
 
     assertThat(restarted()).isEmpty();
     assertThat(done).noneMatch(what -> what.endsWith("keeps") || what.contains("put"));
@@ -271,8 +266,8 @@ class UpdateSystemsTest {
     assertThat(done)
         .containsSubsequence(
             "x-k3s-m-2 put /etcd-bootstrap/system/x-k3s-m-3 \"unknown awaiting-card\"",
-            "x-k3s-m-2 del /etcd-bootstrap/disk/x-k3s-m-3",
-            "x-k3s-m-3 poweroff");
+            "x-k3s-m-3 poweroff",
+            "x-k3s-m-2 del /etcd-bootstrap/disk/x-k3s-m-3");
     assertThat(restarted()).hasSize(1);
     assertThat(String.join("\n", view.said))
         .contains("take out the card", "\n  etcd-bootstrap card x-k3s-m-3\n");
@@ -325,15 +320,11 @@ class UpdateSystemsTest {
 
   @Test
   void theOthersNeedAMajority() {
-    List<ReachedHost> two = FakeRemote.reached(hosts.subList(0, 2));
-    Machines machines = Machines.of(two, List.of());
-    Machine first = machines.all().get(0);
-    assertThat(
-            new CardReplacement(first, two.get(0), new NextUp("", ""))
-                .problems(machines, new SystemNotes(Map.of())))
-        .singleElement()
-        .asString()
-        .contains("the others have no majority without " + first.name());
+    hosts.get(2).says.put("gate", "voters 2\npermit yes");
+    assertThat(run(replace("x-k3s-m-3"))).isEqualTo(ExitCode.REFUSED);
+    assertThat(restarted()).isEmpty();
+    assertThat(String.join("\n", view.said))
+        .contains("the others have no majority without x-k3s-m-3");
   }
 
   /** The first machine had restarted before the command was interrupted. */
@@ -392,6 +383,108 @@ class UpdateSystemsTest {
         .contains("x-k3s-m-3 update run 3.23", "x-k3s-m-3 update keep")
         .as("the note that says so stays until then")
         .noneMatch(what -> what.endsWith("closed\""));
+  }
+
+  private static SystemRequest restart(String name) {
+    return new SystemRequest(Work.RESTART, Optional.empty(), Optional.of(Destination.of(name)));
+  }
+
+  private int run(SystemRequest request, Fleet fleet) {
+    return new UpdateSystems(all(), request, false, clock).run(fleet).orElseThrow().exit();
+  }
+
+  /** With a host on the line, the earlier steps end well although another one is off. */
+  @Test
+  void aMemberThatIsOffCountsEvenIfItWasNotTyped() {
+    HostSurvey survey = FakeRemote.survey(hosts, 2);
+    Fleet fleet =
+        Fleet.unknown()
+            .with(survey)
+            .with(survey.hosts().stream().map(host -> HostResult.of(host, ExitCode.OK)).toList());
+    assertThat(run(restart("x-k3s-m-2"), fleet)).isEqualTo(ExitCode.FAILED);
+    assertThat(restarted()).isEmpty();
+  }
+
+  @Test
+  void asksTheGateAgainJustBeforeTheRestart() throws IOException {
+    runK3sOnTheThird();
+    FakeRemote third = hosts.get(2);
+    third.before =
+        () -> {
+          if (done.contains("x-k3s-m-3 update run")) {
+            third.says.put("gate", "down x-k3s-m-1\nvoters 3\npermit no");
+            hosts.forEach(
+                host ->
+                    host.says.put("keys", "/etcd-bootstrap/system/x-k3s-m-3\nunknown updating\n"));
+          }
+        };
+    Optional<Destination> only = Optional.of(Destination.of("x-k3s-m-3"));
+    assertThat(run(new SystemRequest(Work.UPDATE, Optional.empty(), only)))
+        .isEqualTo(ExitCode.FAILED);
+    assertThat(restarted()).isEmpty();
+    assertThat(done).containsSubsequence("x-k3s-m-3 update keep", "x-k3s-m-2 node open x-k3s-m-3");
+  }
+
+  @Test
+  void aMemberThatIsDownMayRestartWithoutAMajority() {
+    FakeRemote third = hosts.get(2);
+    third.look.removeIf(line -> line.startsWith("health"));
+    third.onReboot =
+        () -> third.healthy().look.replaceAll(line -> line.replace("boot first", "boot second"));
+    run(
+        restart("x-k3s-m-3"),
+        Fleet.unknown().with(FakeRemote.survey(hosts, 3)).withExit(ExitCode.FAILED));
+    assertThat(restarted()).containsExactly("x-k3s-m-3 reboot");
+  }
+
+  @Test
+  void aClosedNodeIsOpenedThroughAnyServerWhileAMemberIsOff() throws IOException {
+    runK3sOnTheThird();
+    hosts.forEach(
+        host -> host.says.put("keys", "/etcd-bootstrap/system/x-k3s-m-3\nunknown closed\n"));
+    hosts.get(1).exits.put("node open x-k3s-m-3", 1);
+    HostSurvey survey = FakeRemote.survey(List.of(hosts.get(1), hosts.get(2), hosts.get(0)), 2);
+    run(
+        SystemRequest.NONE,
+        Fleet.unknown()
+            .with(survey)
+            .with(survey.hosts().stream().map(host -> HostResult.of(host, ExitCode.OK)).toList())
+            .withExit(ExitCode.FAILED));
+    assertThat(done)
+        .contains("x-k3s-m-3 node open x-k3s-m-3")
+        .anyMatch(what -> what.endsWith("/x-k3s-m-3 \"unknown current\""));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"aaaaaaaaaaaa, 1", "bbbbbbbbbbbb, 0"})
+  void theSameCommandReplacesOnlyTheOldCard(String card, int switchedOff) {
+    String note = "/etcd-bootstrap/system/x-k3s-m-3\nunknown awaiting-card card=aaaaaaaaaaaa\n";
+    hosts.forEach(host -> host.says.put("keys", note));
+    hosts.get(2).look.add("card-id " + card);
+    hosts.get(2).onReboot = () -> hosts.get(2).isOff = true;
+    assertThat(run(replace("x-k3s-m-3"))).isEqualTo(ExitCode.OK);
+    assertThat(restarted()).hasSize(switchedOff);
+  }
+
+  @Test
+  void aSmallClusterPausesAfterSayingSo() {
+    hosts.forEach(host -> host.says.put("gate", "voters 2\npermit yes"));
+    assertThat(run(restart("x-k3s-m-2"))).isEqualTo(ExitCode.OK);
+    assertThat(view.said).contains("With 2 members, etcd and K3s pause while one restarts.");
+    assertThat(restarted()).containsExactly("x-k3s-m-2 reboot");
+  }
+
+  @Test
+  void setsTheClockOfAMachineThatRestartsIn1970() {
+    FakeRemote second = hosts.get(1);
+    second.onReboot =
+        () ->
+            second.look.replaceAll(
+                line ->
+                    line.replace("boot first", "boot second")
+                        .replaceFirst("^clock .*", "clock 60"));
+    run(restart("x-k3s-m-2"));
+    assertThat(done).containsSubsequence("x-k3s-m-2 reboot", "x-k3s-m-2 date");
   }
 
   /** A run without a request does nothing unless an earlier one was interrupted. */

@@ -1,0 +1,177 @@
+package io.github.etcdbootstrap.owner.up.gate;
+
+import io.github.etcdbootstrap.core.host.CommandInput;
+import io.github.etcdbootstrap.core.model.Content;
+import io.github.etcdbootstrap.core.port.HostFailure;
+import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.SafeText;
+import io.github.etcdbootstrap.owner.up.host.HostReport;
+import io.github.etcdbootstrap.owner.up.host.ListedMembers;
+import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.ssh.HostScript;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Issues the permits without which `up` cannot stop, restart, switch off or erase a member. Ask
+ * just before the action. The members come from etcd's own list, never from the hosts that were
+ * typed or have answered. A member that is down already always gets a permit to stop.
+ *
+ * <p>The commands `apply`, `defrag` and `leave` on a host need no permit: they go through the
+ * member's own `SafeRestart` and `QuorumCheck`. A lockout uses only these for etcd, and interrupts
+ * K3s on purpose. So do the jobs in {@link Interruption}, and the removal of the whole cluster
+ * ({@link #toEraseCluster}).
+ */
+public final class MemberGate {
+  /** With fewer voters, the others are no majority. */
+  private static final int LEAST_VOTERS = 3;
+
+  private MemberGate() {}
+
+  /** The jobs that interrupt the cluster on purpose, each after its own question. */
+  public enum Interruption {
+    /** A restart in a cluster of one or two members. The other member must still be up. */
+    SMALL_CLUSTER,
+    /** A restore, which stops all members and needs no list from etcd. */
+    RESTORE
+  }
+
+  /**
+   * Permits a host to go down if etcd does not need it.
+   *
+   * @throws HostFailure if etcd needs it, or if that cannot be found out
+   */
+  public static StopPermit toStop(ReachedHost host) {
+    return toStop(host, Set.of());
+  }
+
+  /**
+   * Permits a host to go down if etcd does not need it, or for an interruption.
+   *
+   * @param announced the interruptions that the owner has been told of, and has agreed to
+   * @throws HostFailure if etcd needs it, or if that cannot be found out
+   */
+  public static StopPermit toStop(ReachedHost host, Set<Interruption> announced) {
+    if (!announced.contains(Interruption.RESTORE)) {
+      Optional<Problem> refusal = refusal(host, announced);
+      if (refusal.isPresent()) {
+        throw new HostFailure(refusal.get());
+      }
+    }
+    return new StopPermit(host);
+  }
+
+  /**
+   * Returns the number of voters if etcd would pause without this host, and has only one or two.
+   */
+  public static Optional<Integer> smallCluster(ReachedHost host) {
+    return Answer.of(host).smallCluster();
+  }
+
+  /** Returns the gate's script, for the timer that restarts a host after `up` has gone. */
+  public static CommandInput rule() {
+    return stdin -> stdin.write(Content.of(HostScript.GATE.line(List.of())).bytes());
+  }
+
+  private static Optional<Problem> refusal(ReachedHost host, Set<Interruption> announced) {
+    Answer answer = Answer.of(host);
+    if (!answer.isPermitted()) {
+      return Optional.of(answer.problem(host));
+    }
+    return answer
+        .smallCluster()
+        .filter(voters -> !announced.contains(Interruption.SMALL_CLUSTER))
+        .map(
+            voters ->
+                host.problem(
+                    "it stays on, since etcd has no majority without it",
+                    "add Pis until there are three members"));
+  }
+
+  /**
+   * The answer of the script `gate`.
+   *
+   * @param down the other voters that are not up
+   * @param voters the number of voters; empty if etcd gave no list
+   */
+  private record Answer(boolean isPermitted, List<String> down, Optional<Integer> voters) {
+    static Answer of(ReachedHost host) {
+      return host.question("the state of etcd's members", HostScript.GATE.line(List.of()))
+          .answer(host.remote(), Answer::parse);
+    }
+
+    private static Optional<Answer> parse(String text) {
+      return values(text, "permit").stream()
+          .findFirst()
+          .map(
+              permit ->
+                  new Answer(
+                      permit.equals("yes"),
+                      values(text, "down"),
+                      values(text, "voters").stream()
+                          .filter(count -> count.matches("\\d{1,3}"))
+                          .map(Integer::valueOf)
+                          .findFirst()));
+    }
+
+    private static List<String> values(String text, String key) {
+      return text.lines()
+          .filter(line -> line.startsWith(key + " "))
+          .map(line -> SafeText.text(line.substring(key.length() + 1)))
+          .toList();
+    }
+
+    Optional<Integer> smallCluster() {
+      return voters.filter(count -> count < LEAST_VOTERS);
+    }
+
+    Problem problem(ReachedHost host) {
+      return down.isEmpty()
+          ? host.problem(
+              "it stays on, since etcd cannot tell whether the other members are up",
+              "repair the cluster with `up`, then run the same command again")
+          : host.problem(
+              "it stays on, since %s %s down: etcd could lose its majority"
+                  .formatted(String.join(", ", down), down.size() == 1 ? "is" : "are"),
+              "switch on or repair %s with `up`, then run the same command again"
+                  .formatted(String.join(", ", down)));
+    }
+  }
+
+  /**
+   * Permits the erasure of a host that has left the cluster, or was never a member.
+   *
+   * @param others hosts that may be members
+   * @throws HostFailure if they still list it, or if it has had an etcd and none of them can be
+   *     asked
+   */
+  public static ErasePermit toErase(ReachedHost host, List<ReachedHost> others) {
+    ListedMembers members = ListedMembers.of(others);
+    if (members.has(host)) {
+      throw new HostFailure(
+          host.problem(
+              "nothing was deleted there, because the cluster still lists it as a member",
+              "run the same command again"));
+    } else if (!members.areKnown() && hasEtcd(host.report())) {
+      throw new HostFailure(
+          host.problem(
+              "nothing was deleted there, because no majority of the cluster can confirm that it"
+                  + " has left",
+              "switch the others on, then run the same command again"));
+    }
+    return new ErasePermit(host, false);
+  }
+
+  private static boolean hasEtcd(HostReport report) {
+    return report.hasData() || report.mayHaveRunEtcd() || !report.tokens().isEmpty();
+  }
+
+  /** Permits the erasure of all hosts; empty unless the owner has typed the cluster's name. */
+  public static Optional<List<ErasePermit>> toEraseCluster(
+      String cluster, String typedName, List<ReachedHost> hosts) {
+    return typedName.equals(cluster)
+        ? Optional.of(hosts.stream().map(host -> new ErasePermit(host, true)).toList())
+        : Optional.empty();
+  }
+}

@@ -1,0 +1,67 @@
+package io.github.etcdbootstrap.owner.up.gate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.etcdbootstrap.owner.up.ssh.HostScript;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Fails if `up` gets a second way to take a member down, beside {@link MemberGate}. */
+class OneGateTest {
+  /** A command that takes a member down, or a call of a script that does. */
+  private static final Pattern WAY_DOWN =
+      Pattern.compile(
+          "(?<![-\\w])(?<!host )(reboot|poweroff|halt|kexec)(?![-\\w(])|shutdown -|\\betcd (stop|restart)\\b"
+              + "|(killall|pkill)[^\\n\"]*\\betcd\\b|member remove|sysrq-trigger|HostScript\\.REMOVE\\b"
+              + "|new (Stop|Erase)Permit");
+
+  /** The only places with such a command, and how often each has one. */
+  private static final Map<String, Long> KNOWN =
+      Map.of(
+          "MemberGate.java", 3L,
+          "StopPermit.java", 3L,
+          "ErasePermit.java", 1L,
+          // Needs an ErasePermit, and asks etcd once more.
+          "remove", 1L,
+          // The timer, which asks the gate's rule first.
+          "update", 1L,
+          // Only lists the volumes.
+          "HostCleanup.java", 1L,
+          // Advice that is printed for the owner.
+          "DisklessHost.java", 1L,
+          "ReplaceAuthority.java", 1L);
+
+  @Test
+  void onlyPermitsTakeAMemberDown() throws IOException {
+    Map<String, Long> found = new TreeMap<>();
+    try (Stream<Path> files =
+        Stream.concat(Files.walk(Path.of("src/main")), Files.walk(Path.of("../openrc")))) {
+      for (Path file : files.filter(Files::isRegularFile).filter(OneGateTest::isOfUp).toList()) {
+        String code = Files.readString(file).replaceAll("(?m)^\\s*(#|//|/?\\*).*", "");
+        long count = WAY_DOWN.matcher(code).results().count();
+        if (count > 0) {
+          found.put(file.getFileName().toString(), count);
+        }
+      }
+    }
+    assertThat(found).isEqualTo(new TreeMap<>(KNOWN));
+  }
+
+  /** Selects the classes of `up`, and all scripts. */
+  private static boolean isOfUp(Path file) {
+    return !file.toString().endsWith(".java") || file.toString().contains("/owner/up/");
+  }
+
+  @Test
+  void theTimerOfAnUpdateAsksFirst() {
+    assertThat(HostScript.UPDATE.line(List.of()))
+        .containsPattern("if sh -c .\\$gate. .*permit yes.*; then reboot; fi");
+  }
+}
