@@ -19,7 +19,11 @@ final class JobCell {
 
   /** A printed command with options, and without a placeholder such as FILE. */
   private static final Pattern PRINTED =
-      Pattern.compile("(?m)etcd-bootstrap up((?: (?:--|root@|x-k3s|v?\\d)[-a-z0-9@.+]*)+) *$");
+      Pattern.compile(
+          "(?m)etcd-bootstrap(?:[.]jar)? up((?: (?:--|root@|x-k3s|v?\\d)[-a-z0-9@.+]*)+) *$");
+
+  /** The lines of tips that `up` prints on a good day too. */
+  private static final String TIPS = ".*(get a message if|has bugs that).*";
 
   private static final Pattern SAME_COMMAND = Pattern.compile("same command|run it again");
   private static final int MOST_REPAIRS = 3;
@@ -187,7 +191,7 @@ final class JobCell {
   private Result followAdvice(Result last) {
     Optional<List<String>> printed =
         PRINTED
-            .matcher(last.out())
+            .matcher(last.out().replaceAll(TIPS, ""))
             .results()
             .map(found -> Stream.of(found.group(1).strip().split(" ")).toList())
             .findFirst();
