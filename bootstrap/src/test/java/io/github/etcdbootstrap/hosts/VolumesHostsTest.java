@@ -10,7 +10,6 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -71,12 +70,8 @@ class VolumesHostsTest {
     Path programs = laptop.shared("restic").resolve("usr/bin");
     Files.move(programs.resolve("restic"), programs.resolve("restic.real"));
     Files.writeString(programs.resolve("restic"), SLOW_RESTIC);
-    String sqlite = "chmod 755 %s/restic; cp -a $(../test-fixtures/hosts package sqlite3)/. %s";
-    LocalCommand.run(
-            Map.of(),
-            Duration.ofMinutes(10),
-            List.of("sh", "-c", sqlite.formatted(programs, laptop.shared("restic"))))
-        .expect(0);
+    assertThat(programs.resolve("restic").toFile().setExecutable(true, false)).isTrue();
+    FixturePrograms.copyPackage("sqlite3", laptop.shared("restic"));
     laptop.seedWithRelease(3);
     Stream.of(1, 2, 3, AGENT).forEach(this::connect);
     laptop.up("--k3s", "--yes", "--agent", Laptop.login(AGENT)).expect(0);

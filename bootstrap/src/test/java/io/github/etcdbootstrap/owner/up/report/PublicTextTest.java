@@ -60,4 +60,14 @@ class PublicTextTest {
                 .of("sent to https://ntfy.sh/kitchen, signed kitchen, token swordfish"))
         .isEqualTo("sent to …, signed …, token …");
   }
+
+  @Test
+  void hidesTheLoginForTheOwnersStore(@TempDir Path seed) throws IOException {
+    Files.writeString(
+        seed.resolve("volume-store"),
+        "rest:https://pis:swordfish@nas/\nexport RESTIC_REST_PASSWORD=\"kitchen\" # ours\n");
+
+    assertThat(PublicText.of(OwnersFolder.at(seed.toString())).of("nas: swordfish or kitchen"))
+        .isEqualTo("nas: … or …");
+  }
 }
