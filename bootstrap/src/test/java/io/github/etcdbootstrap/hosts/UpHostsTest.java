@@ -86,7 +86,7 @@ class UpHostsTest {
     laptop.hosts.powerCut(3);
     Result refused = laptop.up(Laptop.login(1), "--replace", "x-k3s-m-2", "--yes").expect(1);
     assertThat(refused.out()).contains("it stays on, since x-k3s-m-3 is down");
-    laptop.hosts.shell(2, "etcdctl member list").expect(0);
+    laptop.hosts.shell(2, ". /etc/profile; etcdctl member list").expect(0);
     laptop.hosts.boot(3);
   }
 
