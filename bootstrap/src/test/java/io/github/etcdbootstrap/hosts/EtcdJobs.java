@@ -141,7 +141,7 @@ final class EtcdJobs {
 
   private static void rememberCa(JobCluster cluster) {
     // The last full line of a certificate is a part of its signature.
-    String remember = "grep -x '.\\{64\\}' $ETCDCTL_CACERT | tail -n 1 >/root/old-ca";
+    String remember = "grep -x '.\\{64\\}' $ETCDCTL_CACERT | tail -n 1 | grep . >/root/old-ca";
     MEMBERS.forEach(host -> cluster.on(host, remember));
   }
 
