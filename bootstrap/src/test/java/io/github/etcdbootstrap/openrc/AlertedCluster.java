@@ -62,7 +62,7 @@ final class AlertedCluster implements AutoCloseable {
         [ "$(ls up | wc -l)" -gt 1 ] || exit
         folder=keys
         case "$*" in
-          *' /etcd-bootstrap/disk/') exec cat disks ;;
+          *' /etcd-bootstrap/disk/') [ ! -s disks ] || echo "$3x-k3s-m-2"; exec cat disks ;;
           *' /etcd-bootstrap/system/') folder=systems ;;
         esac
         for key in "$folder"/*; do
@@ -88,7 +88,7 @@ final class AlertedCluster implements AutoCloseable {
     Files.writeString(root.resolve("systems").resolve(machine), day + " current\n");
   }
 
-  /** Sets the warning that the script `etcd-disk` has saved in the cluster. */
+  /** Sets the warning that the script `etcd-disk` of the second member has saved in the cluster. */
   void warnOfDisk(String warning) throws Exception {
     Files.writeString(root.resolve("disks"), warning);
   }

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.openrc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.core.program.Program;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
@@ -92,7 +93,9 @@ class DiskScriptTest {
     put("now", now + "\n");
     put(
         "script",
-        Files.readString(Path.of("..", "openrc", "etcd-disk"))
+        Program.serviceFiles()
+            .disk()
+            .text()
             .replace("@MEMBER@", "x-k3s-m-3")
             .replace("@DATA_DIR@", "/var/lib/etcd"));
     ProcessBuilder builder =
@@ -153,8 +156,13 @@ class DiskScriptTest {
   @Test
   void addsNothingWhileTheClockIsNotSet() throws Exception {
     put("clock", "status: 0x40 (UNSYNC)\n");
-    hours(30, 5);
+    put("etc/runlevels/default/ntpd", "");
+    put("proc/uptime", "3599.5 1.0\n");
+    hours(3, 5);
     assertThat(root.resolve(RECORD)).doesNotExist();
+    put("proc/uptime", "3600.5 1.0\n");
+    hours(1, 5);
+    assertThat(root.resolve(RECORD)).as("without Internet").exists();
   }
 
   @Test

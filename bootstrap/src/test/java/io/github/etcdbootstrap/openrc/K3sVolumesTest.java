@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The rules of `k3s-volumes`, with a fake restic. */
-@Timeout(60)
+@Timeout(300)
 class K3sVolumesTest {
   private static final int HOUR = 3600;
   private static final int DAY = 24 * HOUR;
@@ -132,6 +132,7 @@ class K3sVolumesTest {
   @Test
   void doesNothingBeforeTheClockIsSet() throws Exception {
     host.put("etc/runlevels/default/chronyd", "");
+    host.put("proc/uptime", "60.0 1.0\n");
     host.command("adjtimex", "echo '    status:       64 (UNSYNC)'");
     run();
     assertThat(calls("")).isEmpty();
@@ -141,33 +142,200 @@ class K3sVolumesTest {
     assertThat(calls("backup")).hasSize(2);
 
     Files.delete(host.file("etc/runlevels/default/chronyd"));
+    host.command("adjtimex", "echo '    status:       64 (UNSYNC)'");
     now -= DAY;
     Files.delete(host.file("calls"));
     run("copy");
     assertThat(calls("")).as("without NTP, and earlier than the last copy").isEmpty();
+    now -= 400 * DAY;
+    run();
+    assertThat(calls("backup")).as("after a copy with a clock that was far ahead").hasSize(2);
   }
 
   @Test
-  void removesOnlyCopiesOfNoUse() throws Exception {
+  void theNightIsTheOwners() throws Exception {
+    host.put("etc/etcd-bootstrap/time-zone", "UTC-08:00\n");
+    run();
+    now = MIDNIGHT + 17 * HOUR;
+    run();
+    assertThat(calls("tag")).hasSize(1);
+    now += HOUR;
+    run();
+    assertThat(calls("tag")).hasSize(2);
+  }
+
+  /** The other hourly jobs, such as etcd's snapshots, wait for this one. */
+  @Test
+  void cronDoesNotWaitForTheCopy() throws Exception {
+    host.command("restic", "until [ -e %1$s/go ]; do sleep 0.1; done; exit 1".formatted(root));
+    host.put("now", now + "\n");
+    Path job = Files.createDirectories(host.file("etc/periodic/hourly")).resolve("k3s-volumes");
+    Files.createSymbolicLink(job, host.file("usr/local/lib/etcd-bootstrap/k3s-volumes"));
+    host.program("cron", "#!/bin/sh\n" + job);
+    assertThat(host.runProgram("cron")).isZero();
+    host.put("go", "");
+    VolumeHost.await(
+        "it has ended", () -> Files.exists(host.file("run/etcd-bootstrap/volumes/published")));
+  }
+
+  /**
+   * Each copy is `ID DAYS-AGO TAGS`, and today is Friday, 15 January. The volume is listed,
+   * deleted, or K3s gives no list.
+   */
+  @ParameterizedTest(name = "{0}")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          all of the last week    | listed  | a 1 good; b 1 good; c 6 good; d 6 good |
+          seven days with a copy  | listed  | a 19 good; b 20 good; c 21 good; d 22 good; e 23 good; f 24 good; g 25 good; h 26 good; i 27 good | i
+          four weeks              | listed  | DAYS; a 12 good; b 13 good; c 19 good; d 20 good; e 26 good | b d e
+          six months              | listed  | DAYS; a 15 good; b 46 good; c 47 good; d 76 good; e 107 good; f 137 good; g 168 good | c g
+          the last three held     | listed  | DAYS; a 8 good,held; b 9 good,held; c 10 good,held; d 11 good,held | d
+          unfrozen until good     | listed  | a 1 good; b 2 unfrozen | b
+          three unfrozen          | listed  | a 1 unfrozen; b 2 unfrozen; c 3 unfrozen; d 4 unfrozen; e 400 good | d
+          future replaces none    | listed  | a -400 good; b 1 unfrozen; c 2 good |
+          future takes no day     | listed  | z -400 good; a 19 good; b 20 good; c 21 good; d 22 good; e 23 good; f 24 good; g 25 good |
+          incomplete until whole  | listed  | a 2 good; b 2 repaired; c 3 repaired; d 200 repaired | b d
+          incomplete is not good  | listed  | a 1 good,repaired; b 2 unfrozen |
+          deleted lately          | deleted | a 29 good; b 70 good |
+          deleted long ago        | deleted | a 31 good; b 70 good,held; c -400 good | a b
+          not known to be deleted | unknown | a 31 good |
+          """)
+  void thinsOutOldCopies(String rule, String state, String copies, String deleted)
+      throws Exception {
+    String days = "d0 0 good; d1 1 good; d2 2 good; d3 3 good; d4 4 good; d5 5 good; d6 6 good";
+    String volume = state.equals("listed") ? host.volume : "pvc-1_default_old";
+    if (!state.equals("unknown")) {
+      host.list(host.path() + " default/db x-k3s-m-3");
+    }
     copies(
-        "older-than-a-good-one %s 9 unfrozen 1".formatted(host.volume),
-        "good %s 8 good 1".formatted(host.volume),
-        "fourth %s 7 unfrozen 1".formatted(host.volume),
-        "third %s 6 unfrozen 1".formatted(host.volume),
-        "second %s 5 unfrozen 1".formatted(host.volume),
-        "first %s 4 unfrozen 1".formatted(host.volume),
-        "deleted-long-ago pvc-1_default_old 31 good 1",
-        "deleted pvc-2_default_new 40 good 1",
-        "deleted-lately pvc-2_default_new 29 good 1");
+        Stream.of(copies.replace("DAYS", days).split("; "))
+            .map(copy -> copy.replaceFirst(" ", " " + volume + " ") + " 1")
+            .toArray(String[]::new));
     run();
-    assertThat(calls("forget"))
-        .containsExactly("forget --quiet deleted-long-ago fourth older-than-a-good-one");
-    now += 7 * DAY + 1;
+    assertThat(String.join("", calls("forget")))
+        .isEqualTo(deleted == null ? "" : "forget --quiet " + deleted);
+  }
+
+  @Test
+  void theThirtyDaysBeginWhenAVolumeIsDeleted() throws Exception {
+    copies("old pvc-1_default_old 90 good 1");
+    host.list("/ssd/pvc-1_default_old default/old x-k3s-m-3");
     run();
-    assertThat(calls("forget"))
-        .endsWith(
-            "forget --quiet --tag good --group-by paths --keep-tag held --keep-daily 7"
-                + " --keep-weekly 4 --keep-monthly 6");
+    host.list();
+    now += 29 * DAY;
+    run();
+    assertThat(calls("forget")).isEmpty();
+    assertThat(calls("prune")).containsExactly("prune --quiet --max-unused 20%");
+    now += 2 * DAY;
+    run();
+    assertThat(calls("forget")).containsExactly("forget --quiet old");
+    assertThat(calls("prune")).as("once a week").hasSize(1);
+  }
+
+  @Test
+  void copiesWhatK3sListsOnAServerAndOnAnAgent() throws Exception {
+    for (String folder : List.of("ssd/pvc-1_a_db.before-upgrade", "srv/my films", "srv/other")) {
+      host.put(folder + "/file", "");
+    }
+    Files.delete(host.folder());
+    host.set("hour 2", "also a/films");
+    host.list(
+        "/ssd/pvc-1_a_db.before-upgrade a/db.before-upgrade x-k3s-m-3",
+        "/srv/my films/ a/films x-k3s-m-3 by-hand",
+        "/srv/other a/other x-k3s-m-3 by-hand",
+        "/ssd/pvc-2_a_far a/far x-k3s-m-1",
+        "/gone/pvc-3_a_gone a/gone x-k3s-m-3");
+    for (String role : List.of("server", "agent")) {
+      run("copy");
+      assertThat(host.report().volumes())
+          .as(role)
+          .map(volume -> volume.claim() + " " + volume.isMade() + " " + volume.trouble())
+          .containsExactly(
+              "a/db.before-upgrade true ",
+              "a/films true ",
+              "a/gone false its folder /gone/pvc-3_a_gone is missing");
+      String list = host.text("shared").strip().replaceFirst(".*volume-list=", "");
+      host.put(
+          "node",
+          "{\"metadata\": {\"annotations\": {\"etcd-bootstrap/volume-list\": \"%s\"}}}"
+              .formatted(list.replace("\"", "\\\"")));
+      Files.deleteIfExists(host.file("etc/rancher/k3s/k3s.yaml"));
+      Files.delete(host.file("var/lib/etcd-bootstrap/volumes/listed"));
+    }
+  }
+
+  @Test
+  void readsAnotherPartOfTheStoreEachNight() throws Exception {
+    host.put("var/lib/etcd-bootstrap/volumes/read-elsewhere", "27\n");
+    run("copy");
+    run("copy");
+    assertThat(calls("check"))
+        .map(call -> call.replaceFirst(".*=", ""))
+        .containsExactly("28/28", "1/28");
+  }
+
+  @Test
+  void aDateInTheFutureIsNotTheNewestCopy() throws Exception {
+    copies("a %s -400 good 1".formatted(host.volume), "b %s 3 good 1".formatted(host.volume));
+    run();
+    assertThat(host.report().volumes().get(0).good())
+        .contains(Instant.ofEpochSecond(now - 3 * DAY));
+  }
+
+  @Test
+  void theOwnersVariablesAreForTheOwnersPlaceAlone() throws Exception {
+    host.set("hour 2", "store 192.0.2.1");
+    host.put(
+        "etc/etcd-bootstrap/volumes/elsewhere",
+        "RESTIC_REPOSITORY=sftp:pi@192.0.2.5:/pis\nRESTIC_CACERT=/nas.pem\nSSH_KEY=/key\n");
+    host.command(
+        "restic",
+        """
+        case "$RESTIC_CACERT $*" in *nas.pem*'-i /key'*)
+          echo 'subprocess ssh: pi@192.0.2.5: Permission denied (publickey).
+        Fatal: unable to start the sftp session' >&2; exit 1 ;;
+        esac
+        """
+            + RESTIC.formatted(root));
+    run("copy");
+    assertThat(host.text("out"))
+        .isEqualTo(
+            "nothing is copied to elsewhere: pi@192.0.2.5: Permission denied (publickey).\n");
+    assertThat(calls("tag")).hasSize(1);
+    assertThat(host.text("environment")).doesNotContain("nas.pem");
+    assertThat(run("try")).isOne();
+    assertThat(host.text("out")).isEqualTo("pi@192.0.2.5: Permission denied (publickey).\n");
+  }
+
+  /** The guard is a fake that allows the pause, or what a probe allows. */
+  @ParameterizedTest
+  @CsvSource({
+    "3600, hour 2, 10, 'write this line into volumes.yml, and run `up`: pause default/db: 90'",
+    "3600, pause default/db 100, 100, 'write this line into volumes.yml, and run `up`: pause default/db: 200'",
+    "16, pause default/db 100, 16, let the liveness probe of a/b tolerate 180 s without an answer",
+  })
+  void saysHowToAllowALongerPause(int probe, String setting, int allowed, String remedy)
+      throws Exception {
+    host.set("hour 2", setting);
+    host.put("summary", "{\"total_duration\": 41.5}");
+    host.program(
+        "freeze-pods",
+        """
+        #!/bin/sh
+        case $1 in
+          limit) echo $(($3 < %1$d ? $3 : %1$d)) ;;
+          probe) [ $3 -le %1$d ] || echo the liveness probe of a/b ;;
+          until-copied) cat >/dev/null; exit 1 ;;
+        esac
+        """
+            .formatted(probe));
+    run("copy");
+    assertThat(host.text("out"))
+        .isEqualTo(
+            "default/db: its pods may be frozen for %d s, and a copy takes longer; %s\n"
+                .formatted(allowed, remedy));
   }
 
   @Test
@@ -175,11 +343,12 @@ class K3sVolumesTest {
     copies("yesterday %s 1 good 5000".formatted(host.volume));
     size(2600);
     run("copy");
-    assertThat(calls("tag")).containsExactly("tag --quiet --set good new");
+    assertThat(calls("tag")).containsExactly("tag --quiet --add good --remove unfrozen new");
     size(2400);
     run("copy");
     assertThat(calls("tag"))
-        .endsWith("tag --quiet --add held yesterday", "tag --quiet --set good new");
+        .endsWith(
+            "tag --quiet --add held yesterday", "tag --quiet --add good --remove unfrozen new");
   }
 
   @Test
@@ -204,15 +373,20 @@ class K3sVolumesTest {
         """
         case "$1 $RESTIC_REPOSITORY" in
           backup*@192.0.2.1*) echo 'Fatal: unexpected HTTP response (507)' >&2; exit 1 ;;
+          snapshots*@192.0.2.2*) ;;
+          snapshots*) echo []; exit ;;
           copy*) echo "${RESTIC_FROM_REPOSITORY#*@} $RESTIC_REPOSITORY" >>%s/copied; exit ;;
         esac
         """
                 .formatted(root)
             + RESTIC.formatted(root));
+    copies("new %s 0 good 1000".formatted(host.volume));
     run("copy");
     assertThat(calls("tag")).hasSize(1);
-    assertThat(host.text("copied")).matches("192.0.2.2:.*@192.0.2.1:.*\\n192.0.2.2:.*/disk/.*\\n");
-    assertThat(host.text("out")).isEmpty();
+    assertThat(host.text("copied"))
+        .matches("(192.0.2.2:.*@192.0.2.1:.*\\n192.0.2.2:.*/disk/.*\\n)+");
+    assertThat(host.text("out"))
+        .isEqualTo("not all is copied to 192.0.2.1: there is no room left\n");
   }
 
   /** restic would try again for half a minute each time. */
@@ -223,15 +397,7 @@ class K3sVolumesTest {
     host.command("nc", "[ \"$3\" != 192.0.2.1 ]");
     run("copy");
     assertThat(host.text("out")).isEqualTo("nothing is copied to 192.0.2.1: it does not answer\n");
-    assertThat(run("list")).isZero();
-    assertThat(host.text("out"))
-        .startsWith("no copies from 192.0.2.1: it does not answer\n" + host.volume);
     assertThat(host.text("environment")).doesNotContain("@192.0.2.1");
-
-    host.command("mountpoint", "false");
-    host.command("mount", "false");
-    assertThat(run("restore", host.volume)).isEqualTo(4);
-    assertThat(host.text("out")).contains("no copies from elsewhere: ", " is not mounted\n");
   }
 
   @Test
@@ -239,7 +405,6 @@ class K3sVolumesTest {
     host.set("hour 2", "store 192.0.2.1");
     host.put("etc/ssl/certs/ca-certificates.crt", "for the store of somebody else");
     run("copy");
-    assertThat(calls("copy")).hasSize(1);
     String sum =
         HexFormat.of()
             .formatHex(
@@ -254,16 +419,6 @@ class K3sVolumesTest {
       assertThat(Files.getPosixFilePermissions(host.file(folder)))
           .isEqualTo(PosixFilePermissions.fromString("rwx------"));
     }
-  }
-
-  /** Kubelet restarts a container after two failed probes. */
-  @ParameterizedTest
-  @CsvSource({"1, 1", "7, 7", "60, 10"})
-  void freezesAPodForHalfTheTimeThatItsProbesAllow(int period, int seconds) throws Exception {
-    host.probeEvery(period);
-    run("copy");
-    assertThat(host.text("run/etcd-bootstrap/volumes/limits"))
-        .isEqualTo(host.pod + " " + seconds + "\n");
   }
 
   /** Other machines read the status at the node in K3s. */

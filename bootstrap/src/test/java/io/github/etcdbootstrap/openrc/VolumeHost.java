@@ -2,13 +2,17 @@ package io.github.etcdbootstrap.openrc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.core.k3s.VolumeReport;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 
 /** A host with a volume of K3s, on which cron runs `k3s-volumes`. K3s itself is a fake. */
@@ -19,6 +23,9 @@ final class VolumeHost {
   private static final String SETTINGS = "etc/etcd-bootstrap/volumes";
   private static final String STORAGE = "var/lib/rancher/k3s/storage";
 
+  /** The line of the kernel for the card, and the form of those for other disks. */
+  static final String CARD = "20 1 179:2 / / rw - ext4 /dev/mmcblk0p2 rw\n";
+
   /** Asks K3s for pods. One of them has a liveness probe. */
   private static final String K3S =
       """
@@ -27,6 +34,9 @@ final class VolumeHost {
           echo '{"items": [{"metadata": {"uid": "%1$s"}, "spec": {"containers": [{"livenessProbe":
             {"periodSeconds": %2$d, "failureThreshold": 2}}]}}]}'
           ;;
+        *"get pv"*) cat %3$s/volumes ;;
+        *"get node"*) cat %3$s/node ;;
+        *"nodes --all"*) echo "$*" >%3$s/shared ;;
         *annotate*) echo "$*" >%3$s/annotated ;;
       esac
       """;
@@ -50,16 +60,14 @@ final class VolumeHost {
     commands =
         Applets.install(root)
             .orElseGet(() -> Assumptions.abort("no busybox: test-fixtures/hosts build makes it"));
-    for (String program :
-        List.of(
-            "k3s-volumes",
-            "freeze-pods",
-            "restore-volume",
-            "volume-functions",
-            "volume-repositories",
-            "volume-store")) {
-      program(program, Files.readString(Path.of("..", "openrc", program)));
+    try (DirectoryStream<Path> scripts =
+        Files.newDirectoryStream(
+            Path.of("..", "openrc"), "{*volume*,freeze-pods,clock-functions}")) {
+      for (Path script : scripts) {
+        program(script.getFileName().toString(), Files.readString(script));
+      }
     }
+    put("proc/self/mountinfo", CARD);
     Files.createDirectories(file("run"));
     Files.createDirectories(folder());
     put(SETTINGS + "/password", PASSWORD + "\n");
@@ -129,7 +137,43 @@ final class VolumeHost {
   /** Lets the host copy to a folder that stands for a mounted disk. */
   void useDisk() throws Exception {
     put(SETTINGS + "/elsewhere", "RESTIC_REPOSITORY=%s/disk\n".formatted(root));
+    Files.createDirectories(file("disk"));
+    put(
+        "proc/self/mountinfo",
+        CARD + "30 20 8:1 / %s/disk rw - ext4 /dev/sda1 rw\n".formatted(root));
     command("mountpoint", "");
+  }
+
+  /** Makes this host a server whose K3s lists these volumes, each `FOLDER CLAIM NODE [by-hand]`. */
+  void list(String... volumes) throws Exception {
+    put("etc/rancher/k3s/k3s.yaml", "");
+    put(
+        "volumes",
+        Stream.of(volumes)
+            .map(volume -> volume.split(" (?=[^ ]*/[^ /]* x-)| (?=x-|by-hand)"))
+            .map(
+                words ->
+                    """
+                    {"metadata": {"annotations": {"pv.kubernetes.io/provisioned-by": "%s"}},
+                     "spec": {"local": {"path": "%s"}, "claimRef": {"namespace": "%s"},
+                      "nodeAffinity": {"required": {"nodeSelectorTerms": [{"matchExpressions":
+                        [{"key": "kubernetes.io/hostname", "operator": "In", "values": ["%s"]}]}]}}}}
+                    """
+                        .formatted(
+                            words.length > 3 ? "" : "rancher.io/local-path",
+                            words[0],
+                            words[1].replace("/", "\", \"name\": \""),
+                            words[2]))
+            .collect(Collectors.joining(",", "{\"items\": [", "]}")));
+  }
+
+  /** Returns the folder of the volume, as K3s names it. */
+  String path() {
+    return "/" + STORAGE + "/" + volume;
+  }
+
+  VolumeReport report() throws Exception {
+    return VolumeReport.read(text(STATUS));
   }
 
   /** Waits for a condition. */

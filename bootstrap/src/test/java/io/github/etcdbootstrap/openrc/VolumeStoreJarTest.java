@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.openrc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.core.k3s.VolumeReport;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,15 +12,19 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * A member that stores the copies of a host, with the real restic and rest-server. In this test,
@@ -37,6 +42,16 @@ class VolumeStoreJarTest {
       at 127.0.0.1 forget --tag good --unsafe-allow-remove-all && at 127.0.0.1 prune
       config=$(ls "$ROOT"/var/lib/volume-store/copies/*/*/config)
       rm "$config" && echo bogus >"$config"
+      """;
+
+  /** Dates all copies long ago. */
+  private static final String AGE =
+      """
+      #!/bin/sh
+      ROOT=$K3S_VOLUMES_ROOT
+      . "${0%/*}/volume-repositories"
+      prepare_restic
+      at 127.0.0.1 rewrite --forget --new-time '2020-01-01 02:00:00'
       """;
 
   /** The settings of etcd, with the certificate of {@link VolumeHost}. */
@@ -146,6 +161,112 @@ class VolumeStoreJarTest {
     new Random(1).nextBytes(large);
     Files.write(host.folder().resolve("file"), large);
     host.run("copy");
-    assertThat(host.text("out")).isEqualTo("default/db: it is not copied: there is no room left\n");
+    assertThat(host.text("out")).endsWith("default/db: it is not copied: there is no room left\n");
+  }
+
+  @Tag("k3s")
+  @Test
+  void aFullStoreIsThinnedOutAndSaysWhenItsRoomComesBack() throws Exception {
+    startServer();
+    host.put("var/lib/rancher/k3s/storage/pvc-1_default_old/file", "old");
+    Files.write(host.file("var/lib/rancher/k3s/storage/pvc-1_default_old/film"), random(1));
+    host.run("copy");
+    host.program("age", AGE);
+    assertThat(host.runProgram("age")).as(host.text("out")).isZero();
+    host.runProgram("volume-store");
+    server.destroyForcibly().waitFor();
+    host.command("df", "echo 'x 10000000 8300000 1700000 83% /'");
+    startServer();
+
+    Files.write(host.folder().resolve("film"), random(2));
+    host.run("copy");
+    assertThat(host.report().stores().get(0).isFull()).as(host.text("out")).isTrue();
+    server.destroyForcibly().waitFor();
+    startServer();
+    host.list();
+    Files.move(host.folder().resolveSibling("pvc-1_default_old"), host.file("deleted"));
+    Files.delete(host.file("var/lib/etcd-bootstrap/volumes/existed"));
+    host.run("copy");
+    assertThat(host.text("out")).isEmpty();
+
+    host.put("etc/profile.d/etcd.sh", "");
+    host.command("etcdctl", "[ $1 = get ] || echo $* >%s/saved".formatted(root));
+    host.runProgram("volume-store");
+    assertThat(host.text("saved"))
+        .matches("put /etcd-bootstrap/volume-store/x-k3s-m-3 20[0-9]{5} [0-9]{10} [0-9]{10}\n");
+  }
+
+  private static byte[] random(int seed) {
+    byte[] bytes = new byte[2_000_000];
+    new Random(seed).nextBytes(bytes);
+    return bytes;
+  }
+
+  /** Changes seven bytes in the largest file of a kind in the store. */
+  private void damage(String kind) throws Exception {
+    try (Stream<Path> files = Files.walk(host.file("var/lib/volume-store/copies"))) {
+      Path file =
+          files
+              .filter(
+                  path -> path.toString().contains("/" + kind + "/") && Files.isRegularFile(path))
+              .max(Comparator.comparing(path -> path.toFile().length()))
+              .orElseThrow();
+      byte[] bytes = Files.readAllBytes(file);
+      for (int index = 0; index < 7; index++) {
+        bytes[bytes.length / 2 + index] ^= 1;
+      }
+      Files.write(file, bytes);
+    }
+  }
+
+  /** The film is no longer in the volume, so only the other store has it. */
+  @Tag("k3s")
+  @ParameterizedTest
+  @ValueSource(strings = {"data", "index", "snapshots"})
+  void damageIsRepairedFromTheOtherStore(String kind) throws Exception {
+    startServer();
+    host.useDisk();
+    Files.write(host.folder().resolve("film"), random(1));
+    host.run("copy");
+    Files.delete(host.folder().resolve("film"));
+    damage(kind);
+    assertThat(host.run("check")).isOne();
+
+    host.run("copy");
+    assertThat(host.text("out")).isEmpty();
+    assertThat(host.report().stores().get(0).damageFound()).isPresent();
+    assertThat(host.report().stores().get(0).isDamaged()).isFalse();
+    assertThat(host.run("check")).as(host.text("out")).isZero();
+    host.run("list");
+    assertThat(host.text("out").lines().filter(line -> line.contains("\t127.0.0.1")))
+        .hasSize(2)
+        .allMatch(line -> line.contains("\tgood\t"));
+  }
+
+  /** The new copy would use the damaged file of the earlier one. */
+  @Tag("k3s")
+  @Test
+  void theLastCopyOfAReadOnlyCardIsReadAndRepairedFromTheVolume() throws Exception {
+    startServer();
+    Files.write(host.folder().resolve("film"), random(1));
+    host.run("copy");
+    damage("data");
+    host.program(
+        "read-only",
+        """
+        #!/bin/sh
+        exec unshare -m sh -c 'mount --bind $0 $0 && mount -o remount,bind,ro $0 && exec "$@"' \\
+          "$K3S_VOLUMES_ROOT/var/lib/etcd-bootstrap" "${0%/*}/k3s-volumes" "$@"
+        """);
+
+    host.runProgram("read-only", "copy-now", "--read", host.path(), "default/db");
+
+    VolumeReport report = VolumeReport.read(host.text("out"));
+    assertThat(report.volumes())
+        .as(host.text("out"))
+        .singleElement()
+        .matches(VolumeReport.Volume::isRead);
+    assertThat(report.stores().get(0).damageFound()).isPresent();
+    assertThat(host.run("check")).as(host.text("out")).isZero();
   }
 }

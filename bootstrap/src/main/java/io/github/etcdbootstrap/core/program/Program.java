@@ -40,7 +40,8 @@ public final class Program {
         resource("/openrc/etcd-address"),
         resource("/openrc/etcdctl"),
         resource("/openrc/etcd-snapshot"),
-        resource("/openrc/etcd-disk"),
+        resource("/openrc/etcd-disk")
+            .replace("# @CLOCK_FUNCTIONS@\n", resource("/openrc/clock-functions").text()),
         resource("/openrc/etcd-defrag"),
         resource("/openrc/etcd-alert"),
         resource("/openrc/send-alert"),

@@ -60,22 +60,25 @@ final class PlanJson {
         "verdict", snapshots.words());
   }
 
-  /** Returns the machine that holds the address of K3s, for `verify`. */
+  /** Returns the copies of K3s' volumes, for `status`. */
   static JsonObject of(VolumeStatus volumes) {
     return Json.object(
         "writtenLastNight", volumes.written(),
         "newestGoodCopies",
-            volumes.all().stream()
+            volumes.rows().stream()
                 .map(
-                    copied ->
+                    row ->
                         Json.object(
-                            "node", copied.node(),
-                            "claim", copied.volume().claim(),
-                            "time", copied.volume().good().map(Instant::toString).orElse(null),
-                            "trouble", copied.trouble()))
-                .toList());
+                            "node", row.node(),
+                            "claim", row.claim(),
+                            "time", row.good().map(Instant::toString).orElse(null),
+                            "trouble", row.trouble(),
+                            "places", row.places()))
+                .toList(),
+        "problems", volumes.problems());
   }
 
+  /** Returns the machine that holds the address of K3s, for `verify`. */
   static JsonObject of(AddressHolder holder) {
     return Json.object(
         "address", holder.address().toString(),

@@ -69,7 +69,10 @@ public final class StatusCommand extends MemberCommand implements Callable<Integ
       boolean onMember = outside.isEmpty();
       List<K3sNode> nodes = voting ? k3sNodes(session, statuses) : List.of();
       List<DiskWarning> disks = voting ? wornDisks(session, statuses) : List.of();
-      VolumeStatus volumes = new VolumeStatus(onMember ? List.of() : nodes);
+      VolumeStatus volumes =
+          voting && !onMember
+              ? VolumeStatus.read(keys(session, statuses), session.world(), session.config())
+              : VolumeStatus.NONE;
       Optional<Outage> outage = voting || !onMember ? Optional.empty() : session.outage();
       boolean isDown = onMember && isDown(session.config().self(), statuses);
       Optional<AddressHolder> holder =
@@ -79,7 +82,7 @@ public final class StatusCommand extends MemberCommand implements Callable<Integ
       if (json) {
         JsonObject shown = json(session.config().spec().cluster(), statuses);
         holder.ifPresent(found -> shown.add("k3sAddress", PlanJson.of(found)));
-        if (!volumes.isEmpty()) {
+        if (!volumes.rows().isEmpty() || !volumes.problems().isEmpty()) {
           shown.add("volumes", PlanJson.of(volumes));
         }
         if (!disks.isEmpty()) {
@@ -92,7 +95,7 @@ public final class StatusCommand extends MemberCommand implements Callable<Integ
         console.result(options.verbose ? MembersTable.wide(statuses) : MembersTable.of(statuses));
         if (!onMember) {
           console.result(
-              VolumesTable.of(volumes, session.world().clock().now())
+              VolumesTable.of(volumes)
                   + advice(session, statuses, nodes)
                   + (voting ? updates(session, statuses) : ""));
         } else if (outage.isEmpty() && !isDown) {

@@ -7,26 +7,42 @@ import io.github.etcdbootstrap.member.k3s.VolumeStatus;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Draws the table of K3s' volumes with their copies, and lists those without a new one. */
+/** Draws the table of K3s' volumes with their copies, and lists what is wrong below it. */
 final class VolumesTable {
+  /** A longer reason would make the table too wide. It is among the lines below it. */
+  private static final int LONGEST_REASON = 70;
+
   private VolumesTable() {}
 
-  static String of(VolumeStatus volumes, Instant now) {
-    if (volumes.isEmpty()) {
-      return "";
+  static String of(VolumeStatus volumes) {
+    String lines =
+        Stream.concat(volumes.problems().stream(), volumes.remarks().stream())
+            .map(line -> line + "\n")
+            .collect(Collectors.joining());
+    if (volumes.rows().isEmpty()) {
+      return lines;
     }
     List<List<String>> rows =
-        volumes.all().stream()
-            .map(copied -> List.of(copied.volume().claim(), copied.node(), age(copied, now)))
-            .toList();
-    return Table.of(List.of("VOLUME", "NODE", "NEWEST GOOD COPY"), rows)
-        + "The last night's copies have written %s.\n"
-            .formatted(MembersTable.size(volumes.written()))
-        + volumes.late(now).stream().map(line -> line + "\n").collect(Collectors.joining());
+        volumes.rows().stream().map(row -> cells(row, volumes.now())).toList();
+    boolean hasCopies = volumes.rows().stream().anyMatch(row -> row.good().isPresent());
+    return Table.of(List.of("VOLUME", "NODE", "NEWEST GOOD COPY", "WHERE"), rows)
+        + (hasCopies
+            ? "The last night's copies have written %s.\n"
+                .formatted(MembersTable.size(volumes.written()))
+            : "")
+        + lines;
   }
 
-  private static String age(VolumeStatus.Copied copied, Instant now) {
-    return copied.volume().good().map(taken -> SnapshotAge.age(taken, now)).orElse("none");
+  private static List<String> cells(VolumeStatus.Row row, Instant now) {
+    String why = row.trouble().length() > LONGEST_REASON ? "see below" : row.trouble();
+    return List.of(
+        row.claim(),
+        row.node().isEmpty() ? "any" : row.node(),
+        row.good().map(taken -> SnapshotAge.age(taken, now)).orElse("none"),
+        row.places().isEmpty() && !why.isEmpty()
+            ? "not copied: " + why
+            : String.join(", ", row.places()));
   }
 }

@@ -1,102 +1,191 @@
 package io.github.etcdbootstrap.member.k3s;
 
 import io.github.etcdbootstrap.core.k3s.K3sNode;
+import io.github.etcdbootstrap.core.k3s.LocalVolume;
+import io.github.etcdbootstrap.core.k3s.VolumeChoices;
 import io.github.etcdbootstrap.core.k3s.VolumeReport;
-import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.model.NodeConfig;
 import io.github.etcdbootstrap.core.port.HostFailure;
-import io.github.etcdbootstrap.core.port.Layout;
+import io.github.etcdbootstrap.core.port.Keys;
+import io.github.etcdbootstrap.core.port.Seed;
+import io.github.etcdbootstrap.core.port.SmallFiles;
 import io.github.etcdbootstrap.core.port.World;
+import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.core.text.ProtoMessage;
 import io.github.etcdbootstrap.core.text.SafeText;
+import io.github.etcdbootstrap.core.text.YamlFields;
+import io.github.etcdbootstrap.core.text.YamlReader;
 import java.net.URI;
-import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
 
-/** The copies of K3s' volumes, as these nodes last reported them. */
-public record VolumeStatus(List<K3sNode> nodes) {
-  private static final HostPath JOB = Layout.SNAPSHOT_SCRIPT.parent().child("k3s-volumes");
+/**
+ * The volumes that K3s lists on the disks of its nodes, with the copies that the nodes report.
+ *
+ * @param findings what is wrong, or worth knowing
+ * @param written the bytes that the last night's copies have added
+ */
+public record VolumeStatus(List<Row> rows, List<Finding> findings, long written, Instant now) {
+  public static final VolumeStatus NONE = new VolumeStatus(List.of(), List.of(), 0, Instant.EPOCH);
 
-  /** One night may fail: a Pi was off, or a store did not answer. */
-  private static final Duration LATE = Duration.ofDays(2);
+  /**
+   * A volume.
+   *
+   * @param node empty if K3s does not say where the volume is
+   * @param good the time of the newest good copy
+   * @param places the places that have that copy
+   * @param trouble why the last copy failed, or why none is made; empty if all is well
+   */
+  public record Row(
+      String claim, String node, Optional<Instant> good, List<String> places, String trouble) {}
 
-  /** A volume of a node. */
-  public record Copied(String node, VolumeReport report, VolumeReport.Volume volume) {
-    /** Returns why the last copy failed; empty if it did not. */
-    public String trouble() {
-      return SafeText.text(volume.trouble().isEmpty() ? report.trouble() : volume.trouble(), 200);
+  /**
+   * A line below the table. A problem has the same line every day, since messages repeat it.
+   *
+   * @param node the node that it is about; empty for the whole cluster
+   * @param isProblem false for a remark, such as about something that may pass with the next night
+   */
+  public record Finding(String node, String text, boolean isProblem) {}
+
+  /** Something that K3s lists, and the time at which K3s created it, if it says so. */
+  record Listed<T>(T value, Optional<Instant> created) {
+    static <T> Listed<T> of(T value, byte[] stored) {
+      return new Listed<>(
+          value,
+          ProtoMessage.ofKubernetes(stored)
+              .map(object -> object.message(1).message(8).number(1))
+              .filter(seconds -> seconds > 0)
+              .map(Instant::ofEpochSecond));
     }
+  }
 
-    boolean isLate(Instant now) {
-      return volume.good().map(now.minus(LATE)::isAfter).orElse(!trouble().isEmpty());
+  /** Reads the volumes and the reports from the cluster. If that fails, it is a problem. */
+  public static VolumeStatus read(Keys keys, World world, NodeConfig config) {
+    try {
+      return of(
+          nodes(keys),
+          volumes(keys),
+          world.seed(),
+          new CopyPlaces(config.members(), keys::value),
+          world.clock().now());
+    } catch (HostFailure | BadInput e) {
+      String text = "the copies of K3s' volumes cannot be checked: " + e.getMessage();
+      Finding unknown = new Finding("", SafeText.text(text, NodeCopies.LONGEST_TEXT), true);
+      return new VolumeStatus(List.of(), List.of(unknown), 0, world.clock().now());
     }
+  }
+
+  private static List<Listed<K3sNode>> nodes(Keys keys) {
+    return keys.values(K3sNode.KEYS).stream()
+        .flatMap(stored -> K3sNode.read(stored).map(node -> Listed.of(node, stored)).stream())
+        .toList();
+  }
+
+  private static List<Listed<LocalVolume>> volumes(Keys keys) {
+    return keys.values(LocalVolume.KEYS).stream()
+        .flatMap(stored -> LocalVolume.readAny(stored).map(v -> Listed.of(v, stored)).stream())
+        .toList();
+  }
+
+  static VolumeStatus of(
+      List<Listed<K3sNode>> nodes,
+      List<Listed<LocalVolume>> volumes,
+      SmallFiles seed,
+      CopyPlaces places,
+      Instant now) {
+    Optional<YamlFields> settings = settings(seed);
+    // A seed without settings may be older than the cluster.
+    boolean isOn =
+        settings
+            .map(fields -> fields.rawText("copies").filter("off"::equalsIgnoreCase).isEmpty())
+            .orElse(nodes.stream().anyMatch(node -> node.value.copies().tried().isPresent()));
+    VolumeChoices choices = settings.map(VolumeChoices::read).orElse(VolumeChoices.NONE);
+    List<Listed<K3sNode>> all = new ArrayList<>(nodes);
+    for (Listed<LocalVolume> volume : volumes) {
+      if (all.stream().noneMatch(node -> isOn(volume.value, node.value))) {
+        all.add(new Listed<>(K3sNode.named(volume.value.node()), Optional.empty()));
+      }
+    }
+    List<NodeCopies> copies =
+        all.stream()
+            .sorted(Comparator.comparing(node -> node.value.name()))
+            .map(
+                node ->
+                    new NodeCopies(
+                        node,
+                        volumes.stream().filter(volume -> isOn(volume.value, node.value)).toList(),
+                        Optional.of(choices).filter(any -> isOn),
+                        places,
+                        now))
+            .toList();
+    return new VolumeStatus(
+        copies.stream()
+            .flatMap(NodeCopies::rows)
+            .sorted(Comparator.comparing(Row::claim).thenComparing(Row::node))
+            .toList(),
+        copies.stream().flatMap(NodeCopies::findings).toList(),
+        nodes.stream().map(node -> node.value.copies()).mapToLong(VolumeReport::written).sum(),
+        now);
+  }
+
+  private static Optional<YamlFields> settings(SmallFiles seed) {
+    String name = seed.nameOf(Seed.VOLUMES);
+    return seed.read(Seed.VOLUMES)
+        .map(file -> new YamlFields(name, YamlReader.readMapping(name, file.bytes())));
+  }
+
+  /** A volume for which K3s names no node is on each node that reports it. */
+  private static boolean isOn(LocalVolume volume, K3sNode node) {
+    return volume.node().equalsIgnoreCase(node.name())
+        || volume.node().isEmpty() && node.copies().of(volume).isPresent();
   }
 
   /**
    * Returns the problems that a member reports: those of its own node, and the first member also
-   * those of agents.
+   * those of agents and of the whole cluster.
    */
   public static List<String> problems(World world, NodeConfig config) {
-    if (world.host().list(JOB.parent()).stream().noneMatch(JOB.name()::equals)) {
+    if (world.seed().read(Seed.VOLUMES).isEmpty()) {
       return List.of();
     }
     try {
-      List<K3sNode> nodes =
-          world
-              .cluster()
-              .keys(URI.create(config.endpoints().ownClient()))
-              .values(K3sNode.KEYS)
-              .stream()
-              .flatMap(value -> K3sNode.read(value).stream())
-              .filter(node -> isOn(node, config.self()) || isOfAgent(node, config))
-              .toList();
-      return new VolumeStatus(nodes).late(world.clock().now());
+      Keys keys = world.cluster().keys(URI.create(config.endpoints().ownClient()));
+      List<K3sNode> nodes = nodes(keys).stream().map(Listed::value).toList();
+      return read(keys, world, config)
+          .lines(
+              finding ->
+                  finding.isProblem && reporter(finding.node, nodes, config).equals(config.self()));
     } catch (HostFailure e) {
       // Other checks say why the cluster does not answer.
       return List.of();
     }
   }
 
-  private static boolean isOn(K3sNode node, Member member) {
-    return node.isOn(member.name().value(), member.address().value());
-  }
-
-  private static boolean isOfAgent(K3sNode node, NodeConfig config) {
-    return config.members().get(0).equals(config.self())
-        && config.members().stream().noneMatch(member -> isOn(node, member));
-  }
-
-  public List<Copied> all() {
+  private static Member reporter(String name, List<K3sNode> nodes, NodeConfig config) {
     return nodes.stream()
+        .filter(node -> node.name().equals(name))
         .flatMap(
             node ->
-                node.copies().volumes().stream()
-                    .map(volume -> new Copied(node.name(), node.copies(), volume)))
-        .toList();
+                config.members().stream()
+                    .filter(member -> node.isOn(member.name().value(), member.address().value())))
+        .findFirst()
+        .orElse(config.members().get(0));
   }
 
-  /** Names volumes without a new copy. The same problem has the same line every day. */
-  public List<String> late(Instant now) {
-    return all().stream()
-        .filter(copied -> copied.isLate(now))
-        .map(
-            copied ->
-                "no good copy of the volume %s on %s%s%s"
-                    .formatted(
-                        copied.volume.claim(),
-                        copied.node,
-                        copied.volume.good().isEmpty() ? "" : " for two days",
-                        copied.trouble().isEmpty() ? "" : ": " + copied.trouble()))
-        .toList();
+  public List<String> problems() {
+    return lines(Finding::isProblem);
   }
 
-  public boolean isEmpty() {
-    return all().isEmpty();
+  public List<String> remarks() {
+    return lines(finding -> !finding.isProblem);
   }
 
-  /** Returns how many bytes the last night's copies have added. */
-  public long written() {
-    return nodes.stream().mapToLong(node -> node.copies().written()).sum();
+  private List<String> lines(Predicate<Finding> wanted) {
+    return findings.stream().filter(wanted).map(Finding::text).toList();
   }
 }

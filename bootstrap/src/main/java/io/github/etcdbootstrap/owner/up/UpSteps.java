@@ -5,6 +5,7 @@ import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.owner.up.agent.AgentRun;
 import io.github.etcdbootstrap.owner.up.alpine.Installation;
 import io.github.etcdbootstrap.owner.up.host.NextUp;
+import io.github.etcdbootstrap.owner.up.host.OwnersTimeZone;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.remove.RemoveCluster;
 import io.github.etcdbootstrap.owner.up.remove.RemoveHost;
@@ -76,6 +77,7 @@ record UpSteps(UpHosts hosts, Installation alpine, OwnersFolder work, SystemCloc
         k3s,
         new ShareK3sAddress(hosts, options.k3sAddress()),
         new SetUpAgents(hosts, alpine, options.k3s(), options.agents()),
+        new ShareTimeZone(OwnersTimeZone.ofThisMachine()),
         new CopyVolumes(hosts, options.k3s().isWanted() && options.volumes().copies().isEmpty()),
         new RestoreVolume(hosts, options.volumes().restored(), options.yes(), clock),
         new ForgetRestore(hosts),

@@ -1,6 +1,7 @@
 package io.github.etcdbootstrap.core.k3s;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import java.time.Instant;
 import java.util.Optional;
@@ -21,10 +22,11 @@ class VolumeReportTest {
 
     assertThat(report.written()).isEqualTo(1_234_567_890);
     assertThat(report.volumes())
+        .extracting(
+            VolumeReport.Volume::claim, VolumeReport.Volume::good, VolumeReport.Volume::trouble)
         .containsExactly(
-            new VolumeReport.Volume(
-                "home/photos", Optional.of(Instant.parse("2027-01-31T02:10:00Z")), ""),
-            new VolumeReport.Volume("home/db", Optional.empty(), "it says \"no\": full"));
+            tuple("home/photos", Optional.of(Instant.parse("2027-01-31T02:10:00Z")), ""),
+            tuple("home/db", Optional.empty(), "it says \"no\": full"));
   }
 
   @ParameterizedTest

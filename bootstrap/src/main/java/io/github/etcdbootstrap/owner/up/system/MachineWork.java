@@ -1,5 +1,6 @@
 package io.github.etcdbootstrap.owner.up.system;
 
+import io.github.etcdbootstrap.core.k3s.LocalVolume;
 import io.github.etcdbootstrap.core.model.SystemNote;
 import io.github.etcdbootstrap.core.model.SystemNote.State;
 import io.github.etcdbootstrap.core.port.Clock;
@@ -9,10 +10,12 @@ import io.github.etcdbootstrap.owner.up.gate.MemberGate;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.host.SystemNotes;
+import io.github.etcdbootstrap.owner.up.k3s.ListedVolumes;
 import io.github.etcdbootstrap.owner.up.seed.UpHosts;
 import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import io.github.etcdbootstrap.owner.up.ssh.SshException;
 import io.github.etcdbootstrap.owner.up.volumes.LastCopy;
+import io.github.etcdbootstrap.owner.up.volumes.VolumeSettings;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -53,7 +56,8 @@ record MachineWork(
     MachineRestart restart =
         new MachineRestart(hosts, machine(), machines.healthyWithout(machine()), announced, clock);
     if (task.work() == SystemRequest.Work.REPLACE) {
-      new LastCopy(machine().host()).make(view());
+      new LastCopy(machine().host())
+          .make(view(), listedVolumes(member), VolumeSettings.orDefault(hosts.seed().folder()));
       notes.save(before.awaitingCard(machine().cardId()), member);
       restart.switchOff();
       new CardReplacement(machine(), member, hosts.line().next()).forgetWarning();
@@ -74,6 +78,13 @@ record MachineWork(
     notes.save(task.update().isPresent() ? done.updatedOn(today()) : done, now.memberBeside(after));
     view().step(after.destination(), isUpdate ? "updated" : "healthy");
     return now;
+  }
+
+  private List<LocalVolume> listedVolumes(ReachedHost member) {
+    return machine().node().stream()
+        .flatMap(
+            node -> ListedVolumes.of(member).stream().filter(volume -> volume.node().equals(node)))
+        .toList();
   }
 
   private Machine machine() {

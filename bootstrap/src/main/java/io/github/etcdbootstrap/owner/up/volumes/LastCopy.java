@@ -1,21 +1,23 @@
 package io.github.etcdbootstrap.owner.up.volumes;
 
-import io.github.etcdbootstrap.core.host.Commands;
-import io.github.etcdbootstrap.core.host.OutputListener;
 import io.github.etcdbootstrap.core.k3s.LocalVolume;
-import io.github.etcdbootstrap.core.k3s.VolumeReport;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.owner.up.host.NextUp;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** The last copy of K3s' volumes on a host whose card is about to be taken out. */
 public record LastCopy(ReachedHost host) {
+  /** The answer that gives up data. Nobody types it by mistake, and `--yes` does not give it. */
+  private static final String LOSE = "lose";
+
   /**
    * Returns a problem if volumes would be lost with the card, since nothing copies them.
    *
@@ -32,64 +34,51 @@ public record LastCopy(ReachedHost host) {
   }
 
   /**
-   * Copies all volumes that have a folder on the card, and checks the copies.
+   * Copies the volumes, and reads these copies in full. If one has no such copy, this says what
+   * would be lost, and asks.
    *
-   * @throws HostFailure if a volume could not come back as it is now
+   * @param volumes all volumes that K3s lists on this host
+   * @throws HostFailure if a volume could not come back as it is now, and the owner does not agree
    */
-  public void make(Progress view) {
-    if (!VolumeScript.K3S_VOLUMES.isSetUpOn(host)) {
-      return;
+  public void make(Progress view, List<LocalVolume> volumes, VolumeSettings settings) {
+    Map<LocalVolume, String> failed =
+        new LinkedHashMap<>(
+            new VolumeCopier(host)
+                .copyAndRead(volumes.stream().filter(settings::covers).toList(), view));
+    for (LocalVolume volume : volumes) {
+      if (!settings.covers(volume)) {
+        failed.put(
+            volume,
+            "it was made by hand, and `also` in volumes.yml does not list it. Unless %s is on another disk, all of it is lost"
+                .formatted(SafeText.text(volume.folder(), 200)));
+      }
     }
-    view.step(host.destination(), "copying its volumes once more");
-    Commands.Outcome copied = run(view.detail(host), "copy");
-    List<VolumeReport.Volume> volumes = report().volumes();
-    if (volumes.isEmpty()) {
-      return;
-    }
-    requireSuccess(copied);
-    String failed =
-        volumes.stream()
-            .filter(volume -> volume.good().isEmpty() || !volume.trouble().isEmpty())
-            .map(volume -> volume.claim() + ": " + reason(volume))
-            .collect(Collectors.joining("; "));
     if (!failed.isEmpty()) {
-      throw failure(failed);
+      askToLose(failed, view);
     }
-    view.step(host.destination(), "checking the copies");
-    requireSuccess(run(view.detail(host), "check"));
   }
 
-  private static String reason(VolumeReport.Volume volume) {
-    return volume.trouble().isEmpty() ? "it has no good copy" : SafeText.text(volume.trouble());
-  }
-
-  private VolumeReport report() {
-    Commands.Outcome status = run(OutputListener.NONE, "status");
-    requireSuccess(status);
-    // The greeting of a login shell may come first.
-    return status
-        .out()
-        .lines()
-        .filter(line -> line.startsWith("{"))
-        .findFirst()
-        .map(VolumeReport::read)
-        .orElseThrow(() -> failure("their state cannot be read"));
-  }
-
-  private Commands.Outcome run(OutputListener heard, String action) {
-    return VolumeScript.K3S_VOLUMES.run(host, LostVolumes.RESTORE_TIMEOUT, heard, action);
-  }
-
-  private void requireSuccess(Commands.Outcome ended) {
-    if (!ended.succeeded()) {
-      throw failure(ended.reason());
+  private void askToLose(Map<LocalVolume, String> failed, Progress view) {
+    List<String> lines =
+        failed.entrySet().stream()
+            .map(volume -> name(volume.getKey()) + ": " + volume.getValue())
+            .toList();
+    view.say(
+        "%s: these volumes have no good last copy, so what was written to them since their last good one is lost with the card:\n  %s"
+            .formatted(host.login(), String.join("\n  ", lines)));
+    if (!view.ask("To switch it off all the same, type %s:".formatted(LOSE)).strip().equals(LOSE)) {
+      throw failure(String.join("; ", lines));
     }
+  }
+
+  private static String name(LocalVolume volume) {
+    return SafeText.text(volume.claim().isEmpty() ? volume.folder() : volume.claim(), 200);
   }
 
   private HostFailure failure(String why) {
     return new HostFailure(
         host.problem(
             "it was not switched off, since its volumes have no good last copy: " + why,
-            "fix that, then run the same command again"));
+            "fix that, then run the same command again. On a terminal it asks whether to go on without"));
   }
 }

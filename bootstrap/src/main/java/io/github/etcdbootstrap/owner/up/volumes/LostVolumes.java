@@ -158,9 +158,7 @@ public record LostVolumes(
    * Brings the programs that restore copies. A card that has settings and a password keeps them.
    */
   private void install(ReachedHost host, K3sNode node) {
-    VolumeSettings settings =
-        VolumeSettings.in(seed.folder())
-            .orElse(new VolumeSettings(VolumeSettings.Copies.ON, List.of()));
+    VolumeSettings settings = VolumeSettings.in(seed.folder()).orElse(VolumeSettings.DEFAULT);
     List<NodeFile> files =
         new ArrayList<>(
             new VolumeFiles(seed, settings, members)

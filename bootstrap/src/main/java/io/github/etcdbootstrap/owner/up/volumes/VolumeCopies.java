@@ -14,6 +14,7 @@ import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.owner.up.host.HostFiles;
 import io.github.etcdbootstrap.owner.up.host.HostResult;
 import io.github.etcdbootstrap.owner.up.host.NextUp;
+import io.github.etcdbootstrap.owner.up.host.OwnersTimeZone;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
@@ -121,6 +122,7 @@ public record VolumeCopies(UpSeed seed, List<Member> members, Progress view, Nex
 
   /** The password comes last: this machine has one only for nodes that can make copies. */
   private void copy(ReachedHost host, K3sNode node, List<NodeFile> files) {
+    OwnersTimeZone.ofThisMachine().sendTo(host);
     if (install(host, files, VolumeScript.K3S_VOLUMES)) {
       VolumeKeys keys = new VolumeKeys(seed.folder());
       NodeFile password = keys.file(host, node.name());

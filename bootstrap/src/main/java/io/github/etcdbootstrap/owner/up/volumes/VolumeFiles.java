@@ -61,7 +61,10 @@ record VolumeFiles(UpSeed seed, VolumeSettings settings, List<Member> members) {
                     "storage " + storage,
                     "hour " + (1 + place(node) % HOURS)),
                 stores(node).limit(stores).map(member -> "store " + member.address()),
-                settings.large().stream().map(claim -> "large " + claim))
+                settings.choices().large().stream().map(claim -> "large " + claim),
+                settings.choices().also().stream().map(claim -> "also " + claim),
+                settings.choices().pauses().entrySet().stream()
+                    .map(pause -> "pause " + pause.getKey() + " " + pause.getValue()))
             .flatMap(lines -> lines)
             .map(line -> line + "\n")
             .collect(Collectors.joining());

@@ -24,10 +24,18 @@ enum VolumeScript {
       "freeze-pods",
       "restore-volume",
       "volume-functions",
-      "volume-repositories"),
+      "volume-repositories",
+      "volume-place",
+      "volume-list",
+      "volume-backup",
+      "volume-thinning",
+      "volume-checks",
+      "volume-report",
+      "clock-functions"),
 
   /** Stores the copies of other hosts on a member. */
-  VOLUME_STORE(Layout.SERVICES, "volume-store", "volume-store.initd", "volume-functions");
+  VOLUME_STORE(
+      Layout.SERVICES, "volume-store", "volume-store.initd", "volume-functions", "clock-functions");
 
   private final HostPath shows;
   private final List<String> files;

@@ -1,5 +1,7 @@
 package io.github.etcdbootstrap.owner.up.volumes;
 
+import io.github.etcdbootstrap.core.k3s.LocalVolume;
+import io.github.etcdbootstrap.core.k3s.VolumeChoices;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.port.Folder;
 import io.github.etcdbootstrap.core.port.Seed;
@@ -7,6 +9,7 @@ import io.github.etcdbootstrap.core.port.SmallFiles;
 import io.github.etcdbootstrap.core.text.YamlFields;
 import io.github.etcdbootstrap.core.text.YamlReader;
 import io.github.etcdbootstrap.core.text.YamlString;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -17,11 +20,10 @@ import java.util.stream.Stream;
 /**
  * The owner's settings for the copies of K3s' volumes. They are in a file beside `cluster.yml`,
  * because programs on older cards refuse an inventory with keys that they do not know.
- *
- * @param large the claims that may change by more than 1 GB a night, such as `home/photos`
  */
-public record VolumeSettings(Copies copies, List<String> large) {
-  private static final String CLAIM = "[a-z0-9][a-z0-9.-]*/[a-z0-9][a-z0-9.-]*";
+public record VolumeSettings(Copies copies, VolumeChoices choices) {
+  /** The settings of an owner who has not decided yet. */
+  public static final VolumeSettings DEFAULT = new VolumeSettings(Copies.ON, VolumeChoices.NONE);
 
   /** The place of the copies. */
   public enum Copies {
@@ -36,7 +38,9 @@ public record VolumeSettings(Copies copies, List<String> large) {
 
     /** Reads one of {@link #WORDS}. */
     public static Optional<Copies> read(String text) {
-      return Stream.of(values()).filter(copies -> copies.toString().equals(text)).findFirst();
+      return Stream.of(values())
+          .filter(copies -> copies.toString().equalsIgnoreCase(text))
+          .findFirst();
     }
 
     @Override
@@ -54,21 +58,27 @@ public record VolumeSettings(Copies copies, List<String> large) {
     return seed.read(Seed.VOLUMES).map(file -> read(seed.nameOf(Seed.VOLUMES), file));
   }
 
+  /** Returns the settings, or {@link #DEFAULT}. */
+  public static VolumeSettings orDefault(SmallFiles seed) {
+    return in(seed).orElse(DEFAULT);
+  }
+
+  /** Returns whether the nightly copies include this volume while they are on. */
+  public boolean covers(LocalVolume volume) {
+    return choices.covers(volume);
+  }
+
   private static VolumeSettings read(String name, Content file) {
-    YamlFields fields =
-        new YamlFields(name, YamlReader.readMapping(name, file.bytes()))
-            .allowOnly(Set.of("copies", "large"));
+    YamlFields fields = new YamlFields(name, YamlReader.readMapping(name, file.bytes()));
+    Set<String> keys = new HashSet<>(VolumeChoices.keys(fields));
+    keys.add("copies");
+    fields.allowOnly(keys);
     fields.required("copies", "write copies: on");
     Optional<Copies> copies =
         fields.value("copies", Copies::read, Copies.WORDS, "write " + Copies.WORDS);
-    List<String> large =
-        fields.values(
-            "large",
-            text -> Optional.of(text).filter(claim -> claim.matches(CLAIM)),
-            "a claim with its namespace",
-            "write it such as [\"home/photos\"]");
+    VolumeChoices choices = VolumeChoices.read(fields);
     fields.throwIfBad();
-    return new VolumeSettings(copies.orElseThrow(), large);
+    return new VolumeSettings(copies.orElseThrow(), choices);
   }
 
   /**
@@ -82,18 +92,27 @@ public record VolumeSettings(Copies copies, List<String> large) {
 
   /** Saves the owner's decision. Other settings in the file stay. */
   public static void save(Folder seed, Copies copies) {
-    List<String> large = in(seed).map(VolumeSettings::large).orElse(List.of());
-    String claims = large.stream().map(YamlString::of).collect(Collectors.joining(", "));
-    seed.update(
-        Seed.VOLUMES,
-        Content.of(
+    VolumeChoices choices = orDefault(seed).choices();
+    StringBuilder text =
+        new StringBuilder(
             """
             # Copies of K3s' volumes every night: on, off or elsewhere.
             copies: %s
             # Claims that may change by more than 1 GB a night, such as "home/photos".
             large: [%s]
             """
-                .formatted(copies, claims)),
-        Folder.Access.ALL);
+                .formatted(copies, quoted(choices.large())));
+    if (!choices.also().isEmpty()) {
+      text.append("also: [%s]\n".formatted(quoted(choices.also())));
+    }
+    choices
+        .pauses()
+        .forEach(
+            (claim, seconds) -> text.append(VolumeChoices.PAUSE + claim + ": " + seconds + "\n"));
+    seed.update(Seed.VOLUMES, Content.of(text.toString()), Folder.Access.ALL);
+  }
+
+  private static String quoted(List<String> claims) {
+    return claims.stream().map(YamlString::of).collect(Collectors.joining(", "));
   }
 }

@@ -20,6 +20,10 @@ class LastCopyTest {
   private static final List<LocalVolume> PHOTOS =
       List.of(new LocalVolume("x-k3s-m-3", "home/photos", "/storage/pvc-1_home_photos"));
 
+  /** The fake host knows a command by its last word. */
+  private static final String COPY = "photos";
+
+  private final RecordedProgress view = new RecordedProgress();
   private final List<String> done = new ArrayList<>();
   private final FakeRemote host = new FakeRemote(3, done);
 
@@ -28,56 +32,65 @@ class LastCopyTest {
     host.look.add("sum " + "0".repeat(64) + "  /etc/periodic/hourly/k3s-volumes");
   }
 
-  private void make() {
-    new LastCopy(host.reached()).make(new RecordedProgress());
+  private void make(List<LocalVolume> volumes) {
+    new LastCopy(host.reached()).make(view, volumes, VolumeSettings.DEFAULT);
   }
 
-  private void report(String good, String trouble) {
+  private void report(String fields) {
     host.says.put(
-        "k3s-volumes status",
-        "Welcome!\n{\"trouble\":\"\",\"volumes\":[{\"claim\":\"home/photos\",\"good\":\"%s\","
-                .formatted(good)
-            + "\"trouble\":\"%s\"}]}".formatted(trouble));
+        COPY,
+        """
+        Welcome!
+        {"written":null,"trouble":"","volumes":[{"claim":"home/photos","good":"2027-01-02T02:10:00Z",%s}]}
+        """
+            .formatted(fields));
   }
 
   @Test
-  void checksTheCopiesThatItMakes() {
-    report("2027-01-02T02:10:00Z", "");
-    make();
-    assertThat(done)
-        .containsExactly(
-            "x-k3s-m-3 k3s-volumes copy",
-            "x-k3s-m-3 k3s-volumes status",
-            "x-k3s-m-3 k3s-volumes check");
+  void aNewCopyThatWasReadIsEnough() {
+    report("\"made\":true,\"read\":true");
+    make(PHOTOS);
+    assertThat(done).containsExactly("x-k3s-m-3 " + COPY);
   }
 
   @Test
   void aCardWithoutVolumesNeedsNone() {
-    host.says.put("k3s-volumes status", "{\"trouble\":\"\",\"volumes\":[]}");
-    host.exits.put("k3s-volumes copy", 4);
-    make();
-    assertThat(done).doesNotContain("x-k3s-m-3 k3s-volumes check");
+    make(List.of());
+    assertThat(done).isEmpty();
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "2027-01-02T02:10:00Z, there is no room left, home/photos: there is no room left",
-    "'', '', home/photos: it has no good copy",
-  })
-  void anEarlierCopyIsNotEnough(String good, String trouble, String said) {
-    report(good, trouble);
-    assertThatThrownBy(this::make).isInstanceOf(HostFailure.class).hasMessageContaining(said);
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          "trouble":"there is no room left"      | there is no room left (last good copy: 2027-01-02
+          "trouble":""                           | it got no good copy
+          "made":true,"read":false               | it got no good copy
+          "folder":"/storage/pvc-2","read":true  | the Pi gave no report about it
+          """)
+  void noOtherCopyIsEnough(String fields, String said) {
+    report(fields);
+    assertThatThrownBy(() -> make(PHOTOS))
+        .isInstanceOf(HostFailure.class)
+        .hasMessageContaining("home/photos: " + said);
   }
 
-  @ParameterizedTest
-  @CsvSource({
-    "k3s-volumes copy, 4, no good last copy",
-    "k3s-volumes check, 1, no good last copy",
-  })
-  void failsIfTheStoresDo(String command, int exit, String said) {
-    report("2027-01-02T02:10:00Z", "");
-    host.exits.put(command, exit);
-    assertThatThrownBy(this::make).isInstanceOf(HostFailure.class).hasMessageContaining(said);
+  @Test
+  void theReportOfARunThatFailedDoesNotCount() {
+    report("\"made\":true,\"read\":true");
+    host.exits.put(COPY, 1);
+    assertThatThrownBy(() -> make(PHOTOS)).hasMessageContaining("no good last copy");
+  }
+
+  @Test
+  void theOwnerMayGiveUpWhatCannotBeCopied() {
+    List<LocalVolume> byHand = List.of(new LocalVolume("x-k3s-m-3", "home/nas", "/srv/nas", true));
+    view.typed = "yes";
+    assertThatThrownBy(() -> make(byHand)).hasMessageContaining("home/nas: it was made by hand");
+    view.typed = "lose";
+    make(byHand);
+    assertThat(view.said).anyMatch(line -> line.contains("is lost with the card:\n  home/nas: "));
   }
 
   @Test

@@ -1,0 +1,57 @@
+package io.github.etcdbootstrap.hosts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** What the owner hears of the copies of K3s' volumes while his NAS refuses the login. */
+@Tag("k3s")
+class VolumeStatusHostsTest {
+  private static final String REFUSED =
+      "your own store has had no copies from x-k3s-m-3 for two days: ";
+
+  @AutoClose private final Laptop laptop = Laptop.withHosts(VolumeStatusHostsTest.class, 3);
+
+  /** The store of the first member stands for the NAS. */
+  @Test
+  void namesThePlaceAndReplacesTheCardWithACopyOnOtherPis() throws IOException {
+    K3sOnLaptop.into(laptop.shared("k3s"), VolumeStatusHostsTest.class);
+    ResticOnLaptop.into(laptop);
+    laptop.seedWithRelease(3);
+    String programs =
+        """
+        echo '#!/bin/sh' >/sbin/apk; chmod 755 /sbin/apk
+        cp -a /opt/ssh/restic/. /; ln -sf /opt/ssh/k3s/curl /usr/bin/curl
+        """;
+    for (int host = 1; host <= 3; host++) {
+      laptop.hosts.shell(host, programs).expect(0);
+    }
+    Files.writeString(
+        laptop.seed("volume-store"), "rest:https://pis:wrong@192.168.7.11:2382/pis\n");
+    laptop.up("--k3s", "--yes").expect(0);
+    WritingPod pod = new WritingPod(laptop, 3, "photos");
+    laptop
+        .hosts
+        .shell(3, "mkdir -p %1$s && echo holiday >%1$s/film".formatted(pod.folder))
+        .expect(0);
+
+    assertThat(pod.copies("copy").expect(0).err()).contains("401 Unauthorized");
+
+    assertThat(laptop.hosts.exec(3, "ls", "/var/lib/etcd-bootstrap/volumes/listed").exit())
+        .as("K3s gave its list")
+        .isZero();
+    assertThat(laptop.run("status").expect(0).out())
+        .containsPattern("home/photos +x-k3s-m-3 +less than an hour ago +x-k3s-m-1, x-k3s-m-2\n")
+        .containsPattern(REFUSED + ".*401 Unauthorized");
+    Result verified = laptop.hosts.exec(3, Duration.ofMinutes(5), "etcd-bootstrap", "verify");
+    assertThat(verified.exit()).isNotZero();
+    assertThat(verified.out()).contains(REFUSED);
+    assertThat(laptop.up("--replace", TestHosts.name(3), "--yes").expect(0).out())
+        .containsSubsequence("once more, and reading the copies", "switching off");
+  }
+}
