@@ -24,6 +24,21 @@ record AlpineOnLaptop(Path folder) {
     return new AlpineOnLaptop(folder);
   }
 
+  /** Runs a part of a test while the mirror lacks Alpine 3.20. */
+  void whileMirrorIsAway(Runnable part) {
+    move("mirror/v3.20", "mirror/away");
+    try {
+      part.run();
+    } finally {
+      move("mirror/away", "mirror/v3.20");
+    }
+  }
+
+  private void move(String from, String to) {
+    List<String> command = List.of("mv", "" + folder.resolve(from), "" + folder.resolve(to));
+    LocalCommand.run(Map.of(), FETCHING, command).expect(0);
+  }
+
   /** Lets the mirror have another version of its packages. */
   void release(int version) {
     LocalCommand.run(

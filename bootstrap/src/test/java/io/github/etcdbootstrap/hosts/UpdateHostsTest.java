@@ -262,6 +262,10 @@ class UpdateHostsTest {
     laptop.hosts.boot(off);
     ALL.forEach(host -> on(host, "rm -f /run/pause"));
     on(off, LOSE_A_FILE);
+    alpine.whileMirrorIsAway(() -> finishFromTheCard(off, interrupted));
+  }
+
+  private void finishFromTheCard(int off, String interrupted) {
     awaitAll();
     assertThat(laptop.run("status").out()).contains(interrupted);
     assertThat(laptop.up().expect(0).out()).contains(Laptop.login(off) + ": updated");

@@ -102,7 +102,7 @@ class UpdateScriptJarTest {
 
   @Test
   void downloadsOnlyWhatChanges() throws IOException {
-    shell("bin/apk upgrade example linux-rpi");
+    shell("rm -f var/cache/apk/*; bin/apk update; bin/apk upgrade example linux-rpi");
     downloads.clear();
 
     update("fetch", "").expect(0);
