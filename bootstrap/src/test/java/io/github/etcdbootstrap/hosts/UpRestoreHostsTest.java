@@ -236,6 +236,23 @@ class UpRestoreHostsTest {
     }
   }
 
+  /** The only Pi with the last write has its cable out. */
+  @Test
+  @Tag("up")
+  void doesNotPassOverASilentMember() {
+    laptop.hosts.cableOut(3);
+    laptop.newCards(1, 2);
+
+    assertThat(laptop.up("--restore", "--yes").expect(REFUSED).out())
+        .contains("x-k3s-m-3 does not answer, and may have newer data")
+        .contains("up --restore --gone x-k3s-m-3 --yes");
+
+    laptop.hosts.cableIn(3);
+    assertThat(laptop.up("--restore", "--yes").expect(0).out())
+        .contains("This restores the latest data on x-k3s-m-3");
+    assertThat(get(1, "later")).isEqualTo("written");
+  }
+
   /** Deletes all snapshots, as in a cluster that is less than an hour old. */
   private void deleteSnapshots() {
     Folder.remove(laptop.seed("snapshots"));
