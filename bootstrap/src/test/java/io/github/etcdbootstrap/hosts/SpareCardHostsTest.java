@@ -81,7 +81,7 @@ class SpareCardHostsTest {
     ResticOnLaptop.into(laptop);
     // Alpine's own ifup. The other hosts have that of busybox.
     Path ifup = laptop.shared("ifup");
-    run("cp -a $(../test-fixtures/hosts package ifupdown-ng)/. " + ifup);
+    FixturePrograms.copyPackage("ifupdown-ng", ifup);
     laptop.seedWithRelease(OLD);
     for (int host : new int[] {1, 2, OLD, AGENT}) {
       laptop.hosts.shell(host, PREPARE.formatted("/", "/opt/ssh/restic")).expect(0);
@@ -118,7 +118,7 @@ class SpareCardHostsTest {
   @Test
   @Order(1)
   void inAnotherPiItReplacesTheMemberThatTheOwnerNames() {
-    laptop.hosts.powerCut(OLD);
+    laptop.hosts.cableOut(OLD);
     insertSpareCard(NEW);
 
     assertThat(laptop.up("--wait", "0").expect(1).out())
@@ -129,7 +129,8 @@ class SpareCardHostsTest {
         .containsPattern("spare-1 \\(192[.]168[.]7[.]1\\d\\d\\) is the new card of x-k3s-m-3")
         .contains(Laptop.login(OLD) + ": erasing the card and installing Alpine")
         .contains(Laptop.login(OLD) + ": home/photos is restored as it was on ")
-        .contains("3 of 3 members");
+        .contains("3 of 3 members")
+        .doesNotContain("its clock is behind");
     assertThat(laptop.hosts.exec(NEW, "cat", photos.folder + "/1.jpg").out()).isEqualTo("tree\n");
   }
 
@@ -137,6 +138,14 @@ class SpareCardHostsTest {
   @Test
   @Order(2)
   void theOldPiKeepsSilent() {
+    laptop.hosts.cableIn(OLD);
+    Wait.until(
+        "the old Pi falls silent without a restart",
+        Duration.ofMinutes(2),
+        () -> laptop.hosts.shell(OLD, "ip link show eth0").out().contains("NOARP"));
+    assertThat(laptop.hosts.shell(NEW, "ip link show eth0").out()).doesNotContain("NOARP");
+
+    laptop.hosts.powerCut(OLD);
     laptop.hosts.boot(OLD);
 
     String reason = "has the address 192.168.7.13, so this Pi keeps silent; switch this Pi off if";
@@ -159,13 +168,6 @@ class SpareCardHostsTest {
   void twoAtOnceReplaceTheMajority() {
     laptop.hosts.powerCut(OLD);
     Stream.of(1, 2).forEach(this::insertSpareCard);
-    // Until then it reports that the cluster works, and a restore takes a snapshot then.
-    String health =
-        ". /etc/profile; ETCDCTL_ENDPOINTS=https://127.0.0.1:2379 etcdctl endpoint health";
-    Wait.until(
-        "the last member notices that it is alone",
-        Duration.ofMinutes(2),
-        () -> laptop.hosts.shell(NEW, health).exit() != 0);
 
     assertThat(laptop.up("--restore", "--yes").expect(0).out())
         .contains("is the new card of x-k3s-m-1", "is the new card of x-k3s-m-2")

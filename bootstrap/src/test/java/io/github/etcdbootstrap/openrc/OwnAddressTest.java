@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the script that notices that another Pi has got the address of this one. */
@@ -83,10 +84,11 @@ class OwnAddressTest {
   }
 
   /** Runs the script as the service does, without variables, or as ifup does. */
-  private Finished run(Map<String, String> variables) throws Exception {
+  private Finished run(Map<String, String> variables, String... arguments) throws Exception {
     ProcessBuilder builder =
         new ProcessBuilder(
             commands.resolve("sh").toString(), Path.of("..", "openrc", "etcd-address").toString());
+    builder.command().addAll(List.of(arguments));
     builder.environment().clear();
     builder.environment().putAll(variables);
     builder.environment().put("PATH", bin + ":" + commands);
@@ -125,6 +127,37 @@ class OwnAddressTest {
           .endsWith("link set eth0 up arp on", "-D -c 1 -w 1 -I eth0 192.168.7.13");
       assertThat(run(Map.of()).status()).isZero();
     }
+  }
+
+  /** The fake `sleep` lets etcd log a line, and stops the service before the second round. */
+  @ParameterizedTest
+  @CsvSource({"true, true", "true, false", "false, true"})
+  void fallsSilentOnlyIfRemovedAndReplaced(boolean isRemoved, boolean isReplaced) throws Exception {
+    String removal = "the member has been permanently removed from the cluster";
+    write("var/log/etcd/etcd.log", removal + " (an earlier member)\n");
+    write("asked", "");
+    Path started = Files.createDirectories(root.resolve("run/openrc/started")).resolve("etcd");
+    Files.createSymbolicLink(started, root);
+    String sleep = "cd %s; [ ! -e slept ] || rm %s; touch slept; echo %s >>var/log/etcd/etcd.log";
+    command("sleep", sleep.formatted(root, started, isRemoved ? removal : "elected"));
+    command("logger", "true");
+    if (isReplaced) {
+      anotherMachineHasTheAddress();
+    }
+
+    run(Map.of(), "watch");
+
+    assertThat(asked().contains("link set eth0 arp off")).isEqualTo(isRemoved && isReplaced);
+  }
+
+  @Test
+  void namesAnotherMachineButNotItsOwnInterfaceInCapitals() throws Exception {
+    anotherMachineHasTheAddress();
+    assertThat(run(Map.of(), "other")).isEqualTo(new Finished(0, "dc:a6:32:00:00:01\n"));
+
+    write("sys/class/net/wlan0/address", "dc:a6:32:00:00:01\n");
+    answers("\"$([ \"$8\" != %s ] || printf '%s')\"".formatted(OWN, OTHER.replace("dc:a", "DC:A")));
+    assertThat(run(Map.of(), "other")).isEqualTo(new Finished(0, ""));
   }
 
   /** It has no settings of etcd, and no service that would say why. */

@@ -39,6 +39,10 @@ public record AdoptSpareCards(
    */
   private static final Duration LONGEST_SILENCE = Duration.ofDays(1);
 
+  private static final String NO_CARDS =
+      "copy the file spare-cards from the seed of the machine that prepared it, since this seed lists"
+          + " none; or prepare it again: etcd-bootstrap card --spare";
+
   /**
    * The Pis with spare cards.
    *
@@ -54,7 +58,8 @@ public record AdoptSpareCards(
   }
 
   @Override
-  public Plan plan(Fleet now) {
+  public Plan plan(Fleet reached) {
+    Fleet now = withoutReplacedPis(reached);
     Found found = find(now);
     List<String> lines = new ArrayList<>();
     found.adopted.forEach(
@@ -70,8 +75,15 @@ public record AdoptSpareCards(
   }
 
   @Override
-  public Optional<Fleet> run(Fleet now) {
+  public Optional<Fleet> run(Fleet reached) {
+    Fleet now = withoutReplacedPis(reached);
     Found found = find(now);
+    // This machine has never seen the Pi of such a member, so its seed may be from the hosts.
+    if (found.silent.stream().anyMatch(member -> !macAddresses().isKnown(member))
+        && hosts.seed().hasRun(now.hosts())
+        && hasNoCards()) {
+      hosts.view().say("If you have put in a spare card, " + NO_CARDS);
+    }
     SpareQuestion question =
         new SpareQuestion(macAddresses(), now.hosts(), hosts.line().next(), clock.now());
     for (SparePi pi : found.others) {
@@ -84,6 +96,18 @@ public record AdoptSpareCards(
       }
     }
     return Optional.of(found.adopted.isEmpty() ? now : now.with(adopt(found.adopted, now)));
+  }
+
+  private Fleet withoutReplacedPis(Fleet now) {
+    return hosts
+        .seed()
+        .spec()
+        .map(spec -> now.with(new ReplacedPis(spec, macAddresses()).leaveOut(now.survey())))
+        .orElse(now);
+  }
+
+  private boolean hasNoCards() {
+    return new SpareCards(hosts.seed().folder()).all().isEmpty();
   }
 
   /** Writes the cards, and returns all hosts once the Pis have started again. */
@@ -104,7 +128,9 @@ public record AdoptSpareCards(
             .toList();
     List<Destination> restarting =
         adopted.values().stream().map(AdoptSpareCards::loginOnNewCard).toList();
-    return new HostSurvey(now.hosts(), others).plus(members(hosts.awaitRestart(restarting)));
+    HostSurvey restarted = members(hosts.awaitRestart(restarting));
+    // The reports of the other hosts are minutes old by now, above all their clocks.
+    return new HostSurvey(now.hosts(), others).again().plus(restarted);
   }
 
   private static Destination loginOnNewCard(Member host) {
@@ -153,7 +179,9 @@ public record AdoptSpareCards(
               if (found.others.isEmpty()) {
                 throw new BadInput(
                     "no Pi with a spare card answers that could replace " + member.name(),
-                    "put one in, switch the Pi on, and run the same command a minute later");
+                    hasNoCards()
+                        ? NO_CARDS
+                        : "put one in, switch the Pi on, and run the same command a minute later");
               }
               found.adopt(found.others.remove(0), member);
             });

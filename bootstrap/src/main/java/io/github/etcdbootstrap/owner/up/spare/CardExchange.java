@@ -35,6 +35,7 @@ record CardExchange(Folder seed, Map<String, String> environment) {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final HostPath REPOSITORIES = HostPath.of("/etc/apk/repositories");
   private static final HostPath LOGINS = HostPath.of("/root/.ssh/authorized_keys");
+  private static final HostPath RESOLVERS = HostPath.of("/etc/resolv.conf");
   private static final Pattern RELEASE = Pattern.compile("/alpine/([^/\\s]+)/main");
   private static final Pattern ROUTER = Pattern.compile("(?m)^default via (\\S+)");
   private static final Pattern RESOLVER = Pattern.compile("(?m)^nameserver (\\S+)");
@@ -68,6 +69,12 @@ record CardExchange(Folder seed, Map<String, String> environment) {
     CardSettings settings = new CardSettings(seed);
     Optional<CardSettings.Card> earlier = CardNetwork.earlier(member, settings.all());
     List<String> logins = settings.withoutStolen(host.read(LOGINS).lines().toList());
+    if (logins.isEmpty()) {
+      throw new HostFailure(
+          host.problem(
+              "this spare card accepts only ssh keys that were stolen",
+              "prepare it again: etcd-bootstrap card --spare"));
+    }
     return HostCard.of(
         member,
         network(host, member, earlier),
@@ -83,9 +90,7 @@ record CardExchange(Folder seed, Map<String, String> environment) {
             .filter(own -> own.hasInNetwork(member.address()))
             .findFirst();
     String said =
-        earlier.isPresent()
-            ? ""
-            : host.remote().ask(TIMEOUT, "ip route; cat /etc/resolv.conf").out();
+        earlier.isPresent() ? "" : host.ask("its routes", "ip route") + "\n" + host.read(RESOLVERS);
     return CardNetwork.of(
         assigned.map(HostAddress::networkInterface).orElse(CardSettings.USUAL_CABLE),
         member.address(),
