@@ -117,6 +117,26 @@ class StolenHostsTest {
   @Test
   @Order(3)
   @Tag("up")
+  void anOptionThatK3sRefusesAtItsFirstStartCanBeCorrected() {
+    k3sFiles = K3sOnLaptop.files(StolenHostsTest.class);
+    String files = k3sFiles.toString();
+    laptop
+        .up("--k3s", "--yes", "--k3s-airgap", files, "--k3s-extra-args", "--agent-token X")
+        .expect(1);
+    assertThat(laptop.hosts.shell(1, "stat -c %a /etc/init.d/k3s").out()).startsWith("700");
+
+    laptop
+        .up("--k3s", "--yes", "--k3s-airgap", files, "--k3s-extra-args", "--disable traefik")
+        .expect(0);
+    hasK3s = true;
+    assertThat(laptop.hosts.shell(1, "cat /etc/init.d/k3s").out())
+        .contains("traefik")
+        .doesNotContain("agent-token");
+  }
+
+  @Test
+  @Order(4)
+  @Tag("up")
   void theKeysOfK3sBecomeUselessToo() throws IOException {
     allRunK3s();
     Path stolen = keysOfToday("pi-with-k3s");
@@ -151,7 +171,7 @@ class StolenHostsTest {
   }
 
   @Test
-  @Order(4)
+  @Order(5)
   @Tag("up")
   void theNextUpContinuesAfterAnyInterruption() throws IOException {
     allRunK3s();
@@ -164,6 +184,25 @@ class StolenHostsTest {
         .contains("Locked out: all 3 members refuse the old keys");
 
     openNothing(stolen, 1, 2, 3);
+  }
+
+  /** The failed read must not count as "K3s has no keys". */
+  @Test
+  @Order(6)
+  @Tag("up")
+  void noLockoutBeginsWhileEtcdGivesNoAnswer() {
+    allRunK3s();
+    String stall =
+        "echo 'etcdctl() { echo deadline exceeded >&2; return 1; }' >>/etc/profile.d/etcd.sh";
+    List.of(1, 2, 3).forEach(host -> laptop.hosts.shell(host, stall).expect(0));
+
+    Result ended = laptop.up("--stolen", "--yes").expect(1);
+    assertThat(ended.out() + ended.err())
+        .contains("etcd gives no answer")
+        .doesNotContain("Locked out");
+    assertThat(laptop.up().expect(0).out())
+        .as("the repair needs no answer")
+        .doesNotContain("locking out");
   }
 
   /** Another Pi takes the place of a stolen one. */

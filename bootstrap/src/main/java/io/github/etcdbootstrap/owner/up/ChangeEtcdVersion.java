@@ -10,6 +10,7 @@ import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.text.Json;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
+import io.github.etcdbootstrap.owner.up.host.ListedMembers;
 import io.github.etcdbootstrap.owner.up.host.NextUp;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
@@ -93,9 +94,11 @@ record ChangeEtcdVersion(UpHosts hosts, Clock clock) implements Step {
     survey.hosts().stream()
         .filter(host -> !host.report().isHealthy())
         .forEach(host -> seen.add(host.login() + ": its etcd is not healthy"));
-    survey.hosts().stream()
-        .limit(1)
-        .flatMap(host -> host.members().all().stream())
+    ListedMembers members = ListedMembers.of(survey.hosts());
+    if (seen.isEmpty() && !members.areKnown()) {
+      seen.add("etcd does not list its members");
+    }
+    members.all().stream()
         .filter(ListedMember::learner)
         .forEach(listed -> seen.add("a member that is still joining: " + listed.label()));
     NextUp next = hosts.line().next();

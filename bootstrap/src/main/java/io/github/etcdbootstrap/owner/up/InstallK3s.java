@@ -11,6 +11,7 @@ import io.github.etcdbootstrap.owner.up.k3s.K3sRequest;
 import io.github.etcdbootstrap.owner.up.k3s.K3sRun;
 import io.github.etcdbootstrap.owner.up.restore.RestoreEnd;
 import io.github.etcdbootstrap.owner.up.seed.UpHosts;
+import io.github.etcdbootstrap.owner.up.ssh.NoAnswer;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.Plan;
 import io.github.etcdbootstrap.owner.up.step.Step;
@@ -43,14 +44,28 @@ record InstallK3s(UpHosts hosts, K3sRequest request, Installation alpine, Clock 
     List<ReachedHost> members = now.usable();
     K3sNodes nodes = K3sNodes.ofAny(members);
     K3sRun k3s = k3s(nodes, members);
-    // A lockout replaces the tokens itself.
-    int exit = Lockout.isRunning(hosts.seed()) ? ExitCode.OK : k3s.repairAgentToken(members);
+    requireNoStoppedK3s(members);
+    int exit =
+        Lockout.admitsTokenRepair(hosts.seed(), members)
+            ? k3s.repairAgentToken(members)
+            : ExitCode.OK;
     if (exit == ExitCode.OK && isNext(now, nodes)) {
       exit = k3s.run(now.hosts(), clock.now());
     } else if (exit == ExitCode.OK && !nodes.all().isEmpty()) {
       exit = k3s.repair(members);
     }
     return Optional.of(now.withExit(exit));
+  }
+
+  /** K3s must not start where a restore has stopped it before its volumes are back. */
+  private static void requireNoStoppedK3s(List<ReachedHost> members) {
+    for (ReachedHost host : members) {
+      if (host.report().hasStoppedK3s() && host.again().report().hasStoppedK3s()) {
+        throw new NoAnswer(
+            host.login() + ": it is unknown whether the volumes of its K3s are complete",
+            "run the same command again");
+      }
+    }
   }
 
   /**

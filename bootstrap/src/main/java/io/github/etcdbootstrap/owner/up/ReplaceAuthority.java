@@ -9,6 +9,7 @@ import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.ListedMembers;
 import io.github.etcdbootstrap.owner.up.host.NextUp;
 import io.github.etcdbootstrap.owner.up.host.Progress;
+import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.k3s.K3sTrust;
 import io.github.etcdbootstrap.owner.up.restore.RestoreDecision;
 import io.github.etcdbootstrap.owner.up.seed.TrustUpdate;
@@ -102,9 +103,15 @@ record ReplaceAuthority(
   private List<Problem> membershipProblems(ClusterSpec spec, HostSurvey survey) {
     List<Problem> problems = new ArrayList<>();
     survey.missing().forEach(missing -> problems.add(missing.problem()));
-    survey.hosts().stream()
-        .limit(1)
-        .flatMap(host -> host.members().all().stream())
+    Optional<ListedMembers> members = survey.hosts().stream().findFirst().map(ReachedHost::members);
+    if (members.isPresent() && !members.get().areKnown()) {
+      problems.add(
+          new Problem(
+              "etcd does not list its members, so its CA stays as it is",
+              "check that a majority of the members is on, then run: " + nextUp));
+    }
+    members.stream()
+        .flatMap(listed -> listed.all().stream())
         .filter(m -> spec.members().stream().noneMatch(known -> ListedMembers.isSame(m, known)))
         .forEach(listed -> problems.add(unknown(listed)));
     return problems;

@@ -34,8 +34,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -52,6 +54,10 @@ public final class FakeRemote implements RemoteHost {
 
   /** Runs before each command, and may interrupt it. */
   public Runnable before = () -> {};
+
+  /** Answers each command that only reads, and may spoil the answer. */
+  public BiFunction<String, Supplier<Commands.Outcome>, Commands.Outcome> onQuestion =
+      (line, answer) -> answer.get();
 
   /** The result of a run. */
   public Runnable onApply = () -> {};
@@ -233,6 +239,11 @@ public final class FakeRemote implements RemoteHost {
     return framed(line, command -> run(input, heard, command));
   }
 
+  @Override
+  public Commands.Outcome ask(Duration limit, CommandInput input, String line) {
+    return onQuestion.apply(line, () -> run(limit, input, OutputListener.NONE, line));
+  }
+
   /** Runs a command line, and frames its output as a host does if it is a {@link Question}. */
   public static Commands.Outcome framed(String line, Function<String, Commands.Outcome> host) {
     if (!line.startsWith(Question.FRAME)) {
@@ -300,7 +311,7 @@ public final class FakeRemote implements RemoteHost {
         says.getOrDefault("lock", "locked").lines().forEach(heard.out());
         yield success("");
       }
-      case FIND_K3S_DATA -> answer("sh");
+      case FIND_K3S_DATA -> success(says.getOrDefault("k3s-folder", "/var/lib/rancher/k3s"));
       case CONTROL_SERVICE -> {
         controlService(line.replaceFirst("(?s).*rc-service (\\w+ \\w+).*", "$1"));
         yield answer("rc-service");

@@ -31,13 +31,13 @@ enum RemoteTask {
   READ_FILE("then cat \"\\$1\"; fi"),
   READ_K3S_OBJECTS("etcdctl get.*/registry/"),
   REBOOT("^(reboot|poweroff)$"),
-  RUN_COMMAND("etcdctl (del|put) |^(ls -d|mkdir) |^netstat -ltn$"),
+  RUN_COMMAND("etcdctl (del|put) |'ls -d |^(ls -d|mkdir) |^netstat -ltn$"),
   READ_KEYS("etcdctl get"),
   LIST_MEMBERS("etcdctl member list"),
   LIST_NODES("command -v k3s"),
   RUN_K3S("is_ready"),
   LOCK("flock"),
-  FIND_K3S_DATA("\\^data-dir:"),
+  FIND_K3S_DATA("k3s_data_dir"),
   CONTROL_SERVICE("rc-service"),
   RUN_PROGRAM("");
 

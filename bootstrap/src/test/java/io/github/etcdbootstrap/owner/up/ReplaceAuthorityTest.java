@@ -82,6 +82,10 @@ class ReplaceAuthorityTest {
     hosts.forEach(host -> host.seed.put("client.pem", client));
     String trusts = "etcd " + seed.trustedAuthorities().sum().hex();
     hosts.forEach(host -> host.says.put("trust", trusts));
+    hosts.forEach(
+        host ->
+            host.says.putIfAbsent(
+                "members", "1, started, x-k3s-m-1, https://192.168.7.11:2380, , false"));
     hosts.get(1).says.put("trust", trusts + "\n" + trustOfSecond);
     if (!trustOfThird.isEmpty()) {
       hosts.get(2).says.put("trust", trustOfThird);
@@ -252,7 +256,7 @@ class ReplaceAuthorityTest {
 
     view.yes = true;
     assertThat(changeAuthority(false)).isZero();
-    assertThat(done).contains("x-k3s-m-2 runs 'rc-service k3s restart'");
+    assertThat(done).anyMatch(what -> what.matches("x-k3s-m-2 runs .*rc-service k3s restart.*"));
   }
 
   @Test

@@ -250,6 +250,7 @@ class UpPlanTest {
   @Test
   void namesTheVersionsOnTheWayToAnother() {
     etcd = Optional.of(new EtcdVersion(3, 6, 17));
+    hosts.get(0).says.put("members", "1, started, x-k3s-m-1, https://192.168.7.11:2380, , false");
     hosts
         .subList(0, 3)
         .forEach(host -> host.look.add("etcd_server_version{server_version=\"3.5.2\"} 1"));

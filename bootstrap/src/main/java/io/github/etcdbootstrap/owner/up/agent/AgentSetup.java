@@ -72,7 +72,10 @@ record AgentSetup(
 
   /** Installs K3s if it is missing or different, and waits until its node is ready. */
   HostResult run(ReachedHost host) {
-    Optional<K3sVersion> running = running(host);
+    return HostResult.of(host, () -> run(host, running(host)));
+  }
+
+  private HostResult run(ReachedHost host, Optional<K3sVersion> running) {
     K3sVersion wanted = wanted(running);
     boolean isInstalled = running.filter(wanted::equals).isPresent();
     String activity = isInstalled ? "restarting K3s with new settings" : "installing the K3s agent";
@@ -156,9 +159,10 @@ record AgentSetup(
 
   /** Returns the version of the agent that runs on a host; empty if none does. */
   private static Optional<K3sVersion> running(ReachedHost host) {
-    String state = "PATH=$PATH:/usr/local/bin; rc-service %s status && k3s --version";
+    String state =
+        "PATH=$PATH:/usr/local/bin; if rc-service %s status; then k3s --version || :; fi";
     return K3sVersion.in(
-        host.remote().ask(SHORT, "sh -c " + ShellWord.of(state.formatted(SERVICE))).out());
+        host.ask("the version of its K3s", "sh -c " + ShellWord.of(state.formatted(SERVICE))));
   }
 
   private void saveSettings(ReachedHost host) {

@@ -14,11 +14,11 @@ import io.github.etcdbootstrap.core.model.Mark;
 import io.github.etcdbootstrap.core.model.NodeFile;
 import io.github.etcdbootstrap.core.model.Sha256;
 import io.github.etcdbootstrap.core.port.Host;
-import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Json;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.owner.up.ssh.NoAnswer;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -78,12 +78,12 @@ public final class HostReport {
    * Reads the output of a script.
    *
    * @param failure the message if the script did not reach its end
-   * @throws HostFailure if it did not
+   * @throws NoAnswer if it did not
    */
   public static HostReport of(Commands.Outcome outcome, String failure, String remedy) {
     HostReport report = new HostReport(outcome.out());
     if (!report.values.containsKey("end")) {
-      throw new HostFailure(failure + ": " + outcome.reason(), remedy);
+      throw new NoAnswer(failure + ": " + outcome.reason(), remedy);
     }
     return report;
   }

@@ -2,7 +2,9 @@ package io.github.etcdbootstrap.owner.up.host;
 
 import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.host.OutputListener;
+import io.github.etcdbootstrap.core.k3s.ServerSettings;
 import io.github.etcdbootstrap.core.message.CommandNames;
+import io.github.etcdbootstrap.core.message.KnownReasons;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.model.IpAddress;
@@ -97,7 +99,9 @@ public record ReachedHost(Destination destination, RemoteHost remote, HostReport
    */
   public void requireSuccess(Commands.Outcome outcome, String failure, String remedy) {
     if (!outcome.succeeded()) {
-      throw new HostFailure(login() + ": " + failure + ": " + outcome.reason(), remedy);
+      throw new HostFailure(
+          login() + ": " + failure + ": " + outcome.reason(),
+          KnownReasons.remedy(outcome.reason()).orElse(remedy));
     }
   }
 
@@ -226,6 +230,12 @@ public record ReachedHost(Destination destination, RemoteHost remote, HostReport
    */
   public String read(HostPath file) {
     return ask(file.value(), READ_FILE + ShellWord.of(file.value()));
+  }
+
+  /** Returns the data folder of K3s as its settings name it now, also if K3s is not installed. */
+  public HostPath k3sDataDir() {
+    return question("the data folder of K3s", HostScript.K3S_FOLDER.line(List.of()))
+        .answer(remote, ServerSettings::path);
   }
 
   /**

@@ -12,7 +12,6 @@ import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import io.github.etcdbootstrap.owner.up.ssh.HostTasks;
-import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +24,7 @@ import java.util.stream.Stream;
  * @param hosts the members that were reached, and those that join
  */
 public record AddressCheck(SharedAddress address, ClusterSpec spec, List<ReachedHost> hosts) {
-  private static final Duration QUERY_TIMEOUT = Duration.ofMinutes(1);
+
   private static final String ANOTHER =
       "choose a free address in their network, outside the range that your router assigns";
 
@@ -115,7 +114,7 @@ public record AddressCheck(SharedAddress address, ClusterSpec spec, List<Reached
             .findFirst()
             .orElse("eth0");
     String line = HostScript.ADDRESS.line(List.of("is-free", address.toString(), card));
-    return host.remote().ask(QUERY_TIMEOUT, line).succeeded();
+    return host.question("the state of " + address, line).exitCode(host.remote()) == 0;
   }
 
   private void refuse(String why) {

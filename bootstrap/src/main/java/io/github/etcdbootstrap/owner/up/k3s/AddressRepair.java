@@ -70,7 +70,10 @@ record AddressRepair(SharedAddress address, List<ReachedHost> servers, Progress 
   }
 
   private static boolean isFine(ReachedHost host, String check) {
-    return host.remote().ask(TIMEOUT, check).succeeded();
+    return host.question("the state of the shared address", check)
+            .withTimeout(TIMEOUT)
+            .exitCode(host.remote())
+        == 0;
   }
 
   private boolean restart(ReachedHost host) {

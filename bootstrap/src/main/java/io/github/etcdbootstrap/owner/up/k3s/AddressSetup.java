@@ -219,7 +219,10 @@ public record AddressSetup(UpSeed seed, ClusterSpec spec, Progress view, String 
   }
 
   private static boolean hasOtherCertificate(ReachedHost host, String check) {
-    return host.remote().ask(CHECK_TIMEOUT, check).exit() == OTHER_CERTIFICATE;
+    return host.question("the certificate of its K3s", check)
+            .withTimeout(CHECK_TIMEOUT)
+            .exitCode(host.remote())
+        == OTHER_CERTIFICATE;
   }
 
   private void restartK3s(ReachedHost host) {

@@ -21,6 +21,12 @@ public record AgentToken(String text) {
   /** The settings that give the token to a server. Only root can read them. */
   public static final HostPath SETTINGS = ServerSettings.MORE.child("agent-token.yaml");
 
+  /**
+   * Restarts a server whose token for agents has changed; the argument is its data folder. K3s ends
+   * if its file of passwords is newer than the one in the cluster, and fetches a missing one.
+   */
+  public static final String RESTART = "rm -f %s/server/cred/passwd; rc-service k3s restart";
+
   /** The text before the password in a token of agents. That of a server has `::server:`. */
   private static final String USER = "::node:";
 
@@ -36,17 +42,27 @@ public record AgentToken(String text) {
         : Optional.of(new AgentToken(text.substring(user + USER.length())));
   }
 
-  /** Returns the token of the first server that has one; a server that fails is left out. */
+  /**
+   * Returns the token of the first server that has one.
+   *
+   * @throws HostFailure if none has one, and one of them could not be asked
+   */
   public static Optional<AgentToken> ofAny(List<ReachedHost> servers) {
-    return servers.stream().flatMap(server -> readable(server).stream()).findFirst();
-  }
-
-  private static Optional<AgentToken> readable(ReachedHost server) {
-    try {
-      return of(server);
-    } catch (HostFailure e) {
-      return Optional.empty();
+    Optional<HostFailure> failure = Optional.empty();
+    for (ReachedHost server : servers) {
+      try {
+        Optional<AgentToken> token = of(server);
+        if (token.isPresent()) {
+          return token;
+        }
+      } catch (HostFailure e) {
+        failure = Optional.of(e);
+      }
     }
+    if (failure.isPresent()) {
+      throw failure.get();
+    }
+    return Optional.empty();
   }
 
   /** Writes the token into the settings of a server, which reads them when K3s starts. */

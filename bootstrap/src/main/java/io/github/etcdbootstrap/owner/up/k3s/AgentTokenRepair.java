@@ -23,9 +23,6 @@ import java.util.stream.Collectors;
  * @param nodes the nodes that K3s lists
  */
 record AgentTokenRepair(UpSeed seed, K3sNodes nodes, Progress view) {
-  /** Without the file, K3s takes it from the cluster. */
-  private static final String RESTART = "rm -f %s; rc-service k3s restart";
-
   /**
    * The problem of the servers.
    *
@@ -165,9 +162,7 @@ record AgentTokenRepair(UpSeed seed, K3sNodes nodes, Progress view) {
   private boolean restart(List<ReachedHost> servers) {
     return succeeded(
         new K3sInstallation(view, "restarting K3s")
-            .run(
-                servers,
-                host -> RESTART.formatted(K3sFiles.dataDir(host).child("server/cred/passwd"))));
+            .run(servers, host -> AgentToken.RESTART.formatted(K3sFiles.dataDir(host))));
   }
 
   private boolean succeeded(List<HostResult> ended) {

@@ -3,7 +3,6 @@ package io.github.etcdbootstrap.owner.up.k3s;
 import io.github.etcdbootstrap.core.host.OutputListener;
 import io.github.etcdbootstrap.core.k3s.InstallLine;
 import io.github.etcdbootstrap.core.k3s.K3sVersion;
-import io.github.etcdbootstrap.core.k3s.ServerSettings;
 import io.github.etcdbootstrap.core.model.Architecture;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.HostPath;
@@ -11,10 +10,10 @@ import io.github.etcdbootstrap.core.model.Sha256;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.core.text.NearestWord;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.core.text.SavedText;
-import io.github.etcdbootstrap.core.text.YamlFields;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.ssh.HostScript;
@@ -39,13 +38,6 @@ public record K3sFiles(OwnersFolder folder) {
   private static final Duration TRANSFER_TIMEOUT = Duration.ofHours(1);
   private static final Duration QUERY_TIMEOUT = Duration.ofMinutes(1);
   private static final HostPath PROGRAM = HostPath.of("/usr/local/bin/k3s");
-
-  /**
-   * Prints all settings of the data folder. K3s reads the files of config.yaml.d in order, so the
-   * last one counts.
-   */
-  private static final String DATA_DIRS =
-      "sh -c 'cd /etc/rancher/k3s; grep -h ^data-dir: config.yaml config.yaml.d/*.y*ml'";
 
   private static final String INSTALLER = "install.sh";
   private static final String RELEASES =
@@ -80,7 +72,11 @@ public record K3sFiles(OwnersFolder folder) {
     List<Problem> missing =
         Stream.concat(Stream.of(sums), files.stream())
             .filter(name -> !has(name))
-            .map(name -> new Problem(shown(name) + " is missing", RELEASES))
+            .map(
+                name ->
+                    new Problem(
+                        shown(name) + " is missing",
+                        NearestWord.hint(name, folder.names()) + RELEASES))
             .toList();
     return missing.isEmpty()
         ? files.stream()
@@ -178,29 +174,9 @@ public record K3sFiles(OwnersFolder folder) {
     copyTo(host, line, progress);
   }
 
-  /**
-   * Returns the data folder of K3s on a host. The arguments of its service take precedence over its
-   * settings.
-   */
+  /** Returns the data folder of K3s on a host. */
   public static HostPath dataDir(ReachedHost host) {
-    List<String> arguments =
-        ServerSettings.ServiceArguments.words(
-            host.read(ServerSettings.SERVICE_CONF), host.read(ServerSettings.SERVICE));
-    return InstallLine.dataDir(arguments)
-        .or(() -> configured(host))
-        .flatMap(ServerSettings::path)
-        .orElse(ServerSettings.DATA_DIR);
-  }
-
-  /** Returns the data folder from K3s' own settings on a host, if it is set there. */
-  private static Optional<String> configured(ReachedHost host) {
-    return host.remote()
-        .ask(QUERY_TIMEOUT, DATA_DIRS)
-        .out()
-        .lines()
-        .filter(line -> line.startsWith("data-dir:"))
-        .reduce((first, last) -> last)
-        .flatMap(line -> new YamlFields("config.yaml", line).rawText("data-dir"));
+    return host.k3sDataDir();
   }
 
   private void copyTo(ReachedHost host, String name, String mode, String to, Progress progress) {

@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.owner.up.k3s;
 import io.github.etcdbootstrap.core.host.CommandInput;
 import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.host.OutputListener;
+import io.github.etcdbootstrap.core.message.KnownReasons;
 import io.github.etcdbootstrap.core.message.Message;
 import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.MessageText;
@@ -46,7 +47,7 @@ public record K3sInstallation(Progress progress, String activity, String version
   /** The exit code of the script if K3s is installed but its node is not ready. */
   private static final int NOT_READY = 3;
 
-  private static final int LONGEST_LINE = 300;
+  private static final int LONGEST_LINE = 1000;
   private static final int LAST_LINES = 5;
 
   /**
@@ -159,6 +160,10 @@ public record K3sInstallation(Progress progress, String activity, String version
   private String why(boolean isInstalled, List<String> text, ReachedHost host) {
     List<String> last = text.subList(Math.max(0, text.size() - LAST_LINES), text.size());
     String all = String.join("\n", last);
+    Optional<String> known =
+        KnownReasons.remedy(String.join("\n", text))
+            .filter(any -> !isInstalled && !all.contains("No space left"))
+            .map(way -> way + "; or copy the files of K3s to it: --k3s-airgap FOLDER");
     String remedy =
         REMEDIES.stream()
             .filter(way -> Pattern.compile(way.getKey()).matcher(all).find())
@@ -179,6 +184,6 @@ public record K3sInstallation(Progress progress, String activity, String version
                 .skip(isInstalled ? Math.max(0, last.size() - 1) : 0)
                 .map(line -> MessageText.evidence(SafeText.text(line, LONGEST_LINE)))
                 .collect(Collectors.joining("\n")),
-            MessageText.toDo(remedy));
+            MessageText.toDo(known.orElse(remedy)));
   }
 }

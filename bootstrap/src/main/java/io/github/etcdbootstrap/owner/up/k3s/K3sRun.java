@@ -277,7 +277,10 @@ public record K3sRun(
       List<ReachedHost> hosts, List<ReachedHost> agreed, Optional<AgentToken> agentToken) {
     view.resume(hosts);
     K3sPreparation preparation = new K3sPreparation(seed.folder(), lines()::of, agentToken, view);
-    List<HostResult> ended = HostTasks.map(preparation.run(hosts, agreed), this::withFiles);
+    List<HostResult> ended =
+        HostTasks.map(
+            preparation.run(hosts, agreed),
+            end -> withFiles(new FirstStart(nodes, lines()).corrected(end, order)));
     view.end();
     return ended;
   }

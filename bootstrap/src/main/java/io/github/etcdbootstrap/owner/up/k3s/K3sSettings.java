@@ -3,19 +3,16 @@ package io.github.etcdbootstrap.owner.up.k3s;
 import io.github.etcdbootstrap.core.k3s.ConfiguredOptions;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.ssh.RemoteHost;
-import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** Reads K3s' settings files on a host. */
 public final class K3sSettings {
-  private static final Duration QUERY_TIMEOUT = Duration.ofMinutes(1);
-
   /** Prints the files in the order in which K3s reads them. */
   private static final String FILES =
       """
-      sh -c 'cd /etc/rancher/k3s && for file in config.yaml config.yaml.d/*.y*ml; do
-        [ ! -f "$file" ] || { printf "\\n%s\\n"; cat "$file"; }
+      sh -c '[ -d /etc/rancher/k3s ] || exit 0; cd /etc/rancher/k3s && for file in config.yaml config.yaml.d/*.y*ml; do
+        [ ! -f "$file" ] || { printf "\\n%s\\n"; cat "$file" || exit; }
       done'"""
           .formatted(RemoteHost.MARK);
 
@@ -33,7 +30,7 @@ public final class K3sSettings {
   }
 
   static ConfiguredOptions read(ReachedHost host) {
-    String said = host.remote().ask(QUERY_TIMEOUT, FILES).out();
+    String said = host.ask("the settings of K3s", FILES);
     List<String> files = Stream.of(said.split(RemoteHost.MARK)).skip(1).toList();
     return ConfiguredOptions.read(files);
   }

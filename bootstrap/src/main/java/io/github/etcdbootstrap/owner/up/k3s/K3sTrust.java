@@ -25,6 +25,12 @@ import java.util.stream.Collectors;
 public record K3sTrust(UpSeed seed, Progress view, NextUp next, boolean agreed, boolean isLockout) {
   private static final String RESTART = "rc-service k3s restart";
 
+  /** Also waits up to a minute for the old process, since OpenRC gives up after 5 s. */
+  private static final String RESTART_AND_WAIT =
+      "old=$(grep -lsx k3s-server /proc/[0-9]*/comm); "
+          + RESTART
+          + " && for second in $(seq 60); do grep -qsx k3s-server $old /dev/null || break; sleep 1; done";
+
   /** Returns true if all servers trust the new CA, as far as this is known. */
   public boolean isReady(ClusterSpec spec, List<TrustUpdate> members) {
     view.end();
@@ -76,17 +82,14 @@ public record K3sTrust(UpSeed seed, Progress view, NextUp next, boolean agreed, 
   private boolean restart(List<ReachedHost> older) {
     view.resume(older);
     List<HostResult> ended =
-        new K3sInstallation(view, "restarting K3s").run(older, host -> RESTART);
+        new K3sInstallation(view, "restarting K3s").run(older, host -> RESTART_AND_WAIT);
     view.end();
     UpOutcome outcome = new UpOutcome(List.of(), List.of(), ended, seed.place());
     outcome.showProblems(view);
     return outcome.succeeded();
   }
 
-  /**
-   * Checks that the old processes have ended. OpenRC gives up after 5 s, and a slower process then
-   * continues unchanged.
-   */
+  /** Checks that the old processes have ended. */
   private boolean hasEnded(List<ReachedHost> restarted) {
     List<ReachedHost> same = restarted.stream().filter(TrustUpdate::isK3sStillOlder).toList();
     for (ReachedHost host : same) {

@@ -5,6 +5,7 @@ import io.github.etcdbootstrap.core.k3s.InstallLine;
 import io.github.etcdbootstrap.core.k3s.K3sNode;
 import io.github.etcdbootstrap.core.k3s.K3sVersion;
 import io.github.etcdbootstrap.core.k3s.ServerSettings;
+import io.github.etcdbootstrap.core.message.KnownReasons;
 import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.HostFailure;
@@ -173,8 +174,9 @@ record K3sUpgrade(
             () ->
                 new HostFailure(
                     "%s cannot find the newest K3s of the channel %s: %s"
-                        .formatted(host.login(), channel, SafeText.text(answer.reason())),
-                    "check its Internet connection, or name a version: --k3s-version"));
+                        .formatted(host.login(), channel, SafeText.text(answer.reason(), 1000)),
+                    KnownReasons.remedy(answer.reason()).orElse("fix that")
+                        + "; or name a version: --k3s-version"));
   }
 
   private int upgrade(List<Server> servers, K3sVersion version) {

@@ -1,6 +1,5 @@
 package io.github.etcdbootstrap.owner.up.k3s;
 
-import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.model.SharedAddress;
@@ -11,7 +10,6 @@ import io.github.etcdbootstrap.core.seed.KubeconfigFile;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
-import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +23,6 @@ public record Kubeconfig(OwnersFolder seed) {
   /** K3s writes this file whenever a server starts. */
   private static final HostPath ON_SERVER = HostPath.of("/etc/rancher/k3s/k3s.yaml");
 
-  private static final Duration QUERY_TIMEOUT = Duration.ofMinutes(1);
   private static final String LOCAL = "https://127.0.0.1:";
 
   /**
@@ -73,7 +70,10 @@ public record Kubeconfig(OwnersFolder seed) {
   private Optional<String> sharedUrl(ReachedHost host) {
     return Seed.k3sAddress(seed)
         .filter(
-            any -> host.remote().ask(QUERY_TIMEOUT, SharedAddress.CHECK + " shared").succeeded())
+            any ->
+                host.question("the state of the shared address", SharedAddress.CHECK + " shared")
+                        .exitCode(host.remote())
+                    == 0)
         .map(address -> "https://" + address + ":");
   }
 
@@ -83,7 +83,8 @@ public record Kubeconfig(OwnersFolder seed) {
       return false;
     }
     String port = server.substring(LOCAL.length());
-    Commands.Outcome listening = host.remote().ask(QUERY_TIMEOUT, "netstat -ltn");
-    return listening.out().lines().anyMatch(line -> line.contains(":" + port + " "));
+    return host.ask("its open ports", "netstat -ltn")
+        .lines()
+        .anyMatch(line -> line.contains(":" + port + " "));
   }
 }

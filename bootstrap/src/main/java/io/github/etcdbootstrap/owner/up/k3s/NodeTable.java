@@ -7,13 +7,10 @@ import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.text.ShellWord;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
-import java.time.Duration;
 import java.util.stream.Collectors;
 
 /** The nodes of K3s, as `kubectl get nodes` lists them. */
 record NodeTable(OwnersFolder seed, Progress view) {
-  private static final Duration QUERY_TIMEOUT = Duration.ofMinutes(1);
-
   /** Prints the path of K3s and its list of nodes. */
   private static final String NODES =
       "sh -c 'PATH=$PATH:/usr/local/bin; command -v k3s && k3s kubectl get nodes'";
@@ -22,9 +19,9 @@ record NodeTable(OwnersFolder seed, Progress view) {
   void show(ReachedHost server) {
     String said = "";
     try {
-      said = server.remote().ask(QUERY_TIMEOUT, NODES).out();
+      said = server.ask("the nodes of K3s", NODES);
     } catch (HostFailure e) {
-      // The command below works later, too.
+      view.say("The nodes of K3s are unknown: " + e.problem().cause());
     }
     String nodes =
         said.lines().dropWhile(l -> !l.startsWith("NAME ")).collect(Collectors.joining("\n"));

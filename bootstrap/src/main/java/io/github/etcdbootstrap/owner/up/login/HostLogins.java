@@ -1,6 +1,5 @@
 package io.github.etcdbootstrap.owner.up.login;
 
-import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.host.OutputListener;
 import io.github.etcdbootstrap.core.model.LoginKey;
 import io.github.etcdbootstrap.core.port.HostFailure;
@@ -25,11 +24,10 @@ record HostLogins(ReachedHost host, List<LoginKey> keys) {
   private static final String LINE = "line ";
 
   static HostLogins of(ReachedHost host) {
-    Commands.Outcome said = host.remote().ask(SHORT, HostScript.KEYS.line(List.of("show")));
+    String said = host.ask("its ssh keys", HostScript.KEYS.line(List.of("show")));
     return new HostLogins(
         host,
-        said.out()
-            .lines()
+        said.lines()
             .filter(line -> line.startsWith(LINE))
             .flatMap(line -> LoginKey.read(line.substring(LINE.length()).strip()).stream())
             .toList());

@@ -5,7 +5,6 @@ import io.github.etcdbootstrap.core.k3s.SavedTokens;
 import io.github.etcdbootstrap.core.message.MembersTable;
 import io.github.etcdbootstrap.core.model.Birth;
 import io.github.etcdbootstrap.core.model.Content;
-import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.model.Retention;
 import io.github.etcdbootstrap.core.port.Folder;
 import io.github.etcdbootstrap.core.port.HostFailure;
@@ -34,8 +33,6 @@ public record SeedSnapshots(OwnersFolder seed) {
   public static final String BIRTH = ".birth.yml";
   public static final String REVISION = ".revision";
   public static final String TOKEN = ".k3s-token";
-
-  private static final HostPath K3S_TOKEN = HostPath.of("/var/lib/rancher/k3s/server/token");
 
   public OwnersFolder folder() {
     return seed.related(seed.nameOf(SavedTokens.FOLDER));
@@ -126,7 +123,8 @@ public record SeedSnapshots(OwnersFolder seed) {
   }
 
   private String token(ReachedHost host, Set<String> encrypted) {
-    String own = host.report().hasK3sToken() ? host.read(K3S_TOKEN) : "";
+    String own =
+        host.report().hasK3sToken() ? host.read(host.k3sDataDir().child("server/token")) : "";
     return own.isEmpty() ? token(encrypted).map(Content::text).orElse("").strip() : own;
   }
 

@@ -5,10 +5,12 @@ import io.github.etcdbootstrap.core.text.ShellWord;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The shell scripts that `up` runs on a host. They are resources next to this class, and each
- * begins with a comment that says what it does.
+ * begins with a comment that says what it does. A line `# include NAME` stands for the function in
+ * the file `lib/NAME`.
  */
 public enum HostScript {
   HOLD,
@@ -29,6 +31,7 @@ public enum HostScript {
   BRING,
   KEYS,
   K3S,
+  K3S_FOLDER,
   ADDRESS,
   REPORT,
   UPDATE,
@@ -36,6 +39,8 @@ public enum HostScript {
   NODE;
 
   private static final String FOLDER = "/io/github/etcdbootstrap/owner/up/ssh/";
+
+  private static final String INCLUDE = "# include ";
 
   /** Returns the script as one line, which any login shell can run. */
   public String line(List<String> arguments) {
@@ -45,11 +50,20 @@ public enum HostScript {
   }
 
   /** Returns the script without comments, since dropbear accepts at most 9,000 bytes. */
-  private String text() {
-    return Program.resource(FOLDER + name().toLowerCase(Locale.ROOT))
-        .text()
-        .lines()
+  String text() {
+    return lines(name().toLowerCase(Locale.ROOT).replace('_', '-'))
         .filter(line -> !line.isBlank() && !line.stripLeading().startsWith("#"))
         .collect(Collectors.joining("\n"));
+  }
+
+  private static Stream<String> lines(String file) {
+    return Program.resource(FOLDER + file)
+        .text()
+        .lines()
+        .flatMap(
+            line ->
+                line.startsWith(INCLUDE)
+                    ? lines("lib/" + line.substring(INCLUDE.length()))
+                    : Stream.of(line));
   }
 }

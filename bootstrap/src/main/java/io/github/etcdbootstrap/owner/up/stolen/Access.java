@@ -14,6 +14,9 @@ enum Access {
   /** Removed by {@link StolenKeys}, whose script looks for them again at the end. */
   SSH_KEYS("", RemainingAccess::sshKeys),
 
+  /** Forgotten when the theft is reported, so that `up` trusts none of them. */
+  SPARE_CARDS("", RemainingAccess::spareCards),
+
   /** Replaced together with their CA. {@link OldKeys} offers the old ones to all members. */
   ETCD_CERTIFICATES(".*-key\\.pem", RemainingAccess::none),
 

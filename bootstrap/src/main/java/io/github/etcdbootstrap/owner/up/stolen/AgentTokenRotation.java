@@ -11,7 +11,6 @@ import io.github.etcdbootstrap.core.text.RandomBytes;
 import io.github.etcdbootstrap.owner.up.host.HostFiles;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.k3s.AgentToken;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -28,7 +27,10 @@ record AgentTokenRotation(OwnersFolder noted) {
   static final String FILE = "next-agent-token";
 
   private static final int BYTES = 16;
-  private static final Duration SHORT = Duration.ofMinutes(1);
+
+  /** Prints the files in config.yaml.d, if there are any. */
+  private static final String MORE_FILES =
+      "sh -c 'ls -d %s/*.y*ml 2>/dev/null || :'".formatted(ServerSettings.MORE);
 
   /** The option, as an argument, in a settings file or as a variable, up to its value. */
   private static final String OPTION = "((?:agent-token|K3S_AGENT_TOKEN)[\"'\\s=:\\\\]+)";
@@ -62,7 +64,7 @@ record AgentTokenRotation(OwnersFolder noted) {
       String text = server.read(file);
       String changed = replaced(text, old.get().text(), next.text());
       if (!changed.equals(text)) {
-        int mode = file.equals(ServerSettings.SERVICE) ? 0755 : 0600;
+        int mode = file.equals(ServerSettings.SERVICE) ? 0700 : 0600;
         NodeFile whole = new NodeFile(file, Content.of(changed + "\n"), Ownership.root(mode));
         server.receive(new HostFiles(List.of(whole), List.of()));
       }
@@ -83,9 +85,7 @@ record AgentTokenRotation(OwnersFolder noted) {
                     ServerSettings.ENVIRONMENT,
                     ServerSettings.CONFIG),
                 server
-                    .remote()
-                    .ask(SHORT, "ls -d %s/*.y*ml".formatted(ServerSettings.MORE))
-                    .out()
+                    .ask("the settings of K3s", MORE_FILES)
                     .lines()
                     .filter(line -> line.startsWith("/"))
                     .map(HostPath::of))

@@ -53,8 +53,12 @@ public record FinishLockout(
     return Optional.of(now.withExit(ended));
   }
 
-  private boolean replaceKeysOfK3s(Theft theft, List<ReachedHost> members) {
+  private boolean replaceKeysOfK3s(Theft noted, List<ReachedHost> members) {
     UpSeed seed = hosts.seed();
+    Theft theft =
+        noted.k3sKeys().equals(Theft.CHANGING_KEYS)
+            ? noted.withK3sKeys(K3sKeys.keysOf(members.get(0)), seed.folder())
+            : noted;
     boolean isReplaced = new K3sKeys(seed, theft, hosts.view(), clock.now()).replace(members);
     if (isReplaced) {
       theft.withK3sDone(seed.folder());

@@ -117,7 +117,8 @@ record K3sKeys(UpSeed seed, Theft theft, Progress view, Instant now) {
       return true;
     }
     servers.forEach(server -> rotation.set(next.get(), server));
-    return restart(List.of(first), "restarting K3s with a new token for agents", RESTART);
+    return restart(
+        List.of(first), "restarting K3s with a new token for agents", AgentToken.RESTART);
   }
 
   private boolean replaceAuthorities(List<ReachedHost> servers) {

@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.owner.up.stolen;
 import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.port.Clock;
 import io.github.etcdbootstrap.core.port.ExitCode;
+import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.seed.NextAuthority.State;
 import io.github.etcdbootstrap.core.text.BadInput;
@@ -19,6 +20,7 @@ import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.Plan;
 import io.github.etcdbootstrap.owner.up.step.Step;
 import io.github.etcdbootstrap.owner.up.volumes.VolumeCopies;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -89,19 +91,33 @@ public record LockOutThief(UpHosts hosts, Optional<String> reported, boolean yes
     }
     Optional<StolenMember> stolen = theft.member().map(member -> new StolenMember(hosts, member));
     HostSurvey others = stolen.map(member -> member.without(now.survey())).orElse(now.survey());
-    // Without stolen ssh keys, nothing on the agents is in the way.
-    StolenKeys keys = stolenKeys();
-    if (!keys.all().isEmpty() && !keys.removeFrom(withAgents(others.hosts()))) {
-      view.say(Lockout.notDone(hosts));
-      return Optional.empty();
-    }
-    if (stolen.isPresent() && stolen.get().isInSeed() && !stolen.get().remove(others.hosts())) {
-      return Optional.empty();
+    if (!removeThief(stolen, others.hosts())) {
+      // The cluster may need a repair before this can succeed. But while new keys are being handed
+      // out, a repair would copy them to where the thief can read them.
+      boolean mayRepair = isRunning && seed.maker().next().state().isEmpty();
+      return Optional.of(now.with(others).withExit(ExitCode.REFUSED)).filter(any -> mayRepair);
     }
     if (Lockout.needsAuthority(seed)) {
       seed.maker().makeNext();
     }
     return Optional.of(now.with(others));
+  }
+
+  /** Removes stolen ssh keys and the stolen member. Returns false if that fails, and says why. */
+  private boolean removeThief(Optional<StolenMember> stolen, List<ReachedHost> others) {
+    StolenKeys keys = stolenKeys();
+    try {
+      // Without stolen ssh keys, nothing on the agents is in the way.
+      return (keys.all().isEmpty() || keys.removeFrom(withAgents(others)))
+          && stolen
+              .filter(StolenMember::isInSeed)
+              .map(member -> member.remove(others))
+              .orElse(true);
+    } catch (HostFailure e) {
+      hosts.view().end();
+      hosts.view().say(e.problem());
+      return false;
+    }
   }
 
   private StolenKeys stolenKeys() {
@@ -133,9 +149,10 @@ public record LockOutThief(UpHosts hosts, Optional<String> reported, boolean yes
             && !stolenKeys().ask(Stream.concat(members.stream(), agents.stream()).toList())) {
       return false;
     }
+    List<String> tokens = K3sKeys.tokensOf(members);
     report.agent.ifPresent(StolenAgent::remove);
     VolumeCopies.replacePasswords(hosts.seed().folder(), theft.node());
-    theft.report(hosts.seed().folder(), K3sKeys.tokensOf(members));
+    theft.report(hosts.seed().folder(), tokens);
     view.resume(members);
     return true;
   }
@@ -164,7 +181,10 @@ public record LockOutThief(UpHosts hosts, Optional<String> reported, boolean yes
   }
 
   private Theft theft(Report report) {
-    List<ReachedHost> members = report.left.hosts();
+    List<ReachedHost> members =
+        report.left.hosts().stream()
+            .sorted(Comparator.comparing(host -> !host.report().isHealthy()))
+            .toList();
     Optional<Member> member = report.member.map(StolenMember::member);
     K3sNodes nodes = members.stream().findFirst().map(K3sNodes::of).orElse(K3sNodes.NONE);
     Optional<String> node =

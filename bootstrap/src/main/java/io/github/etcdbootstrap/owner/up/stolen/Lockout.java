@@ -9,10 +9,12 @@ import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.owner.up.agent.AgentList;
+import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.seed.UpHosts;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Locks out a thief who has a Pi, card, laptop or copy of the seed, in this order:
@@ -57,6 +59,25 @@ public final class Lockout {
   /** Returns true from the owner's confirmation until the old keys are useless. */
   public static boolean isRunning(UpSeed seed) {
     return Theft.read(seed.folder()).isPresent();
+  }
+
+  /**
+   * Returns whether K3s' token for agents may be repaired now. A lockout replaces that token
+   * itself, so during one only a K3s that no longer starts is repaired. The repair gives K3s a new
+   * token, which the thief may still read, so the lockout is told to replace that one too.
+   */
+  public static boolean admitsTokenRepair(UpSeed seed, List<ReachedHost> members) {
+    Optional<Theft> running = Theft.read(seed.folder());
+    if (running.isEmpty()) {
+      return true;
+    } else if (members.stream().noneMatch(host -> host.report().hasEndedK3s())) {
+      return false;
+    }
+    Theft theft = running.get();
+    if (theft.isK3sHere() && K3sKeys.keysOf(members.get(0)).equals(theft.k3sKeys())) {
+      theft.withK3sKeys(Theft.CHANGING_KEYS, seed.folder());
+    }
+    return true;
   }
 
   /**

@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.owner.up.stolen;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.Seed;
+import io.github.etcdbootstrap.core.seed.SpareCards;
 import io.github.etcdbootstrap.core.text.Enumeration;
 import io.github.etcdbootstrap.core.text.ShellWord;
 import io.github.etcdbootstrap.owner.up.host.Progress;
@@ -27,14 +28,16 @@ record RemainingAccess(UpHosts hosts, Theft theft, List<ReachedHost> members, In
 
   void tell() {
     Progress view = hosts.view();
+    // This asks etcd, and may fail.
+    String rest =
+        Stream.of(Access.values())
+            .flatMap(access -> access.rest(this).stream())
+            .collect(Collectors.joining("\n  - ", "Only you can do the rest:\n  - ", ""));
     view.say(
         "Locked out: all %d members refuse the old keys, on ports 2379 and 2380%s."
             .formatted(members.size(), theft.isK3sHere() ? ", and K3s has new ones" : ""));
     saveSnapshot();
-    view.say(
-        Stream.of(Access.values())
-            .flatMap(access -> access.rest(this).stream())
-            .collect(Collectors.joining("\n  - ", "Only you can do the rest:\n  - ", "")));
+    view.say(rest);
   }
 
   /** Saves a snapshot, so that the old ones can be deleted at once. */
@@ -58,6 +61,15 @@ record RemainingAccess(UpHosts hosts, Theft theft, List<ReachedHost> members, In
             "no ssh key was removed. If one was stolen, the new keys may be stolen too. Run this"
                 + " again on a terminal, without --yes: "
                 + hosts.line().next().with("--stolen"));
+  }
+
+  Optional<String> spareCards() {
+    List<String> names = new SpareCards(Theft.folder(hosts.seed().folder())).names();
+    return names.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "prepare %s again, since spare cards from before the theft are no longer trusted: etcd-bootstrap card --spare"
+                .formatted(Enumeration.and(names)));
   }
 
   Optional<String> k3sTokens() {

@@ -6,6 +6,7 @@ import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.model.MemberName;
 import io.github.etcdbootstrap.core.port.Folder;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
+import io.github.etcdbootstrap.core.seed.SpareCards;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.YamlFields;
 import io.github.etcdbootstrap.core.text.YamlString;
@@ -32,6 +33,9 @@ record Theft(
     String k3sKeys,
     String k3sAuthority,
     boolean isK3sDone) {
+  /** Stands for the name of K3s' keys while a repair changes it. */
+  static final String CHANGING_KEYS = "changing";
+
   private static final String FILE = "stolen.yml";
   private static final String K3S_TOKENS = "k3s-tokens";
 
@@ -83,6 +87,13 @@ record Theft(
             name -> folder.replace(name, seed.read(name).orElseThrow(), Folder.Access.OWNER_ALONE));
     folder.replace(
         K3S_TOKENS, Content.of(String.join("\n", k3sTokens) + "\n"), Folder.Access.OWNER_ALONE);
+    // The thief may have a spare card, or an ssh key that one accepts. Only their names are kept.
+    seed.read(SpareCards.FILE)
+        .ifPresent(
+            cards -> {
+              folder.replace(SpareCards.FILE, cards, Folder.Access.OWNER_ALONE);
+              seed.remove(SpareCards.FILE);
+            });
     write(seed);
   }
 
@@ -115,6 +126,13 @@ record Theft(
                             YamlString.of(k3sAuthority),
                             YamlString.of(isK3sDone ? "done" : ""))),
             Folder.Access.OWNER_ALONE);
+  }
+
+  /** Notes the name of the keys that are still to be replaced. */
+  Theft withK3sKeys(String keys, OwnersFolder seed) {
+    Theft changed = new Theft(isSshDone, member, node, keys, k3sAuthority, isK3sDone);
+    changed.write(seed);
+    return changed;
   }
 
   /** Notes that K3s has new keys. */

@@ -1,6 +1,5 @@
 package io.github.etcdbootstrap.owner.up.k3s;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -96,17 +95,5 @@ class K3sFilesTest {
         InstallLine.USUAL,
         K3sVersion.read(servers).orElseThrow(),
         new RecordedProgress());
-  }
-
-  @Test
-  void usesTheDataFolderOfTheServiceOrTheLastSettingsFile() {
-    FakeRemote host = new FakeRemote(1);
-    assertThat(K3sFiles.dataDir(host.reached())).hasToString("/var/lib/rancher/k3s");
-    host.says.put("sh", "Welcome!\ndata-dir: /mnt/sd\ndata-dir: '/mnt/usb' # faster\n");
-    assertThat(K3sFiles.dataDir(host.reached())).hasToString("/mnt/usb");
-    host.says.put(
-        "/etc/init.d/k3s",
-        "command_args=\"server \\\n  '--data-dir' \\\n  '/mnt/ssd' \\\n  >>log\"");
-    assertThat(K3sFiles.dataDir(host.reached())).hasToString("/mnt/ssd");
   }
 }

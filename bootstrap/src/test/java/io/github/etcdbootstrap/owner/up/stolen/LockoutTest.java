@@ -12,6 +12,7 @@ import io.github.etcdbootstrap.core.program.SystemClock;
 import io.github.etcdbootstrap.core.seed.NewClusterFile;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.seed.SeedMaker;
+import io.github.etcdbootstrap.core.seed.SpareCards;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.member.plan.FakeClock;
 import io.github.etcdbootstrap.owner.up.FakeRemote;
@@ -170,6 +171,43 @@ class LockoutTest {
     assertThat(members()).hasSize(3);
     assertThat(done).noneMatch(what -> what.contains("leave"));
     assertThat(view.said).last().asString().contains("the old snapshots");
+  }
+
+  @Test
+  void forgetsSpareCardsAndSaysToPrepareThemAgain() {
+    SpareCards cards = new SpareCards(folder);
+    cards.add(new SpareCards.Card(cards.unusedName(), "ssh-ed25519 AAAA", "0".repeat(32)));
+    assertThat(up(Optional.of(""), 3)).isZero();
+    assertThat(cards.all()).isEmpty();
+    assertThat(view.said).last().asString().contains("prepare spare-1 again");
+  }
+
+  /** The thief can read the token of a repair as long as etcd accepts the old keys. */
+  @Test
+  void admitsTheRepairOfAnEndedK3sAndReplacesItsTokenToo() {
+    new LockOutThief(hosts(), Optional.of(""), yes, clock)
+        .run(Fleet.unknown().with(FakeRemote.survey(hosts, 3)));
+    assertThat(Lockout.admitsTokenRepair(seed, FakeRemote.reached(hosts))).isFalse();
+    hosts.get(0).look.add("k3s-ended cred/passwd newer than datastore");
+    assertThat(Lockout.admitsTokenRepair(seed, FakeRemote.reached(hosts))).isTrue();
+    hosts.forEach(host -> host.says.put("keys", "/bootstrap/of-the-repair"));
+
+    assertThat(up(Optional.empty(), 3)).isZero();
+    assertThat(done).contains("x-k3s-m-1 rotate token");
+  }
+
+  @Test
+  void letsEtcdBeRepairedIfTheStolenMemberCannotBeRemoved() {
+    hosts.get(0).exits.put("leave", 1);
+    assertThat(up(Optional.of("x-k3s-m-3"), 2)).isEqualTo(ExitCode.REFUSED);
+    hosts.forEach(host -> host.look.removeIf(line -> line.startsWith("health")));
+
+    Fleet after =
+        new LockOutThief(hosts(), Optional.empty(), yes, clock)
+            .run(Fleet.unknown().with(FakeRemote.survey(hosts, 2)))
+            .orElseThrow();
+    assertThat(after.exit()).isEqualTo(ExitCode.REFUSED);
+    assertThat(maker.next().state()).as("no new keys while the thief is a member").isEmpty();
   }
 
   /** Nobody can say in advance which ssh keys were stolen. */
