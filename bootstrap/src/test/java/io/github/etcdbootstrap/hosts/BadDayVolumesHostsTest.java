@@ -1,0 +1,173 @@
+package io.github.etcdbootstrap.hosts;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * A card dies on a bad day: one store is damaged and the other is full, one volume was never
+ * copied, and one claim was deleted and made again. With `-Dk3s=real`, pods use the volumes.
+ */
+@Tag("up")
+class BadDayVolumesHostsTest {
+  private static final String STORAGE = "/var/lib/rancher/k3s/storage/";
+  private static final String UID = "pvc-6f1f4b0e-1111-4222-8333-444455556666";
+  private static final String PHOTOS = UID + "_home_photos";
+  private static final String ORDERS = UID + "_shop_orders";
+  private static final String OLD_DRAFTS = UID + "_blog_drafts";
+  private static final String DRAFTS = OLD_DRAFTS.replace("1111", "2222");
+
+  private static final String FILL_VOLUMES =
+      """
+      mkdir -p -m 700 %1$s && cd %1$s && mkdir -m 777 %2$s %3$s || exit
+      head -c 3000000 /dev/urandom >%2$s/film && truncate -s 200M %2$s/sparse && echo idea >%3$s/post
+      """;
+
+  private static final String DAMAGE_STORE =
+      """
+      pack=$(ls -S /var/lib/volume-store/copies/x-k3s-m-3/*/data/*/* | head -n 1)
+      printf damaged | dd of="$pack" bs=1 seek=1000 conv=notrunc
+      """;
+
+  /** Moves the store to a file system that is 83 % full, and lets its hourly job notice that. */
+  private static final String FILL_STORE =
+      """
+      set -e
+      store=/var/lib/volume-store
+      rc-service volume-store stop
+      mv $store $store.old && mkdir $store && mount -t tmpfs -o size=100m,mode=755 tmpfs $store
+      cp -a $store.old/. $store
+      dd if=/dev/zero of=$store/other bs=1024 count=$((83 * 1024 - 8 - $(df -Pk $store | awk 'END { print $3 }')))
+      /etc/periodic/hourly/volume-store
+      df -P $store
+      """;
+
+  @AutoClose private final Laptop laptop = Laptop.withHosts(BadDayVolumesHostsTest.class, 3);
+  private String installRestic;
+
+  @Test
+  void allThatCanBeHadComesBack() throws IOException {
+    installK3s();
+    list(PHOTOS);
+    list(OLD_DRAFTS);
+    onThird(FILL_VOLUMES.formatted(STORAGE, PHOTOS, OLD_DRAFTS));
+    String film = onThird("sha256sum " + STORAGE + PHOTOS + "/film");
+    Optional<K3sPod> gallery = pod(PHOTOS);
+    gallery.ifPresentOrElse(pod -> pod.freezable(this::copy), this::copy);
+    makeClaimAgain();
+    list(ORDERS);
+    onThird("mkdir -m 777 " + STORAGE + ORDERS);
+    Optional<K3sPod> shop = pod(ORDERS);
+    laptop.hosts.shell(1, DAMAGE_STORE).expect(0);
+    assertThat(laptop.hosts.shell(2, FILL_STORE).expect(0).out()).contains(" 83% ");
+    laptop.newPreparedCard(3);
+    connect(3);
+
+    String said = laptop.up().expect(0).out();
+
+    System.out.println(said);
+    assertThat(said)
+        .contains("home/photos: the copy in 192.168.7.11 cannot be restored: it is damaged")
+        .containsPattern("home/photos is restored as it was on .* ago, from 192.168.7.12\n")
+        .containsSubsequence("have no copy, and begin empty", "  shop/orders: " + STORAGE + ORDERS)
+        .contains("blog/drafts was deleted and made again");
+    assertThat(onThird("sha256sum " + STORAGE + PHOTOS + "/film")).isEqualTo(film);
+    assertThat(onThird("du -k " + STORAGE + PHOTOS + "/sparse")).matches("(?s)\\d{1,3}\t.*");
+    assertThat(onThird("cd %s && stat -c %%a . %s %s".formatted(STORAGE, ORDERS, DRAFTS)))
+        .isEqualTo("700\n777\n777\n");
+    assertThat(onThird("ls -A " + STORAGE + DRAFTS)).isEmpty();
+    gallery.ifPresent(K3sPod::goesOn);
+    shop.ifPresent(K3sPod::awaitLines);
+
+    String offered = said.replaceFirst("(?s).*(--restore-volume blog/drafts --from \\S+).*", "$1");
+    assertThat(laptop.up(offered, "--yes").expect(0).out())
+        .contains("before the claim was deleted and made again");
+    assertThat(onThird("cd %s && ls -A && cat post".formatted(STORAGE + DRAFTS)))
+        .isEqualTo("post\nidea\n");
+  }
+
+  private void installK3s() {
+    K3sOnLaptop.into(laptop.shared("k3s"), BadDayVolumesHostsTest.class);
+    installRestic = ResticOnLaptop.into(laptop);
+    laptop.seedWithRelease(3);
+    Stream.of(1, 2, 3).forEach(this::connect);
+    laptop.up("--k3s", "--yes").expect(0);
+  }
+
+  /** Gives a host the part of the Internet that K3s' installer needs, and Alpine's packages. */
+  private void connect(int host) {
+    String apk = "echo '#!/bin/sh' >/sbin/apk; chmod 755 /sbin/apk; ";
+    laptop
+        .hosts
+        .shell(host, apk + installRestic + "ln -sf /opt/ssh/k3s/curl /usr/bin/curl")
+        .expect(0);
+    if (K3sOnLaptop.IS_REAL) {
+      K3sPod.prepare(laptop.hosts, host);
+    }
+  }
+
+  private String onThird(String lines) {
+    return laptop.hosts.shell(3, lines).expect(0).out();
+  }
+
+  private Optional<K3sPod> pod(String volume) {
+    return K3sOnLaptop.IS_REAL
+        ? Optional.of(new K3sPod(laptop.hosts, 3, volume))
+        : Optional.empty();
+  }
+
+  /** On a busy machine, another attempt may be needed for a good copy. */
+  private void copy() {
+    String copy = "/usr/local/lib/etcd-bootstrap/k3s-volumes";
+    Wait.until(
+        "both volumes have a good copy in both stores",
+        Duration.ofMinutes(5),
+        () -> {
+          laptop.hosts.exec(3, copy, "copy");
+          String listed = laptop.hosts.exec(3, copy, "list").out();
+          return Stream.of(PHOTOS, OLD_DRAFTS)
+              .allMatch(
+                  name ->
+                      listed.lines().filter(line -> line.matches(name + ".*\tgood\t.*")).count()
+                          > 1);
+        });
+  }
+
+  private void makeClaimAgain() throws IOException {
+    if (K3sOnLaptop.IS_REAL) {
+      onThird("k3s kubectl -n blog delete pvc drafts && k3s kubectl delete pv drafts");
+    }
+    list(DRAFTS);
+    onThird("cd %s && rm -r %s && mkdir -m 777 %s".formatted(STORAGE, OLD_DRAFTS, DRAFTS));
+  }
+
+  /** Lets K3s list a volume of the third host. Its name is as long as that of the stored object. */
+  private void list(String volume) throws IOException {
+    if (K3sOnLaptop.IS_REAL) {
+      K3sPod.listVolume(laptop.hosts, 3, volume);
+      K3sPod.claim(laptop.hosts, volume);
+      return;
+    }
+    String[] name = volume.split("_");
+    String stored = Files.readString(Path.of("src/test/resources/k3s/volume")).strip();
+    String object =
+        new String(Base64.getDecoder().decode(stored), ISO_8859_1)
+            .replace(UID, name[0])
+            .replace("home", name[1])
+            .replace("photos", name[2]);
+    Files.write(laptop.shared("k3s").resolve("volume"), object.getBytes(ISO_8859_1));
+    onThird(
+        ". /etc/profile; etcdctl put /registry/persistentvolumes/%s </opt/ssh/k3s/volume"
+            .formatted(name[2]));
+  }
+}
