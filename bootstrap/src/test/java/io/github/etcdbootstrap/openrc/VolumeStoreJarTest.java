@@ -171,6 +171,7 @@ class VolumeStoreJarTest {
     host.put("var/lib/rancher/k3s/storage/pvc-1_default_old/file", "old");
     Files.write(host.file("var/lib/rancher/k3s/storage/pvc-1_default_old/film"), random(1));
     host.run("copy");
+    Files.move(host.folder().resolveSibling("pvc-1_default_old"), host.file("deleted"));
     host.program("age", AGE);
     assertThat(host.runProgram("age")).as(host.text("out")).isZero();
     host.runProgram("volume-store");
@@ -184,7 +185,6 @@ class VolumeStoreJarTest {
     server.destroyForcibly().waitFor();
     startServer();
     host.list();
-    Files.move(host.folder().resolveSibling("pvc-1_default_old"), host.file("deleted"));
     Files.delete(host.file("var/lib/etcd-bootstrap/volumes/existed"));
     host.run("copy");
     assertThat(host.text("out")).isEmpty();
