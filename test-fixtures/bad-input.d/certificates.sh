@@ -4,7 +4,7 @@
 certificates() {
     local usb=/media/usb me=/media/usb/x-k3s-m-1 nl=$'\n'
     bad  'certs: no ca.pem'                2 "$usb/ca.pem is missing"                                without ca.pem
-    bad  'certs: ca.pem has another name'  2 "$usb/ca.pem is missing${nl}is it there under the name rootCA.crt. Then rename it" renamed ca.pem rootCA.crt
+    bad  'certs: ca.pem has another name'  2 "$usb/ca.pem is missing, but rootCA.crt has a CA certificate${nl}give it the expected name: cp -p" renamed ca.pem rootCA.crt
     bad  'certs: two files that may be ca.pem' 2 "$usb/ca.pem is missing, but CA.cer and ca.crt exist"   two_authorities
     bad  'certs: named as kubeadm does'    3 ''                                                       as_kubeadm_names_them
     bad  'certs: no peer key'              2 "$me-key.pem is missing"                                without x-k3s-m-1-key.pem

@@ -153,7 +153,6 @@ class CommandLineTest {
         "up -i /home/me/.ssh/pi root@10.0.0.1 pi@10.0.0.2|IdentityFile /home/me/.ssh/pi",
         "up root@10.0.0.1 --ssh-key=/home/me/.ssh/pi a=pi@10.0.0.2|IdentityFile /home/me/.ssh/pi",
         "up -i ~/.ssh/pi root@10.0.0.1 pi@10.0.0.2|IdentityFile ~/.ssh/pi",
-        "up root@10.0.0.1 pi@10.0.0.2 -p 2222|Port 2222",
         "up root@10.0.0.1 pi@10.0.0.2 -oPort=2222|Port 2222",
       })
   void explainsOptionsOfSsh(String typed, String setting) {
@@ -161,16 +160,38 @@ class CommandLineTest {
     assertThat(ran.exit()).isEqualTo(2);
     assertThat(ran.err())
         .endsWith(
-            "which reads it from ~/.ssh/config\n  do: leave it out, after: printf '%s\\n'"
+            "which reads it from ~/.ssh/config\n  do: leave it out, after: printf '%s\\n' ''"
                 + " 'Host 10.0.0.1 10.0.0.2' '  "
                 + setting
                 + "' >>~/.ssh/config\n");
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "up --ip 192.168.7.11 --user pi|etcd-bootstrap up pi@192.168.7.11",
+        "install --ip 192.168.7.11 --user pi|etcd-bootstrap up pi@192.168.7.11 --k3s",
+        "join --ip=192.168.7.21 --server-ip 192.168.7.11|etcd-bootstrap up --agent root@192.168.7.21",
+        "up --host pi1 --ssh-key ~/.ssh/pi|ssh-add ~/.ssh/pi && etcd-bootstrap up root@pi1",
+        "up 10.0.0.1 pi@10.0.0.2 -p 2222|etcd-bootstrap up ssh://root@10.0.0.1:2222 ssh://pi@10.0.0.2:2222",
+        "up -l pi|etcd-bootstrap up pi@ADDRESS"
+      })
+  void namesTheCommandForOptionsOfK3sup(String typed, String command) {
+    assertThat(sessions.run(typed.split(" ")).err()).endsWith("  do: " + command + "\n");
+  }
+
+  @Test
+  void changesSshForNoOtherHost() {
+    assertThat(sessions.run("up", "-oStrictHostKeyChecking=no").err())
+        .contains("with the addresses of the Pis")
+        .doesNotContain("Host *", ">>");
+  }
+
   @Test
   void namesAKeyOfSshByItsWholePath() {
     assertThat(sessions.run("up", "-i", "my key", "root@10.0.0.1").err())
-        .contains("IdentityFile " + Path.of("my key").toAbsolutePath());
+        .contains("IdentityFile \"" + Path.of("my key").toAbsolutePath() + "\"");
   }
 
   @Test

@@ -20,7 +20,7 @@ enum MemberFailure {
           + " dd if=/dev/zero of=/var/lib/etcd/member/snap/db bs=4096 count=4 conv=notrunc"),
   CONFIGURATION_AND_PROGRAM_DAMAGED(
       "sed -i 's/^heartbeat-interval: .*/heartbeat-interval: 77/' /etc/etcd/conf.yml;"
-          + " printf X | dd of=$(readlink -f /usr/local/bin/etcdctl) bs=1 seek=5000 conv=notrunc;"
+          + " printf X | dd of=/usr/local/lib/etcd/current/etcdctl bs=1 seek=5000 conv=notrunc;"
           + " rc-service etcd stop; rm /etc/init.d/etcd");
 
   private final String commands;

@@ -37,7 +37,6 @@ class OwnersSeedHostsTest {
           "proxy",
           "proxy-failure-wait",
           "self-signed-cert-validity",
-          "log-level",
           "cipher-suites",
           "tls-min-version");
 
@@ -64,7 +63,10 @@ class OwnersSeedHostsTest {
     cluster.awaitHealthy(cluster.all());
     cluster.awaitVoters(1, "3.5.2");
     Stream.of(cluster.all()).forEach(this::assertConfYmlCannotStartANewMember);
-    ODD_KEYS.forEach(key -> warnsOf(first, key));
+    assertThat(first.err().lines().filter(line -> line.contains("conf.yml.in")))
+        .satisfiesExactly(
+            line -> assertThat(line).startsWith("warning: ").contains("`log-level` is debug"),
+            line -> assertThat(line).startsWith("note: ").contains(ODD_KEYS));
     assertThat(names(cluster.seed.file("members"))).hasSize(6);
     assertThat(names(cluster.seed.stick()))
         .contains("birth.yml")
@@ -93,14 +95,6 @@ class OwnersSeedHostsTest {
 
   private static List<String> names(Path folder) {
     return Folder.list(folder).stream().map(file -> file.getFileName().toString()).toList();
-  }
-
-  private void warnsOf(Result result, String key) {
-    List<String> template = cluster.seed.text("conf.yml.in").lines().toList();
-    long line = 1 + template.stream().takeWhile(l -> !l.startsWith(key + ":")).count();
-    String where = "warning: /media/usb/conf.yml.in:" + line + ": `" + key + "` ";
-    assertThat(result.err().lines())
-        .anyMatch(l -> l.startsWith(where) && l.length() > where.length());
   }
 
   private void assertConfYmlCannotStartANewMember(int host) {

@@ -108,8 +108,7 @@ class UpInstallHostsTest {
     Result refused = laptop.up(ALL).expect(WRONG_INPUT);
 
     assertThat(refused.err())
-        .contains(
-            Laptop.login(3) + ": its package mirror cannot be reached: updating and opening http")
+        .contains(Laptop.login(3) + ": apk cannot read its repositories: updating and opening http")
         .contains("ssh " + Laptop.login(3) + " apk update");
 
     Folder.remove(host(3).resolve("no-mirror"));

@@ -70,6 +70,11 @@ public class Console extends StatusLine implements Report, AutoCloseable {
     tell(Message.Kind.WARNING, painted("yellow", "warning:") + " " + what);
   }
 
+  /** Prints something that is worth knowing, but needs no action. */
+  public void note(String what) {
+    tell(Message.Kind.PROGRESS, "note: " + what);
+  }
+
   @Override
   public void sourceFailed(URI source, Problem why) {
     tell(Message.Kind.PROGRESS, why.cause() + "; " + why.remedy());

@@ -14,6 +14,7 @@ import io.github.etcdbootstrap.core.text.Yaml;
 import io.github.etcdbootstrap.core.text.YamlFields;
 import io.github.etcdbootstrap.core.text.YamlReader;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,12 +23,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Reads the owner's template conf.yml.in: keeps the settings that the owner may choose, and warns
- * about the others.
+ * Reads the owner's template conf.yml.in: keeps the settings that the owner may choose, and names
+ * the others.
  *
  * @param ours this program's own values, by key
  * @param settings the owner's settings, in the order of the template
- * @param warnings one for each setting that is left out or doubtful, with its line
+ * @param warnings one for each setting that can do harm, with its line
+ * @param leftOut the other keys that are not used, by the reason
  */
 public record TemplateLint(
     YamlFields fields,
@@ -35,7 +37,19 @@ public record TemplateLint(
     EtcdVersion version,
     boolean ecdsa,
     List<Setting> settings,
-    List<String> warnings) {
+    List<String> warnings,
+    Map<String, List<String>> leftOut) {
+  private static final String SET_HERE = "set by this program";
+  private static final String UNSAFE = "unsafe or outdated";
+
+  /** The program's keys that the owner may rely on, and what to know if one has another value. */
+  private static final Map<String, String> RELIED_ON =
+      Map.of(
+          "data-dir", "another folder for the data goes into `data-dir` in cluster.yml",
+          "wal-dir", "etcd's log stays in the folder of its data",
+          "allowed-cn", "every certificate of the CA is accepted",
+          "allowed-hostname", "every certificate of the CA is accepted");
+
   /**
    * Checks the template of a seed, if there is one.
    *
@@ -82,14 +96,32 @@ public record TemplateLint(
       Map<String, String> ours,
       EtcdVersion version,
       boolean ecdsaCertificates) {
+    BadInput.throwIfAny(EtcdArguments.inPlaceOfYaml(source, text).stream().toList());
     Yaml filled = new Placeholders(placeholders).in(YamlReader.readMapping(source, text));
     YamlFields fields = new YamlFields(source, (Yaml.Mapping) filled);
     TemplateLint lint =
         new TemplateLint(
-            fields, ours, version, ecdsaCertificates, new ArrayList<>(), new ArrayList<>());
+            fields,
+            ours,
+            version,
+            ecdsaCertificates,
+            new ArrayList<>(),
+            new ArrayList<>(),
+            new LinkedHashMap<>());
     lint.readAll();
     fields.throwIfBad();
     return lint;
+  }
+
+  /** Returns one line with all keys that are left out without harm; empty if there are none. */
+  public Optional<String> leftOutLine() {
+    String groups =
+        leftOut.entrySet().stream()
+            .map(group -> "%s (%s)".formatted(String.join(", ", group.getValue()), group.getKey()))
+            .collect(Collectors.joining("; "));
+    return leftOut.isEmpty()
+        ? Optional.empty()
+        : Optional.of(fields.source() + ": left out: " + groups);
   }
 
   private void readAll() {
@@ -106,7 +138,7 @@ public record TemplateLint(
   private void readSetting(ConfKey key, Yaml node) {
     String name = key.name();
     if (node.isEmpty()) {
-      warn(fields, name, "left out: it has no value");
+      leaveOut(fields, name, "empty");
     } else if (key.type() == Setting.Type.SECTION
         && key.role() == ConfKey.Role.PROGRAM
         && node instanceof Yaml.Mapping) {
@@ -115,10 +147,9 @@ public record TemplateLint(
     } else if (key.role() == ConfKey.Role.PROGRAM) {
       compare(fields, name, node);
     } else if (key.role() != ConfKey.Role.OWNER) {
-      warn(fields, name, "left out: " + key.why() + mistyped(key, node));
+      leaveOut(fields, name, UNSAFE);
     } else if (!key.isIn(version)) {
-      String known = "etcd %s does not know it, %s does".formatted(version, key.since());
-      warn(fields, name, "left out: " + known);
+      leaveOut(fields, name, "unknown to etcd " + version);
     } else {
       key.readOwners(node, version).in(fields, name).ifPresent(this::accept);
     }
@@ -128,7 +159,7 @@ public record TemplateLint(
     if (setting.key().equals("cipher-suites")
         && ecdsa
         && setting.values().stream().noneMatch(suite -> suite.contains("_ECDSA_"))) {
-      warn(fields, "cipher-suites", "left out: none of them works with ECDSA certificates");
+      leaveOut(fields, "cipher-suites", "useless with ECDSA certificates");
       return;
     }
     if (setting.key().equals("log-level") && setting.text().equals("debug")) {
@@ -147,7 +178,7 @@ public record TemplateLint(
     } else if (found.get().role() != ConfKey.Role.DANGEROUS) {
       compare(section, name, node);
     } else if (!text(node).equals("false")) {
-      warn(section, name, "left out: " + found.get().why());
+      leaveOut(section, name, UNSAFE);
     }
   }
 
@@ -157,22 +188,27 @@ public record TemplateLint(
     if (node.isEmpty() || Placeholders.findIn(owners).isPresent()) {
       return;
     }
-    if (program == null) {
-      warn(section, name, "left out: this program sets it where it is needed");
-    } else if (!parts(owners).equals(parts(program))) {
-      warn(section, name, "is " + SafeText.text(owners) + " here; this program sets " + program);
+    if (program != null && parts(owners).equals(parts(program))) {
+      return;
+    }
+    if (RELIED_ON.containsKey(name)) {
+      warn(
+          section,
+          name,
+          "is %s, but is left out: %s".formatted(SafeText.text(owners), RELIED_ON.get(name)));
+    } else {
+      leaveOut(section, name, SET_HERE);
     }
   }
 
   private void unknown(YamlFields section, String name) {
-    String hint = NearestWord.hint(name, ConfKey.ownersIn(version));
+    String hint = NearestWord.hint(EtcdArguments.keyOf(name), ConfKey.ownersIn(version));
     section.problem(
         name, "is unknown to etcd " + version, hint + "remove it, or correct its spelling");
   }
 
-  private String mistyped(ConfKey key, Yaml node) {
-    ConfKey.Reading reading = key.read(node, version);
-    return reading.setting().isPresent() ? "" : "; and it " + reading.problem();
+  private void leaveOut(YamlFields section, String key, String why) {
+    leftOut.computeIfAbsent(why, any -> new ArrayList<>()).add(section.prefix() + key);
   }
 
   private void warn(YamlFields section, String key, String what) {

@@ -54,7 +54,7 @@ final class BackupFile {
       List.of(
           new OtherFormat(GZIP, "is compressed by gzip", "unpack it first: gunzip -k %s"),
           new OtherFormat(ZIP, "is a zip archive", "unpack it first: unzip %s"),
-          new OtherFormat(TAR, "is a tar archive", "unpack it first: tar -xf %s"),
+          new OtherFormat(TAR, "is a tar archive", "unpack it first: tar -xkf %s"),
           new OtherFormat(0, "fd377a585a00", "is compressed by xz", "unpack it first: xz -dk %s"),
           new OtherFormat(0, "28b52ffd", "is compressed by zstd", "unpack it first: zstd -d %s"),
           new OtherFormat(0, "425a68", "is compressed by bzip2", "unpack it first: bzip2 -dk %s"),

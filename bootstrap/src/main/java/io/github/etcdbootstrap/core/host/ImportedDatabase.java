@@ -6,6 +6,7 @@ import io.github.etcdbootstrap.core.model.FileNameTime;
 import io.github.etcdbootstrap.core.storage.BoltFile;
 import io.github.etcdbootstrap.core.storage.LastLease;
 import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.core.text.MissingFile;
 import io.github.etcdbootstrap.core.text.Parse;
 import io.github.etcdbootstrap.core.text.SafeText;
 import java.io.IOException;
@@ -14,6 +15,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -35,6 +37,14 @@ public record ImportedDatabase(
    */
   private static final int PAGE = 512;
 
+  private static List<String> namesIn(String folder) {
+    try {
+      return Folders.names(Path.of(folder));
+    } catch (IOException e) {
+      return List.of();
+    }
+  }
+
   /** Returns whether a file or folder with this name exists. */
   public static boolean exists(String name) {
     return !name.isBlank()
@@ -49,6 +59,8 @@ public record ImportedDatabase(
    */
   public static ImportedDatabase copy(String name, String to) {
     if (!exists(name)) {
+      BadInput.throwIfAny(
+          MissingFile.explain("", name, ImportedDatabase::namesIn).stream().toList());
       throw new BadInput(SafeText.text(name) + ": no such file", BackupFile.ACCEPTED_FILES);
     }
     Path from = database(Path.of(name));

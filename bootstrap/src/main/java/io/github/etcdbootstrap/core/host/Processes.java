@@ -197,4 +197,9 @@ public record Processes(Path proc) {
       return "";
     }
   }
+
+  /** Returns the environment and then the arguments of a process. */
+  List<String> startedWith(long pid) {
+    return List.of((text(pid, "environ") + text(pid, "cmdline")).split("\0"));
+  }
 }

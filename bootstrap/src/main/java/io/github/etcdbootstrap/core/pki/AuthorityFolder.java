@@ -39,6 +39,10 @@ public record AuthorityFolder(Folder folder, Passphrase passphrase) {
    * @throws BadInput if its key is missing or cannot be used
    */
   Authority open(PemFile certificate) {
+    if (PemFile.of(folder, KEY).isEmpty()) {
+      BadInput.throwIfAny(
+          new CertificateSearch(folder).key(KEY, certificate.leaf()).stream().toList());
+    }
     PemFile keyFile =
         PemFile.of(folder, KEY)
             .orElseThrow(

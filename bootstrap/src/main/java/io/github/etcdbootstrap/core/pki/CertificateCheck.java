@@ -52,10 +52,10 @@ public record CertificateCheck(SmallFiles seed, Clock clock) implements Certific
   private Chain.Path path(HostCertificates config, VerifyOptions options) {
     List<Finding> findings = new ArrayList<>();
     String name = config.file(options.role());
-    List<X509Certificate> authorities = read(CA, PemFile::authorities, findings);
+    List<X509Certificate> authorities = read(config, CA, PemFile::authorities, findings);
     List<PrivateKey> key =
-        read(keyOf(name), f -> options.isFull() ? List.of(f.key()) : List.of(), findings);
-    List<X509Certificate> certificates = read(name, PemFile::certificates, findings);
+        read(config, keyOf(name), f -> options.isFull() ? List.of(f.key()) : List.of(), findings);
+    List<X509Certificate> certificates = read(config, name, PemFile::certificates, findings);
     if (certificates.isEmpty()) {
       return new Chain.Path(List.of(), findings);
     }
@@ -89,8 +89,17 @@ public record CertificateCheck(SmallFiles seed, Clock clock) implements Certific
   }
 
   /** Returns the contents of a file. If it cannot be read, returns nothing and adds a finding. */
-  private <T> List<T> read(String name, Function<PemFile, List<T>> reader, List<Finding> findings) {
+  private <T> List<T> read(
+      HostCertificates config,
+      String name,
+      Function<PemFile, List<T>> reader,
+      List<Finding> findings) {
     try {
+      if (PemFile.of(seed, name).isEmpty()) {
+        BadInput.throwIfAny(
+            new CertificateSearch(seed)
+                .inPlaceOf(name, config.spec(), config.self()).stream().toList());
+      }
       return reader.apply(PemFile.in(seed, name));
     } catch (BadInput e) {
       e.problems()

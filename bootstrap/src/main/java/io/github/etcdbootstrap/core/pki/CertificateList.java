@@ -136,7 +136,7 @@ public final class CertificateList {
         expiries.getOrDefault(seed.nameOf(file), leaf.getNotAfter().toInstant()));
   }
 
-  private static List<String> usages(X509Certificate leaf) {
+  static List<String> usages(X509Certificate leaf) {
     try {
       return Stream.ofNullable(leaf.getExtendedKeyUsage())
           .flatMap(List::stream)

@@ -80,6 +80,9 @@ public record Issuance(
    * @throws BadInput where {@link #complete} would
    */
   public boolean renew(ClusterSpec spec, List<Profile> profiles, boolean newKeys) {
+    if (caCertificate().isEmpty()) {
+      BadInput.throwIfAny(new CertificateSearch(seed).authority().stream().toList());
+    }
     PemFile ca =
         caCertificate()
             .orElseThrow(

@@ -68,7 +68,9 @@ public record PackedFile(SmallFiles folder, String name) {
       return key(name, pem);
     }
     return certificates(name, pem)
-        + (hasKey() && !pem.equals(CA) ? "; " + key(name, keyOf(pem)) : "");
+        + (hasKey() && !pem.equals(CA) && !folder.names().contains(keyOf(pem))
+            ? "; " + key(name, keyOf(pem))
+            : "");
   }
 
   private String certificates(String source, String target) {
@@ -96,7 +98,7 @@ public record PackedFile(SmallFiles folder, String name) {
   public Problem unconvertedAuthority(Folder seed, Folder authority) {
     String path = folder.nameOf(name);
     String keys =
-        hasKey()
+        hasKey() && !authority.names().contains(keyOf(CA))
             ? "; mkdir -p -m 700 %s; %s"
                 .formatted(ShellWord.of(authority.place()), key(path, authority.nameOf(keyOf(CA))))
             : "";

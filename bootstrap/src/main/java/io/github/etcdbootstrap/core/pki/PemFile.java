@@ -24,8 +24,8 @@ import org.bouncycastle.util.io.pem.PemObject;
  */
 public record PemFile(String name, Content content) {
   private static final String CERTIFICATE = "CERTIFICATE";
+  private static final String ORIGINAL = ".orig";
   private static final byte DER_SEQUENCE = 0x30;
-  private static final String BEGIN_IN_BASE64 = "LS0tLS1CRUdJTi";
 
   private static final Base64.Encoder LINES =
       Base64.getMimeEncoder(64, "\n".getBytes(StandardCharsets.US_ASCII));
@@ -111,7 +111,7 @@ public record PemFile(String name, Content content) {
         () -> {
           throw new BadInput(
               name + " is an encrypted private key, and etcd cannot ask for its password",
-              "decrypt it: openssl pkey -in ENCRYPTED -out " + name);
+              "decrypt it: " + converted("openssl pkey -in %s -out %s"));
         });
   }
 
@@ -142,7 +142,7 @@ public record PemFile(String name, Content content) {
       throw new BadInput(
           name + " is " + kind(all.get(0)) + ", expected " + expected,
           conversion(types, all.get(0).getType())
-              .map(command -> "convert it: " + command.formatted(ShellWord.of(name)))
+              .map(command -> "convert it: " + converted(command))
               .orElse(
                   "put the right file there (cfssl writes the certificate to NAME.pem and its key"
                       + " to NAME-key.pem)"));
@@ -158,11 +158,24 @@ public record PemFile(String name, Content content) {
     if (!wanted.equals(CERTIFICATE)) {
       return Optional.empty();
     } else if (type.matches("(TRUSTED|X509) CERTIFICATE")) {
-      return Optional.of("openssl x509 -in %1$s -out %1$s");
+      return Optional.of("openssl x509 -in %s -out %s");
     }
     return type.equals("PKCS7")
-        ? Optional.of("openssl pkcs7 -print_certs -in %1$s -out %1$s")
+        ? Optional.of("openssl pkcs7 -print_certs -in %s -out %s")
         : Optional.empty();
+  }
+
+  /**
+   * Returns a command that converts this file and keeps the original, which may be the only copy.
+   *
+   * @param command has a place for the source and one for the target
+   */
+  private String converted(String command) {
+    return keepOriginal() + command.formatted(ShellWord.of(name + ORIGINAL), ShellWord.of(name));
+  }
+
+  private String keepOriginal() {
+    return "mv -i %s %s && ".formatted(ShellWord.of(name), ShellWord.of(name + ORIGINAL));
   }
 
   private List<PemObject> blocks() {
@@ -171,17 +184,22 @@ public record PemFile(String name, Content content) {
       throw new BadInput(
           name + " is binary (DER or PKCS#12), expected PEM",
           certificate(content).isPresent()
-              ? "convert it: openssl x509 -inform DER -in %1$s -out %1$s"
-                  .formatted(ShellWord.of(name))
+              ? "convert it: " + converted("openssl x509 -inform DER -in %s -out %s")
               : "convert it with openssl pkey or pkcs12 to PEM");
+    }
+    Optional<EmbeddedPem> field = EmbeddedPem.expected(this);
+    if (field.isPresent()) {
+      throw new BadInput(
+          name + " is " + field.get().place() + ", expected PEM alone",
+          "take it out: " + keepOriginal() + field.get().extraction(name + ORIGINAL, name));
     }
     List<PemObject> blocks = PemBlocks.read(this);
     if (blocks.isEmpty()) {
       String text = content.text().strip();
-      if (text.startsWith(BEGIN_IN_BASE64)) {
+      if (text.startsWith(EmbeddedPem.BEGIN_IN_BASE64)) {
         throw new BadInput(
             name + " is PEM encoded in Base64 a second time, as in a Kubernetes secret",
-            "decode it: base64 -d");
+            "decode it: " + converted("(umask 077; base64 -d <%s >%s)"));
       }
       throw new BadInput(
           name + " " + (text.isEmpty() ? "is empty" : "holds no PEM") + ", expected -----BEGIN …",

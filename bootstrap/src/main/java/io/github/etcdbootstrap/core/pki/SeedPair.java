@@ -36,6 +36,9 @@ record SeedPair(Profile profile, Optional<PublicKey> key, Optional<String> reaso
     PemFile file = certificate.get();
     List<X509Certificate> certificates = file.certificates();
     X509Certificate leaf = certificates.get(0);
+    if (key.isEmpty()) {
+      BadInput.throwIfAny(new CertificateSearch(seed).key(keyName, leaf).stream().toList());
+    }
     PemFile keyFile =
         key.orElseThrow(
             () ->

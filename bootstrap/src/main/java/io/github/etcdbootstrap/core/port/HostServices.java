@@ -48,6 +48,11 @@ public interface HostServices {
     return Optional.empty();
   }
 
+  /** Returns the environment and then the arguments of a process; none if it is gone. */
+  default List<String> startedWith(long pid) {
+    return List.of();
+  }
+
   /** Returns the processes that have files in {@code folder} open. */
   default List<Process> processesUsing(HostPath folder) {
     return List.of();

@@ -50,8 +50,8 @@ public record CardSettings(Folder seed) {
       return new Card(host, USUAL_CABLE, prefix, gateway, nameServers, keys);
     }
 
-    private String line() {
-      return "%s: {address: %s, interface: %s, prefix: %d%s, dns: [%s], keys: [%s]}\n"
+    private String line(String otherEntries) {
+      return "%s: {address: %s, interface: %s, prefix: %d%s, dns: [%s], keys: [%s]%s}\n"
           .formatted(
               host.name(),
               YamlString.of(host.address().value()),
@@ -59,7 +59,8 @@ public record CardSettings(Folder seed) {
               prefix,
               gateway.map(router -> ", gateway: " + YamlString.of(router.value())).orElse(""),
               quoted(nameServers.stream().map(IpAddress::value)),
-              quoted(keys.stream()));
+              quoted(keys.stream()),
+              otherEntries);
     }
 
     private static String quoted(Stream<String> values) {
@@ -135,7 +136,10 @@ public record CardSettings(Folder seed) {
   }
 
   private void write(Stream<Card> cards) {
-    String lines = cards.map(Card::line).collect(Collectors.joining());
+    String lines =
+        cards
+            .map(card -> card.line(SeedKeys.otherEntries(seed, FILE, card.host().name())))
+            .collect(Collectors.joining());
     seed.make(Folder.Access.ALL);
     seed.update(FILE, Content.of(ABOUT + lines), Folder.Access.ALL);
   }

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.core.seed;
 
 import io.github.etcdbootstrap.core.conf.ConfKey;
 import io.github.etcdbootstrap.core.conf.ConfRules;
+import io.github.etcdbootstrap.core.conf.EtcdArguments;
 import io.github.etcdbootstrap.core.model.Architecture;
 import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.model.Content;
@@ -239,7 +240,7 @@ public record ClusterFile(YamlFields fields) {
       YamlFields tuning, String name, Yaml node, EtcdVersion version) {
     Optional<ConfKey> key = ConfKey.find(name);
     if (key.isEmpty()) {
-      String hint = NearestWord.hint(name, ConfKey.ownersIn(version));
+      String hint = NearestWord.hint(EtcdArguments.keyOf(name), ConfKey.ownersIn(version));
       tuning.problem(
           name, "is unknown to etcd " + version, hint + "remove it: etcd would silently ignore it");
     } else if (key.get().role() != ConfKey.Role.OWNER) {

@@ -29,9 +29,11 @@ final class MisnamedFiles {
   private static final Map<Pattern, String> RULES = new LinkedHashMap<>();
 
   static {
-    RULES.put(Pattern.compile("(cluster|birth)\\.ya?ml"), "$1.yml");
+    RULES.put(
+        Pattern.compile("(cluster|birth|agents|volumes|ssh|card-settings)\\.ya?ml"), "$1.yml");
     RULES.put(Pattern.compile("conf\\.ya?ml\\.in"), "conf.yml.in");
     RULES.put(Pattern.compile("(alert)"), "$1");
+    RULES.put(Pattern.compile("(volume)[-_](store)"), "$1-$2");
     RULES.put(Pattern.compile("(k3s)[-_](token|address)"), "$1-$2");
     RULES.put(Pattern.compile("(etcd-v.+)\\.(tar\\.gz|tgz)"), "$1.tar.gz");
     RULES.put(Pattern.compile("(.+?)([-_.]key\\.pem|([-_.]key)?\\.key)"), "$1-key.pem");
@@ -71,7 +73,7 @@ final class MisnamedFiles {
     return hint.isEmpty() ? "" : hint + "name it " + name + "; or ";
   }
 
-  private static List<String> files(Path folder) {
+  static List<String> files(Path folder) {
     return entries(folder).map(file -> file.getFileName().toString()).toList();
   }
 

@@ -2,11 +2,14 @@ package io.github.etcdbootstrap.core.seed;
 
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.core.text.MissingFile;
+import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.core.text.SavedText;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /**
  * A small file that the owner wrote on any system. Every command reads its text through {@link
@@ -32,6 +35,9 @@ public final class OwnersFile {
     try {
       Path file = Path.of(path);
       // A pipe works too, such as the shell's <(pass show x).
+      if (!Files.exists(file)) {
+        BadInput.throwIfAny(explainMissing(option + " ", path).stream().toList());
+      }
       if (!Files.exists(file) || Files.isDirectory(file)) {
         throw new BadInput(
             name + (Files.exists(file) ? " is not a file" : " does not exist"),
@@ -41,6 +47,11 @@ public final class OwnersFile {
     } catch (InvalidPathException e) {
       throw new BadInput(name + " is not a path", "name a file");
     }
+  }
+
+  /** Says what may have been meant by a typed path that does not exist. */
+  public static Optional<Problem> explainMissing(String option, String path) {
+    return MissingFile.explain(option, path, folder -> MisnamedFiles.files(Path.of(folder)));
   }
 
   /** Returns a file in a fixed place. */

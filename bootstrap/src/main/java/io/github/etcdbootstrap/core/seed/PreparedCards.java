@@ -158,7 +158,7 @@ public final class PreparedCards {
         cards.stream()
             .map(
                 card ->
-                    "%s: {%s: \"%s\", %s: \"%s\", %s: \"%s\"}\n"
+                    "%s: {%s: \"%s\", %s: \"%s\", %s: \"%s\"%s}\n"
                         .formatted(
                             card.host().name(),
                             ADDRESS,
@@ -166,7 +166,8 @@ public final class PreparedCards {
                             NUMBER,
                             card.number(),
                             LOGINS,
-                            String.join(" ", card.logins())))
+                            String.join(" ", card.logins()),
+                            SeedKeys.otherEntries(folder, FILE, card.host().name())))
             .collect(Collectors.joining());
     folder.replace(FILE, Content.of(ABOUT + lines), Folder.Access.ALL);
   }

@@ -9,8 +9,10 @@ import io.github.etcdbootstrap.core.model.CertificateFiles;
 import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.model.Endpoints;
 import io.github.etcdbootstrap.core.model.HostPlacement;
+import io.github.etcdbootstrap.core.model.IpAddress;
 import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.model.MemberName;
+import io.github.etcdbootstrap.core.pki.CertificateSearch;
 import io.github.etcdbootstrap.core.pki.PackedFile;
 import io.github.etcdbootstrap.core.pki.PemFile;
 import io.github.etcdbootstrap.core.port.Seed;
@@ -23,16 +25,17 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the certificates of one host in a seed. */
 public record SeedCertificates(
-    Seed seed, ClusterSpec spec, Set<String> existing, List<Problem> problems) {
+    Seed seed, ClusterSpec spec, MemberName self, Set<String> existing, List<Problem> problems) {
   private static final int MAX_NAMES = 5;
 
-  private SeedCertificates(Seed seed, ClusterSpec spec) {
-    this(seed, spec, Set.copyOf(seed.names()), new ArrayList<>());
+  private SeedCertificates(Seed seed, ClusterSpec spec, MemberName self) {
+    this(seed, spec, self, Set.copyOf(seed.names()), new ArrayList<>());
   }
 
   /**
@@ -42,7 +45,7 @@ public record SeedCertificates(
    * @throws BadInput naming every file that is missing
    */
   public static CertificateFiles of(Seed seed, ClusterSpec spec, MemberName self) {
-    return new SeedCertificates(seed, spec).files(namesOf(spec, self));
+    return new SeedCertificates(seed, spec, self).files(namesOf(spec, self));
   }
 
   /**
@@ -50,7 +53,7 @@ public record SeedCertificates(
    * new ones.
    */
   public static CertificateFiles toCreate(Seed seed, ClusterSpec spec, MemberName self) {
-    SeedCertificates certificates = new SeedCertificates(seed, spec);
+    SeedCertificates certificates = new SeedCertificates(seed, spec, self);
     List<String> names = namesOf(spec, self);
     return new CertificateFiles(
         certificates.existingOrFirst(peers(names)), certificates.existingOrFirst(servers(names)));
@@ -74,6 +77,14 @@ public record SeedCertificates(
                         new PemFile("server certificate", pem).covers(spec.fullName(self.name())))
                 .isPresent();
     return Endpoints.of(spec, self, covered, placement);
+  }
+
+  /** Returns a test of whether a member's peer certificate exists and covers an address. */
+  public static Predicate<IpAddress> peerCovers(Seed seed, ClusterSpec spec, MemberName self) {
+    return address ->
+        seed.read(toCreate(seed, spec, self).peer())
+            .filter(pem -> new PemFile("peer certificate", pem).covers(address.value()))
+            .isPresent();
   }
 
   private String existingOrFirst(List<String> candidates) {
@@ -101,7 +112,9 @@ public record SeedCertificates(
 
   private CertificateFiles files(List<String> names) {
     if (existing.stream().noneMatch(name -> name.endsWith(".pem"))
-        && PackedFile.in(seed).isEmpty()) {
+        && PackedFile.in(seed).isEmpty()
+        && search(CA).isEmpty()
+        && search(peers(names).get(0)).isEmpty()) {
       throw new BadInput(
           "%s has no certificates: it needs %s, %s, %s and %s (or %s), with their keys"
               .formatted(
@@ -128,7 +141,7 @@ public record SeedCertificates(
       requireFile(keyOf(found.get()), "key of " + shortName(found.get()));
       return found.get();
     }
-    if (candidates.stream().noneMatch(this::hasOtherFormat)) {
+    if (candidates.stream().noneMatch(this::hasOtherFormat) && !hasOtherName(candidates.get(0))) {
       List<String> expected = candidates.stream().map(seed::nameOf).toList();
       missing(String.join(" or ", expected), what + ", with " + keyOf(candidates.get(0)));
     }
@@ -141,7 +154,7 @@ public record SeedCertificates(
   }
 
   private void requireFile(String file, String what) {
-    if (!existing.contains(file) && !hasOtherFormat(file)) {
+    if (!existing.contains(file) && !hasOtherFormat(file) && !hasOtherName(file)) {
       missing(seed.nameOf(file), what);
     }
   }
@@ -151,6 +164,26 @@ public record SeedCertificates(
     Optional<Problem> packed = PackedFile.inPlaceOf(seed, file);
     packed.ifPresent(problems::add);
     return packed.isPresent();
+  }
+
+  /** Returns true if another file has the content of this one, and adds a problem that says so. */
+  private boolean hasOtherName(String file) {
+    Optional<Problem> found = search(file);
+    found.ifPresent(problems::add);
+    if (found.isPresent()
+        && !file.equals(CA)
+        && !file.endsWith("-key.pem")
+        && !existing.contains(keyOf(file))) {
+      search(keyOf(file)).ifPresent(problems::add);
+    }
+    return found.isPresent();
+  }
+
+  private Optional<Problem> search(String file) {
+    return spec.members().stream()
+        .filter(member -> member.name().equals(self))
+        .findFirst()
+        .flatMap(member -> new CertificateSearch(seed).inPlaceOf(file, spec, member));
   }
 
   private void missing(String file, String what) {

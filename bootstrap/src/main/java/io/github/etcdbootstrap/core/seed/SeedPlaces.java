@@ -172,7 +172,10 @@ public record SeedPlaces(Path root) {
     if (!Files.exists(path)) {
       throw new NoSeed(
           prefix + "there is no folder " + folder,
-          "mount it (is the stick plugged in?) or correct the name");
+          "mount it (is the stick plugged in?) or correct the name"
+              + OwnersFile.explainMissing("", absolute.toString())
+                  .map(near -> "; " + near.remedy())
+                  .orElse(""));
     } else if (!Files.isDirectory(path)) {
       throw new BadInput(prefix + folder + " is a file", "name the folder that holds cluster.yml");
     }

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * Reads the fields of a mapping by type, and collects all problems so that they can be reported
@@ -41,6 +42,30 @@ public record YamlFields(
       }
     }
     return this;
+  }
+
+  /** Returns a warning for every other key, in a file that is accepted with such keys. */
+  public List<String> unknownKeys(Set<String> known) {
+    return mapping.entries().keySet().stream()
+        .filter(key -> !known.contains(key))
+        .map(
+            key ->
+                place(mapping.lineOf(key), key)
+                    + "is unknown and has no effect; "
+                    + NearestWord.hint(key, known)
+                    + "known keys: "
+                    + String.join(", ", new TreeSet<>(known)))
+        .toList();
+  }
+
+  /**
+   * Returns every other key with its value, as `, key: value`, so that a rewritten line keeps it.
+   */
+  public String otherEntries(Set<String> known) {
+    return mapping.entries().entrySet().stream()
+        .filter(entry -> !known.contains(entry.getKey()))
+        .map(entry -> ", " + YamlWriter.inline(entry))
+        .collect(Collectors.joining());
   }
 
   public Optional<Yaml> node(String key) {

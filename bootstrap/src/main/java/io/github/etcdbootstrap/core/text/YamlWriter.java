@@ -4,6 +4,7 @@ import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.yaml.snakeyaml.DumperOptions;
 import org.yaml.snakeyaml.emitter.Emitter;
 import org.yaml.snakeyaml.nodes.MappingNode;
@@ -40,6 +41,28 @@ public final class YamlWriter {
           serializer.close();
           return text.toString();
         });
+  }
+
+  /** Returns a key and its value on one line. */
+  public static String inline(Map.Entry<String, Yaml> entry) {
+    String key = entry.getKey();
+    return (key.matches("\\w[\\w.-]*") ? key : YamlString.of(key))
+        + ": "
+        + inline(entry.getValue());
+  }
+
+  private static String inline(Yaml yaml) {
+    if (yaml instanceof Yaml.Scalar scalar) {
+      return scalar.kind() == Yaml.Kind.STRING ? YamlString.of(scalar.text()) : scalar.text();
+    } else if (yaml instanceof Yaml.Sequence sequence) {
+      return sequence.items().stream()
+          .map(YamlWriter::inline)
+          .collect(Collectors.joining(", ", "[", "]"));
+    }
+    return ((Yaml.Mapping) yaml)
+        .entries().entrySet().stream()
+            .map(YamlWriter::inline)
+            .collect(Collectors.joining(", ", "{", "}"));
   }
 
   private static Node node(Yaml yaml) {

@@ -110,6 +110,7 @@ public final class ApplyCommand extends MemberCommand implements Callable<Intege
         session.warnings(plan).stream()
             .filter(warning -> !atTheEnd.contains(warning))
             .forEach(this::warnOnce);
+        session.remarks().leftOut().ifPresent(console::note);
         isFirstPlan = false;
       }
       return plan;
@@ -117,6 +118,7 @@ public final class ApplyCommand extends MemberCommand implements Callable<Intege
 
     private int finish(Reconciler.Outcome outcome) {
       session.facts().certificates().expiring().forEach(this::warnOnce);
+      session.remarks().addressWarning().ifPresent(this::warnOnce);
       if (outcome.firstRun()) {
         // The disk's speed is printed once in a member's life: all members' settings depend on it.
         phase("disk", DiskLatency.measure(session.world().host(), config).words());
@@ -147,11 +149,26 @@ public final class ApplyCommand extends MemberCommand implements Callable<Intege
     private int healthy(boolean first) {
       console.log.note(MemberConsole.healthyWords(config));
       List<MemberStatus> statuses = session.world().cluster().statuses();
-      console.cluster(statuses);
+      List<Member> slow = slowMembers(statuses);
+      console.cluster(statuses, slow);
       recommendVersion();
-      console.healthy(statuses, session.world().clock().sinceStart(), first, !unattended);
+      console.healthy(statuses, slow, session.world().clock().sinceStart(), first, !unattended);
       finalHint.ifPresent(console::finished);
       return ExitCode.OK;
+    }
+
+    /**
+     * Returns the members that have sent no status although their peer port is open. The kernel
+     * accepts a connection however busy etcd is, and another run there would change nothing.
+     */
+    private List<Member> slowMembers(List<MemberStatus> statuses) {
+      List<Member> late =
+          config.members().stream()
+              .filter(
+                  m ->
+                      statuses.stream().anyMatch(s -> s.isAt(m.address()) && s.version().isEmpty()))
+              .toList();
+      return late.isEmpty() ? late : session.world().cluster().listening(late);
     }
 
     private int waiting(HealthCheck.Verdict health) {

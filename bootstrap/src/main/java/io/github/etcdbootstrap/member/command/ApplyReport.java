@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.member.command;
 
 import io.github.etcdbootstrap.core.message.Message;
 import io.github.etcdbootstrap.core.model.HostPath;
+import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.model.NodeConfig;
 import io.github.etcdbootstrap.core.model.Release;
 import io.github.etcdbootstrap.core.port.Cluster.MemberStatus;
@@ -94,12 +95,24 @@ public final class ApplyReport extends MemberConsole {
     line("%-13s %s".formatted(name, what));
   }
 
-  /** Prints the state of each member, unless there is only one. */
-  void cluster(List<MemberStatus> statuses) {
+  /**
+   * Prints the state of each member, unless there is only one.
+   *
+   * @param slow the members that run, but have not answered in time
+   */
+  void cluster(List<MemberStatus> statuses, List<Member> slow) {
     if (statuses.isEmpty() || config.others().isEmpty()) {
       return;
     }
-    Stream<String> listed = statuses.stream().map(status -> name(status) + " " + status.state());
+    Stream<String> listed =
+        statuses.stream()
+            .map(
+                status ->
+                    name(status)
+                        + " "
+                        + (slow.stream().anyMatch(m -> status.isAt(m.address()))
+                            ? "slow to answer"
+                            : status.state()));
     Stream<String> others =
         config.members().stream()
             .filter(m -> statuses.stream().noneMatch(status -> status.isAt(m.address())))
@@ -122,16 +135,22 @@ public final class ApplyReport extends MemberConsole {
   /**
    * Prints the result of a successful run, and what to do next.
    *
+   * @param slow the members that run, but have not answered in time
    * @param first whether the member has started for the first time
    * @param attended whether somebody is there to run the program on the next host
    */
-  void healthy(List<MemberStatus> statuses, Duration took, boolean first, boolean attended) {
+  void healthy(
+      List<MemberStatus> statuses,
+      List<Member> slow,
+      Duration took,
+      boolean first,
+      boolean attended) {
     long seconds = Math.max(1, Math.round(took.toMillis() / 1000.0));
     String words = "%s is a healthy member (%d s).".formatted(config.self().name(), seconds);
     boolean isAlone = config.others().isEmpty();
     boolean isKnown = isAlone || !statuses.isEmpty();
-    String hosts = isKnown ? nextHosts(statuses) : "";
-    boolean areAllUp = !isAlone && isKnown && hosts.isEmpty();
+    String hosts = isKnown ? nextHosts(statuses, slow) : "";
+    boolean areAllUp = !isAlone && isKnown && hosts.isEmpty() && slow.isEmpty();
     result(
         painted("green", words)
             + (areAllUp ? " All %d members are up.".formatted(config.members().size()) : ""));
@@ -145,14 +164,15 @@ public final class ApplyReport extends MemberConsole {
   }
 
   /**
-   * Returns the members that do not answer; if all do, those that run another version of etcd than
-   * this one.
+   * Returns the members whose etcd does not run; if all run, those with another version than this
+   * one.
    */
-  private String nextHosts(List<MemberStatus> statuses) {
+  private String nextHosts(List<MemberStatus> statuses, List<Member> slow) {
     String silent =
         names(
             config.others().stream()
                 .filter(m -> statuses.stream().noneMatch(s -> s.answersAt(m.address())))
+                .filter(m -> !slow.contains(m))
                 .toList());
     String wanted = config.release().version().toString();
     return silent.isEmpty()

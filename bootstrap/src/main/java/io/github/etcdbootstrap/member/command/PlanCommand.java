@@ -28,6 +28,7 @@ public final class PlanCommand extends MemberCommand implements Callable<Integer
               request(decisions.toRunOptions(), new WaitOption()), Sessions.Purpose.LOOK, console);
       Plan plan = session.planWithData();
       session.warnings(plan).forEach(console::warning);
+      session.remarks().leftOut().ifPresent(console::note);
       if (json) {
         String host = session.config().self().name().value();
         console.json(PlanJson.of(host, plan));

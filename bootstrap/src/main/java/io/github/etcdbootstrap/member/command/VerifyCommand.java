@@ -52,6 +52,7 @@ public final class VerifyCommand extends MemberCommand implements Callable<Integ
       Plan plan = session.plan();
       if (!unattended) {
         session.warnings(plan).forEach(console::warning);
+        session.remarks().leftOut().ifPresent(console::note);
         Agent.on(session.world().host())
             .ifPresent(
                 agent -> {

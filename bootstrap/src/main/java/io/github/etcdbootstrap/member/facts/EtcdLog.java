@@ -44,7 +44,7 @@ public record EtcdLog(List<EtcdLogLine> log, List<EtcdLogLine> service) {
   /** The number of lines after a crash in which the failed function can be named. */
   private static final int TRACE = 24;
 
-  private static final int LONGEST = 240;
+  private static final int LONGEST = 1_000;
 
   /** The most lines that {@link Host#tail} reads; a crash of a Go program writes about 200. */
   private static final int LINES = 1_000;

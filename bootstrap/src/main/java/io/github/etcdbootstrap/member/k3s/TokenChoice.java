@@ -201,7 +201,10 @@ final class TokenChoice {
 
   /** The command runs on the owner's machine, since the hosts have no ssh keys for each other. */
   private String copy(HostPath file, String from) {
-    String write = "umask 77; mkdir -p %s; cat >%s".formatted(file.parent(), file);
+    // The file is only replaced once the token has arrived.
+    String write =
+        "umask 77; mkdir -p %s; grep . >%2$s.new && mv %2$s.new %2$s"
+            .formatted(file.parent(), file);
     return "on the machine with your ssh key: ssh root@%s cat %s | ssh root@%s '%s'"
         .formatted(from, file, config.self().address(), write);
   }

@@ -93,7 +93,7 @@ final class ConfDiff {
     return value == null ? "none" : value.isEmpty() ? "empty" : SafeText.text(value);
   }
 
-  private static Map<String, String> flat(String text, Predicate<String> counts) {
+  static Map<String, String> flat(String text, Predicate<String> counts) {
     Map<String, String> flat = new LinkedHashMap<>();
     collect("", YamlReader.readMapping("conf.yml", text), flat);
     flat.keySet().removeIf(counts.negate());

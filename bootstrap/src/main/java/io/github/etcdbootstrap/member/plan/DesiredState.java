@@ -44,17 +44,14 @@ public record DesiredState(
 
   public static DesiredState of(NodeConfig config, Facts facts, ServiceFiles serviceFiles) {
     return new DesiredState(
-        config, folders(config), files(config, facts, serviceFiles), links(config.release()));
+        config, folders(config), files(config, facts, serviceFiles), links(config));
   }
 
   /** Returns the state of a host that may become any member. */
   public static DesiredState ofAnyMember(
       NodeConfig config, Facts facts, ServiceFiles serviceFiles) {
     return new DesiredState(
-        config,
-        folders(config),
-        filesOfEveryMember(config, facts, serviceFiles),
-        links(config.release()));
+        config, folders(config), filesOfEveryMember(config, facts, serviceFiles), links(config));
   }
 
   /** Returns etcd's configuration for every start but the first. */
@@ -126,6 +123,7 @@ public record DesiredState(
     files.add(new NodeFile(Layout.PROFILE, profile, TEXT));
     if (config.root().isEmpty()) {
       files.add(new NodeFile(Layout.ADDRESS_CHECK, serviceFiles.addressCheck(), PROGRAM));
+      files.add(new NodeFile(Layout.LOCAL_ETCDCTL, serviceFiles.etcdctl(), PROGRAM));
     }
     if (config.root().isEmpty() && isFreeForEtcdctl(facts.file(Layout.ETCDCTL))) {
       files.add(new NodeFile(Layout.ETCDCTL, serviceFiles.etcdctl(), PROGRAM));
@@ -214,6 +212,15 @@ public record DesiredState(
     if (isRead && !wanted.equals(content)) {
       files.add(new NodeFile(Layout.HOSTS, wanted, there.ownership().orElse(TEXT)));
     }
+  }
+
+  /** Returns the links of a member. On a machine, but not in a lab, etcdctl is a script instead. */
+  private static Map<HostPath, String> links(NodeConfig config) {
+    Map<HostPath, String> links = links(config.release());
+    if (config.root().isEmpty()) {
+      links.remove(Layout.LOCAL_ETCDCTL);
+    }
+    return links;
   }
 
   public static Map<HostPath, String> links(Release release) {

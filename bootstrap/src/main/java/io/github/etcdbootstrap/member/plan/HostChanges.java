@@ -241,7 +241,12 @@ public record HostChanges(
     } else if (path.equals(Layout.SEED_SETTING)) {
       return !there.startsWith(Layout.BAKED_HEADER);
     } else if (path.equals(Layout.BOOT_CONF)) {
-      return text.lines().anyMatch(HostChanges::isOwnersSetting);
+      return hasOwnersSetting(text, "earliest=.*");
+    } else if (path.equals(Layout.CONF_D) && text.contains(OURS)) {
+      return hasOwnersSetting(text, "(ETCD_DATA_DIR|respawn_delay)=.*");
+    } else if (path.equals(Layout.LOCAL_ETCDCTL)) {
+      // Older programs have put a link there.
+      return there.is(FileState.Kind.FILE) && !text.contains(OURS);
     }
     return Set.of(
                 Layout.INIT_SCRIPT,
@@ -257,11 +262,13 @@ public record HostChanges(
   }
 
   /**
-   * Returns whether the owner wrote this line of the boot settings. This program only sets
-   * `earliest`, the earliest time that can be right.
+   * Returns whether the owner has added a line to the settings of a service.
+   *
+   * @param ours matches the lines that this program writes
    */
-  private static boolean isOwnersSetting(String line) {
-    return !line.isBlank() && !line.startsWith("#") && !line.startsWith("earliest=");
+  private static boolean hasOwnersSetting(String text, String ours) {
+    return text.lines()
+        .anyMatch(line -> !line.isBlank() && !line.startsWith("#") && !line.matches(ours));
   }
 
   private void keepOldFile(HostPath path) {

@@ -14,6 +14,7 @@ import io.github.etcdbootstrap.core.port.World;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.member.change.Change;
+import io.github.etcdbootstrap.member.change.FirstStartChange;
 import io.github.etcdbootstrap.member.facts.Facts;
 import io.github.etcdbootstrap.member.facts.Observer;
 import io.github.etcdbootstrap.member.facts.SnapshotAge;
@@ -31,26 +32,25 @@ import java.util.function.BiFunction;
 public final class Session {
   private final World world;
   private final NodeConfig config;
-  private final List<String> inputWarnings;
+  private final Remarks remarks;
   private final VersionNotes versionNotes;
   private final Observer observer;
   private final ServiceFiles serviceFiles;
   private Facts facts;
 
   /**
-   * @param inputWarnings warnings about the seed's files
    * @param versionNotes known problems of the etcd version that the seed names
    */
   public Session(
       World world,
       NodeConfig config,
       ServiceFiles serviceFiles,
-      List<String> inputWarnings,
+      Remarks remarks,
       VersionNotes versionNotes,
       RunOptions options) {
     this.world = world;
     this.config = config;
-    this.inputWarnings = List.copyOf(inputWarnings);
+    this.remarks = remarks;
     this.versionNotes = versionNotes;
     this.observer = new Observer(world, config, options);
     this.serviceFiles = serviceFiles;
@@ -58,7 +58,13 @@ public final class Session {
 
   /** Creates a session without warnings about the seed or the version. */
   public Session(World world, NodeConfig config, ServiceFiles serviceFiles, RunOptions options) {
-    this(world, config, serviceFiles, List.of(), VersionNotes.NONE, options);
+    this(
+        world,
+        config,
+        serviceFiles,
+        new Remarks(List.of(), Optional.empty(), Optional.empty()),
+        VersionNotes.NONE,
+        options);
   }
 
   public World world() {
@@ -132,7 +138,16 @@ public final class Session {
    * @throws BadInput if something is wrong with the seed or the host, so that no plan can be made
    */
   public Plan plan() {
-    return observeAndPlan(Planner::plan);
+    Plan plan = observeAndPlan(Planner::plan);
+    boolean foundsCluster =
+        facts.quorum().isEmpty()
+            && plan.changes().stream()
+                .anyMatch(FirstStartChange.PermitFirstStart.class::isInstance);
+    // A cluster that runs already is repaired whatever its addresses are.
+    if (foundsCluster) {
+      BadInput.throwIfAny(remarks.address().stream().toList());
+    }
+    return plan;
   }
 
   /** Plans, and if there is nothing to change, compares the members' data as a run would do. */
@@ -228,14 +243,20 @@ public final class Session {
     return facts;
   }
 
+  public Remarks remarks() {
+    return remarks;
+  }
+
   public VersionNotes versionNotes() {
     return versionNotes;
   }
 
-  /** Returns all warnings: about the etcd version, about the seed, and those of the plan. */
+  /** Returns all warnings: about the etcd version, the seed and the host, and those of the plan. */
   public List<String> warnings(Plan plan) {
     List<String> warnings = new ArrayList<>(versionNotes.warnings());
-    warnings.addAll(inputWarnings);
+    warnings.addAll(remarks.warnings());
+    remarks.addressWarning().ifPresent(warnings::add);
+    warnings.addAll(ReplacedSettings.warnings(world.host(), facts, config));
     warnings.addAll(plan.warnings());
     return warnings;
   }

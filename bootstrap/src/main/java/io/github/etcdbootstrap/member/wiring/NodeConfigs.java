@@ -47,6 +47,7 @@ public final class NodeConfigs {
   private final List<String> warnings;
   private final HostPlacement site;
   private VersionNotes versionNotes = VersionNotes.NONE;
+  private Optional<String> leftOut = Optional.empty();
 
   /**
    * Creates configurations for members on this machine.
@@ -82,6 +83,11 @@ public final class NodeConfigs {
         .map(endpoints -> config(self, release.get(), files.get(), endpoints))
         .map(
             config -> problems.collect(() -> config.withSettings(settings(config))).orElse(config));
+  }
+
+  /** Returns a line with the keys of the template that the last configuration leaves out. */
+  public Optional<String> leftOut() {
+    return leftOut;
   }
 
   /** Returns the notes on the etcd version of the last configuration. */
@@ -178,6 +184,7 @@ public final class NodeConfigs {
                     "server certificate", seed.read(config.certificates().server()).orElseThrow())
                 .isEcdsa());
     warnings.addAll(linted.warnings());
+    leftOut = linted.leftOutLine();
     return linted.settings();
   }
 

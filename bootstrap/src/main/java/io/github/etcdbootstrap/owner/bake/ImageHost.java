@@ -9,6 +9,7 @@ import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.port.Host;
 import io.github.etcdbootstrap.core.port.Layout;
+import io.github.etcdbootstrap.core.seed.OwnersFile;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Problem;
 import java.io.IOException;
@@ -50,6 +51,9 @@ final class ImageHost extends HostOnDisk {
     try {
       Path top = Path.of(folder);
       if (!Files.isDirectory(top)) {
+        if (!Files.exists(top)) {
+          BadInput.throwIfAny(OwnersFile.explainMissing("--root ", folder).stream().toList());
+        }
         throw new BadInput("--root %s: there is no such folder".formatted(folder), remedy);
       } else if (Files.isSameFile(top, Path.of("/"))) {
         throw new BadInput(

@@ -181,6 +181,7 @@ public record ImageSession(
             : wrongs
                 .collect(() -> member(spec.get(), request.name().get()))
                 .flatMap(self -> configs.of(self, wrongs));
+    configs.leftOut().ifPresent(warnings::add);
     configs.versionNotes().summary().ifPresent(words -> warnings.add("a newer etcd " + words));
     return config;
   }

@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.owner.card;
 import io.github.etcdbootstrap.core.host.FileErrors;
 import io.github.etcdbootstrap.core.host.Folders;
 import io.github.etcdbootstrap.core.model.Content;
+import io.github.etcdbootstrap.core.seed.OwnersFile;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.SafeText;
 import java.io.IOException;
@@ -87,6 +88,9 @@ public record BootMedium(Path folder, String release) {
   public static BootMedium at(String place) {
     try {
       Path folder = Path.of(place).toAbsolutePath().normalize();
+      if (!Files.exists(folder)) {
+        BadInput.throwIfAny(OwnersFile.explainMissing("", place).stream().toList());
+      }
       if (!isOne(folder)) {
         throw new BadInput(
             SafeText.uri(place)

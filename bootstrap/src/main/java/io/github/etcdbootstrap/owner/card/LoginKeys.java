@@ -7,7 +7,9 @@ import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.seed.CardSettings;
 import io.github.etcdbootstrap.core.seed.OwnersFile;
 import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.core.text.InputProblems;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.ShellWord;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +18,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -61,6 +64,10 @@ public record LoginKeys(List<LoginKey> keys, List<Problem> leftOut) {
       } catch (HostFailure e) {
         leftOut.add(e.problem());
       }
+    }
+    if (keys.isEmpty()) {
+      // This comes first, since the advice to make a key would replace such a file.
+      leftOut.addAll(0, halves(folder));
     }
     return of(
         keys,
@@ -112,6 +119,53 @@ public record LoginKeys(List<LoginKey> keys, List<Problem> leftOut) {
     Map<String, LoginKey> different = new LinkedHashMap<>();
     keys.forEach(key -> different.putIfAbsent(key.key(), key));
     return new LoginKeys(List.copyOf(different.values()), List.copyOf(leftOut));
+  }
+
+  /** Returns a problem for each key in the folder of which only one half is there. */
+  private static List<Problem> halves(Path folder) {
+    List<Path> whole = pairs(folder);
+    try {
+      return Folders.names(folder).stream()
+          .filter(name -> !name.matches("(authorized_keys|known_hosts|config).*|.*-cert\\.pub"))
+          .map(folder::resolve)
+          .filter(
+              file ->
+                  Files.isRegularFile(file)
+                      && !whole.contains(file)
+                      && !whole.contains(Path.of(file + PUBLIC)))
+          .flatMap(
+              file ->
+                  new InputProblems().collect(() -> half(file)).flatMap(found -> found).stream())
+          .toList();
+    } catch (IOException | HostFailure e) {
+      return List.of();
+    }
+  }
+
+  private static Optional<Problem> half(Path file) {
+    String text = OwnersFile.at(file).text();
+    String word = ShellWord.of(file.toString());
+    LoginKeyText found = new LoginKeyText(file.toString(), text);
+    if (text.contains("PuTTY-User-Key-File")) {
+      return Optional.of(
+          new Problem(
+              file + " is a key of PuTTY, which ssh cannot use",
+              "export it for OpenSSH in PuTTYgen, and pass its public key with --key FILE"));
+    } else if (text.contains("PRIVATE KEY")) {
+      return Optional.of(
+          new Problem(
+              file + " is a private key without its .pub file",
+              "write that: ssh-keygen -y -f %s >%s".formatted(word, ShellWord.of(file + PUBLIC))));
+    }
+    return found.keys().stream()
+        .findFirst()
+        .map(
+            key ->
+                new Problem(
+                    "there is only the public key %s, without its private key beside it"
+                        .formatted(file),
+                    "if ssh can log in with it, as through a password manager, add: --key "
+                        + word));
   }
 
   private static List<Path> pairs(Path folder) {

@@ -13,6 +13,7 @@ import io.github.etcdbootstrap.core.seed.ClusterFile;
 import io.github.etcdbootstrap.core.seed.OwnersFile;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.seed.PreparedCards;
+import io.github.etcdbootstrap.core.seed.SeedKeys;
 import io.github.etcdbootstrap.core.seed.SpareCards;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.SafeText;
@@ -101,6 +102,7 @@ public final class CardCommand extends Subcommand implements Callable<Integer> {
         seed.read(ClusterSpec.FILE).map(text -> ClusterFile.read(inventory, text));
     CardSettings settings = new CardSettings(seed);
     List<CardSettings.Card> earlierCards = settings.all();
+    SeedKeys.warnings(seed).forEach(console::warning);
     SeedHosts known = SeedHosts.of(seed, spec, earlierCards);
     CardHost typed = CardHost.of(host);
     Member member = known.find(typed);

@@ -3,71 +3,63 @@ package io.github.etcdbootstrap.owner.command;
 import io.github.etcdbootstrap.core.program.Program;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.ShellWord;
+import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Explains options of ssh that were typed for `up`, which leaves them to ssh's configuration. */
 public final class SshOptions {
-  /** The settings in ssh's configuration by their options, also those of similar programs. */
-  private static final Map<String, String> SETTINGS =
-      Map.of(
-          "-i", "IdentityFile",
-          "--ssh-key", "IdentityFile",
-          "--identity-file", "IdentityFile",
-          "-p", "Port",
-          "--port", "Port",
-          "--ssh-port", "Port",
-          "-l", "User",
-          "--user", "User",
-          "-J", "ProxyJump",
-          "-o", "");
-
-  /** An option, with its value in the same word if it has one there. */
-  private static final Pattern OPTION = Pattern.compile("(?s)(-[a-zA-Z]|--[a-z-]+)=?(.*)");
+  private static final Set<String> KEY = Set.of("-i", "--ssh-key", "--identity-file");
+  private static final Set<String> JUMP = Set.of("-J");
+  private static final Set<String> ANY = Set.of("-o");
 
   private SshOptions() {}
 
-  /**
-   * Returns the remedy for the first option of ssh among these arguments; empty if there is none.
-   */
+  /** Returns the remedy for the options of ssh among these arguments; empty if there are none. */
   public static Optional<BadInput> explain(List<String> arguments) {
-    for (int i = 0; i < arguments.size(); i++) {
-      Matcher option = OPTION.matcher(arguments.get(i));
-      if (option.matches() && SETTINGS.containsKey(option.group(1))) {
-        boolean isNext = option.group(2).isEmpty() && i + 1 < arguments.size();
-        return Optional.of(
-            explain(
-                option.group(1),
-                isNext ? arguments.get(i + 1) : option.group(2),
-                hosts(arguments)));
-      }
+    List<String> settings =
+        Stream.of(
+                keys(arguments)
+                    .map(file -> "IdentityFile " + (file.contains(" ") ? '"' + file + '"' : file)),
+                K3supOptions.values(arguments, JUMP).map("ProxyJump "::concat),
+                K3supOptions.values(arguments, ANY)
+                    .map(text -> text.replaceFirst("^(\\w+)=", "$1 ")))
+            .flatMap(lines -> lines)
+            .toList();
+    if (settings.isEmpty()) {
+      return Optional.empty();
     }
-    return Optional.empty();
-  }
-
-  private static BadInput explain(String option, String value, String hosts) {
-    String key = SETTINGS.get(option);
-    // ssh reads a relative path from the folder in which it is started.
-    boolean isPath = key.equals("IdentityFile") && !value.isEmpty() && !value.startsWith("~");
-    String text = isPath ? Program.absolute(value) : value;
-    String setting = (key + " " + text.replaceFirst("^(\\w+)=", "$1 ")).strip();
-    return new BadInput(
-        option + " is an option of ssh, which reads it from ~/.ssh/config",
-        "leave it out, after: printf '%%s\\n' %s %s >>~/.ssh/config"
-            .formatted(ShellWord.of("Host " + hosts), ShellWord.of("  " + setting)));
-  }
-
-  /** Returns the hosts among the arguments, as a pattern for ssh's configuration. */
-  private static String hosts(List<String> arguments) {
     String hosts =
-        arguments.stream()
-            .filter(word -> word.indexOf('@') > 0)
-            .map(word -> word.replaceFirst(".*@", ""))
+        K3supOptions.hosts(arguments).stream()
+            .map(Destination::host)
             .collect(Collectors.joining(" "));
-    return hosts.isEmpty() ? "*" : hosts;
+    String lines =
+        settings.stream().map(line -> ShellWord.of("  " + line)).collect(Collectors.joining(" "));
+    // The settings must never apply to the owner's other hosts. The empty line ends the file's last
+    // one.
+    String remedy =
+        hosts.isEmpty()
+            ? "leave it out, and write into ~/.ssh/config, below a line `Host` with the addresses of the Pis: "
+                + String.join("; ", settings)
+            : "leave it out, after: printf '%%s\\n' '' %s %s >>~/.ssh/config"
+                .formatted(ShellWord.of("Host " + hosts), lines);
+    return Optional.of(
+        new BadInput("`up` takes no option of ssh, which reads it from ~/.ssh/config", remedy));
+  }
+
+  /** Returns the command that gives the named key to the ssh agent; empty if none is named. */
+  static Optional<String> keyCommand(List<String> arguments) {
+    return keys(arguments)
+        .findFirst()
+        .map(file -> "ssh-add " + (file.matches("~[\\w/.-]*") ? file : ShellWord.of(file)));
+  }
+
+  /** ssh reads a relative path from the folder in which it is started. */
+  private static Stream<String> keys(List<String> arguments) {
+    return K3supOptions.values(arguments, KEY)
+        .map(file -> file.startsWith("~") ? file : Program.absolute(file));
   }
 }

@@ -10,13 +10,20 @@ import java.util.Optional;
 record CheckHosts(UpHosts hosts) implements Step {
   @Override
   public Plan plan(Fleet now) {
-    hosts.check(now.survey());
+    check(now);
     return Plan.nothing(now);
   }
 
   @Override
   public Optional<Fleet> run(Fleet now) {
-    hosts.check(now.survey());
+    check(now);
     return Optional.of(now);
+  }
+
+  private void check(Fleet now) {
+    hosts
+        .check(now.survey())
+        .warnings(hosts.seed())
+        .forEach(warning -> hosts.view().say("warning: " + warning));
   }
 }

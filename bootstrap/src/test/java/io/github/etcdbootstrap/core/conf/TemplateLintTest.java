@@ -14,6 +14,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TemplateLintTest {
   private static final Path OWNERS = Path.of("../test-fixtures/seeds/owner/conf.yml.in");
@@ -56,33 +58,16 @@ class TemplateLintTest {
             "auto-compaction-mode = periodic",
             "auto-compaction-retention = 1",
             "pre-vote = true");
-    assertThat(String.join("\n", linted.warnings()) + "\n")
-        .isEqualTo(
-            """
-            conf.yml.in:11: `wal-dir` left out: it has no value
-            conf.yml.in:37: `cors` left out: it has no value
-            conf.yml.in:42: `advertise-client-urls` is https://x-k3s-m-1.edge.huatai.me:2379 here; this program sets https://192.168.7.11:2379
-            conf.yml.in:45: `discovery` left out: it has no value
-            conf.yml.in:48: `discovery-fallback` left out: members would be looked up elsewhere than in cluster.yml
-            conf.yml.in:50: `discovery-proxy` left out: it has no value
-            conf.yml.in:52: `discovery-srv` left out: it has no value
-            conf.yml.in:60: `initial-cluster-state` is new here; this program sets existing
-            conf.yml.in:62: `strict-reconfig-check` left out: without it a change of members can end the quorum
-            conf.yml.in:65: `enable-v2` left out: it turns on the old API, whose data no snapshot contains
-            conf.yml.in:68: `enable-pprof` left out: it shows memory and profiles to every client
-            conf.yml.in:71: `proxy` left out: an outdated kind of proxy, which is not a member
-            conf.yml.in:74: `proxy-failure-wait` left out: an outdated kind of proxy, which is not a member
-            conf.yml.in:76: `proxy-refresh-interval` left out: an outdated kind of proxy, which is not a member
-            conf.yml.in:78: `proxy-dial-timeout` left out: an outdated kind of proxy, which is not a member
-            conf.yml.in:80: `proxy-write-timeout` left out: an outdated kind of proxy, which is not a member
-            conf.yml.in:82: `proxy-read-timeout` left out: an outdated kind of proxy, which is not a member
-            conf.yml.in:111: `self-signed-cert-validity` left out: it is for certificates that etcd makes itself
-            conf.yml.in:114: `log-level` is debug, which writes a lot and wears out SD cards; info is enough
-            conf.yml.in:122: `force-new-cluster` left out: it cuts this member off from the others for good
-            conf.yml.in:132: `cipher-suites` left out: none of them works with ECDSA certificates
-            conf.yml.in:138: `tls-min-version` left out: etcd 3.5.2 does not know it, 3.5.8 does
-            conf.yml.in:139: `tls-max-version` left out: etcd 3.5.2 does not know it, 3.5.8 does
-            """);
+    assertThat(linted.warnings())
+        .singleElement()
+        .asString()
+        .startsWith("conf.yml.in:114: `log-level` is debug");
+    assertThat(linted.leftOutLine())
+        .contains(
+            "conf.yml.in: left out: wal-dir, cors, discovery, discovery-proxy, discovery-srv (empty);"
+                + " advertise-client-urls, initial-cluster-state (set by this program); discovery-fallback, strict-reconfig-check, enable-v2, enable-pprof, proxy,"
+                + " proxy-failure-wait, proxy-refresh-interval, proxy-dial-timeout, proxy-write-timeout, proxy-read-timeout, self-signed-cert-validity,"
+                + " force-new-cluster (unsafe or outdated); cipher-suites (useless with ECDSA certificates); tls-min-version, tls-max-version (unknown to etcd 3.5.2)");
   }
 
   @Test
@@ -137,11 +122,10 @@ class TemplateLintTest {
     assertThat(linted.settings()).isEmpty();
     assertThat(linted.warnings())
         .containsExactly(
-            "conf.yml.in:2: `data-dir` is /data here; this program sets /var/lib/etcd",
-            "conf.yml.in:5: `initial-cluster-token` left out: this program sets it where it is"
-                + " needed",
-            "conf.yml.in:9: `client-transport-security.auto-tls` left out: it makes certificates"
-                + " that nobody can check");
+            "conf.yml.in:2: `data-dir` is /data, but is left out: another folder for the data goes into `data-dir` in cluster.yml");
+    assertThat(linted.leftOutLine())
+        .contains(
+            "conf.yml.in: left out: initial-cluster-token (set by this program); client-transport-security.auto-tls (unsafe or outdated)");
   }
 
   /** An older program on a prepared card would stop at it. */
@@ -151,12 +135,23 @@ class TemplateLintTest {
         .hasMessageContaining("`snapshot-count` is nothing (~), expected a whole number");
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "#[Member]\nETCD_NAME=\"NODENAME\"\nETCD_HEARTBEAT_INTERVAL=\"250\"\nETCD_LOG_LEVEL=warn\n",
+        "[Service]\nEnvironment=\"ETCD_HEARTBEAT_INTERVAL=250\"\nEnvironment=ETCD_LOG_LEVEL=warn\n",
+        "etcd --name a \\\n  --heartbeat-interval 250 \\\n  --log-level=warn\n"
+      })
+  void translatesVariablesAndFlags(String text) {
+    assertThatThrownBy(() -> lint(text))
+        .hasMessage(
+            "conf.yml.in has etcd's variables or flags, expected `key: value` lines\n  remove the file, and write into cluster.yml: tuning: {heartbeat-interval: 250, log-level: \"warn\"}");
+  }
+
   @Test
-  void mentionsAWrongTypeInTheWarningAboutALeftOutKey() {
-    assertThat(lint("proxy: off\n").warnings())
-        .containsExactly(
-            "conf.yml.in:1: `proxy` left out: an outdated kind of proxy, which is not a"
-                + " member; and it is true or false (off), expected a string");
+  void namesTheKeyForAVariableInYaml() {
+    assertThatThrownBy(() -> lint("ETCD_MAX_WALS: 3\n"))
+        .hasMessageContaining("did you mean `max-wals`?");
   }
 
   /** A host may be called 101, and its name must still be a string. */

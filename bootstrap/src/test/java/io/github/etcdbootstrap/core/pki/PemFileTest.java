@@ -107,15 +107,16 @@ class PemFileTest {
   void showsHowToConvertACertificateFromWindows() throws Exception {
     PemFile file = file(Content.of(CA.own().certificate().getEncoded()));
     assertThatThrownBy(file::certificates)
-        .hasMessageEndingWith("openssl x509 -inform DER -in /seed/x.pem -out /seed/x.pem");
+        .hasMessageEndingWith(
+            "mv -i /seed/x.pem /seed/x.pem.orig && openssl x509 -inform DER -in /seed/x.pem.orig -out /seed/x.pem");
   }
 
   /** Etcd skips blocks of these types. */
   @ParameterizedTest
   @CsvSource({
-    "TRUSTED CERTIFICATE, openssl x509 -in /seed/x.pem -out /seed/x.pem",
-    "X509 CERTIFICATE, openssl x509 -in /seed/x.pem -out /seed/x.pem",
-    "PKCS7, openssl pkcs7 -print_certs -in /seed/x.pem -out /seed/x.pem",
+    "TRUSTED CERTIFICATE, mv -i /seed/x.pem /seed/x.pem.orig && openssl x509 -in /seed/x.pem.orig -out /seed/x.pem",
+    "X509 CERTIFICATE, mv -i /seed/x.pem /seed/x.pem.orig && openssl x509 -in /seed/x.pem.orig -out /seed/x.pem",
+    "PKCS7, mv -i /seed/x.pem /seed/x.pem.orig && openssl pkcs7 -print_certs -in /seed/x.pem.orig -out /seed/x.pem",
   })
   void showsHowToConvertOtherTypesOfCertificates(String type, String command) {
     PemFile file = file(Content.of(EC.pem().replace(" CERTIFICATE", " " + type)));

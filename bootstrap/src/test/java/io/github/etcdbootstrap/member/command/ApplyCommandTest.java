@@ -5,14 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.etcdbootstrap.core.message.MembersTableTest;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.EtcdVersion;
+import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.model.NodeFile;
 import io.github.etcdbootstrap.core.model.Ownership;
 import io.github.etcdbootstrap.core.model.VersionNotes;
 import io.github.etcdbootstrap.core.port.Certificates;
+import io.github.etcdbootstrap.core.port.Cluster;
 import io.github.etcdbootstrap.core.port.Cluster.PeerPage;
+import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.LocalMember.OwnHealth;
+import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.member.command.FakeSessions.Ran;
 import io.github.etcdbootstrap.member.plan.ExampleCluster;
 import io.github.etcdbootstrap.member.plan.FakeCluster;
@@ -21,6 +25,7 @@ import io.github.etcdbootstrap.member.plan.FakeWorld;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -98,6 +103,89 @@ class ApplyCommandTest {
     sessions.world.cluster.statuses.set(2, MembersTableTest.status(3, false));
     sessions.world.host.setOwnership(ExampleCluster.DATA, Ownership.root(0755));
     assertThat(sessions.run("apply").out()).endsWith(" (1 s). All 3 members are up.\n");
+  }
+
+  @Test
+  void sendsNobodyToAMemberThatIsOnlySlow() {
+    FakeSessions sessions = on(3);
+    sessions.world.cluster.health = () -> new OwnHealth(true, true, "");
+    sessions.world.cluster.statuses.addAll(
+        List.of(
+            MembersTableTest.status(1, true),
+            MembersTableTest.silent(2),
+            MembersTableTest.silent(3)));
+    Member slow = sessions.world.config.members().get(1);
+    sessions.run("apply");
+    sessions.world.cluster.pages.put(
+        slow,
+        () ->
+            new Cluster.PeerPage(
+                slow, Cluster.PeerPage.Answer.UNREADABLE, Optional.empty(), "no answer in time"));
+    sessions.world.host.setOwnership(ExampleCluster.DATA, Ownership.root(0755));
+
+    assertThat(sessions.run("apply").out())
+        .contains("x-k3s-m-2 slow to answer, x-k3s-m-3 down\n")
+        .endsWith("Next: run the same command on x-k3s-m-3.\n");
+  }
+
+  @Test
+  void aWrongAddressStopsANewClusterButNoRepair() {
+    FakeSessions sessions = on(1);
+    Optional<Problem> wrong = Optional.of(new Problem("it moves", "take another"));
+    sessions.address = wrong;
+    assertThat(sessions.run("apply").exit()).isEqualTo(ExitCode.WRONG_INPUT);
+    assertThat(sessions.world.host.look(Layout.CONF).content()).isEmpty();
+
+    sessions.address = Optional.empty();
+    sessions.run("apply");
+    sessions.address = wrong;
+    assertThat(sessions.run("apply").err()).isEqualTo("warning: it moves\n  do: take another\n");
+    sessions.world.host.stop("etcd");
+    assertThat(sessions.run("apply").exit()).isZero();
+    assertThat(sessions.world.host.isRunning("etcd")).isTrue();
+  }
+
+  @Test
+  void keysThatAreLeftOutAreNoWarning() {
+    FakeSessions sessions = on(1);
+    sessions.leftOut = Optional.of("conf.yml.in: left out: cors (empty)");
+
+    assertThat(sessions.run("apply").err())
+        .isEqualTo("note: conf.yml.in: left out: cors (empty)\n");
+    assertThat(sessions.run("apply").out()).doesNotContain("warning");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "/etc/conf.d/etcd|export ETCD_NAME=a ETCD_QUOTA_BACKEND_BYTES=\"4294967296\" ETCD_ENABLE_V2=true",
+        "/etc/init.d/etcd|command_args=\"--name a --enable-v2 --quota-backend-bytes 4294967296\" # --max-wals 9",
+        "/etc/etcd/conf.yml|{name: a, quota-backend-bytes: 4294967296, enable-v2: true, cors: ''}"
+      })
+  void namesTheSettingsOfAnEtcdThatWasSetUpByHand(String file, String text) {
+    FakeSessions sessions = on(1);
+    sessions.run("apply");
+    sessions.world.host.write(
+        new NodeFile(HostPath.of(file), Content.of(text), Ownership.root(0644)));
+
+    assertThat(sessions.run("plan").err())
+        .contains(
+            "tuning: {quota-backend-bytes: 4294967296}\n",
+            "cannot be set in the seed: enable-v2\n");
+  }
+
+  @Test
+  void keepsTheOwnersLinesInTheServicesSettings() {
+    FakeSessions sessions = on(1);
+    sessions.run("apply");
+    sessions.world.host.write(
+        new NodeFile(
+            Layout.CONF_D,
+            Content.of("# Written by etcd-bootstrap\nrc_need=nfsmount\n"),
+            Ownership.root(0644)));
+
+    assertThat(sessions.run("plan").out()).contains("keep a copy of /etc/conf.d/etcd");
   }
 
   /** The owner did not choose the version, so the advice must not look like a mistake of theirs. */

@@ -10,8 +10,10 @@ import io.github.etcdbootstrap.core.port.Report;
 import io.github.etcdbootstrap.core.port.RunOptions;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.seed.FolderSeed;
+import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.member.plan.ExampleCluster;
 import io.github.etcdbootstrap.member.plan.FakeWorld;
+import io.github.etcdbootstrap.member.plan.Remarks;
 import io.github.etcdbootstrap.member.plan.Session;
 import io.github.etcdbootstrap.member.wiring.Sessions;
 import io.github.etcdbootstrap.member.wiring.Sessions.RunRequest;
@@ -32,6 +34,8 @@ public final class FakeSessions implements Sessions {
   public final FakeWorld world;
   public final List<String> warnings = new ArrayList<>();
   VersionNotes versionNotes = VersionNotes.NONE;
+  Optional<String> leftOut = Optional.empty();
+  Optional<Problem> address = Optional.empty();
   public final List<Purpose> opened = new ArrayList<>();
   public Optional<String> seed = Optional.empty();
   RunOptions options = RunOptions.NONE;
@@ -109,7 +113,7 @@ public final class FakeSessions implements Sessions {
         world.world(report),
         world.config,
         ExampleCluster.SERVICE_FILES,
-        warnings,
+        new Remarks(warnings, leftOut, address),
         versionNotes,
         request.options());
   }

@@ -2,7 +2,6 @@ package io.github.etcdbootstrap.member.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.etcdbootstrap.core.model.VersionNotes;
 import io.github.etcdbootstrap.core.port.Cluster.PeerPage;
 import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.LocalMember.OwnHealth;
@@ -172,12 +171,7 @@ class RestoreCommandTest extends RestoreFixture {
         };
     Session session =
         new Session(
-            world.world(dying),
-            world.config,
-            ExampleCluster.SERVICE_FILES,
-            List.of(),
-            VersionNotes.NONE,
-            RunOptions.NONE);
+            world.world(dying), world.config, ExampleCluster.SERVICE_FILES, RunOptions.NONE);
     try {
       Restoration restoration =
           new Restoration(

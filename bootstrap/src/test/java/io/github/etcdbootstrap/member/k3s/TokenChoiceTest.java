@@ -32,8 +32,8 @@ class TokenChoiceTest {
       "copy it from a server on which K3s runs, on the machine with your ssh key: ssh"
           + " root@192.168.7.12 cat "
           + KEPT
-          + " | ssh root@192.168.7.11 'umask 77; mkdir -p /var/lib/rancher/k3s/server; cat >"
-          + KEPT
+          + " | ssh root@192.168.7.11 'umask 77; mkdir -p /var/lib/rancher/k3s/server; "
+          + "grep . >%1$s.new && mv %1$s.new %1$s".formatted(KEPT)
           + "'; if it is lost: etcd-bootstrap k3s --start-over";
 
   private final FakeWorld one = new FakeWorld(ExampleCluster.config());
@@ -96,8 +96,8 @@ class TokenChoiceTest {
             + "not have it either",
         "copy it, on the machine with your ssh key: ssh root@192.168.7.11 cat "
             + ETCD_YAML
-            + " | ssh root@192.168.7.12 'umask 77; mkdir -p /etc/rancher/k3s/config.yaml.d; cat >"
-            + ETCD_YAML
+            + " | ssh root@192.168.7.12 'umask 77; mkdir -p /etc/rancher/k3s/config.yaml.d; "
+            + "grep . >%1$s.new && mv %1$s.new %1$s".formatted(ETCD_YAML)
             + "'; or, if that host does not need it any more:"
             + " etcdctl del /etcd-bootstrap/k3s-token");
 

@@ -64,6 +64,25 @@ class LoginKeysTest {
     return in(text.getBytes(StandardCharsets.UTF_8));
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "id_ed25519.pub|PUBLIC|add: --key ",
+        "id_ed25519|-----BEGIN OPENSSH PRIVATE KEY-----|ssh-keygen -y -f ",
+        "pi.ppk|PuTTY-User-Key-File-3: ssh-ed25519|PuTTYgen"
+      })
+  void namesHalfAKeyInPlaceOfAdviceThatWouldReplaceIt(String name, String text, String remedy)
+      throws IOException {
+    setAgentOutput("exit 1");
+    Files.writeString(
+        Files.createDirectories(home.resolve(".ssh")).resolve(name), text.replace("PUBLIC", MINE));
+
+    assertThatThrownBy(this::keys)
+        .hasMessageContainingAll(name, remedy)
+        .hasMessageNotContaining("ssh-keygen -t");
+  }
+
   /** The folder may also contain public keys of other people. */
   @Test
   void takesOnlyKeysWithAPrivateKey() throws IOException {

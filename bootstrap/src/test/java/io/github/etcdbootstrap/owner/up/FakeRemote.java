@@ -257,6 +257,7 @@ public final class FakeRemote implements RemoteHost {
 
   private Commands.Outcome run(CommandInput input, OutputListener heard, String line) {
     return switch (RemoteTask.of(line)) {
+      case ROUTES -> answer("routes");
       case REPORT -> answer("report");
       case ROTATE_K3S -> rotateK3s(line);
       case SET_UP_ADDRESS -> setUpAddress(line);

@@ -8,6 +8,7 @@ import java.util.stream.Stream;
  * first one that fits counts. All other lines run `etcd-bootstrap`.
  */
 enum RemoteTask {
+  ROUTES("ip route get \\$to"),
   REPORT("part hardware"),
   ROTATE_K3S("certificate rotate-ca"),
   SET_UP_ADDRESS("apk add keepalived"),

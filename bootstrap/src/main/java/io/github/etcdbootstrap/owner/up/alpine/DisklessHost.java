@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.owner.up.alpine;
 import io.github.etcdbootstrap.core.host.CommandInput;
 import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.host.OutputListener;
+import io.github.etcdbootstrap.core.message.KnownReasons;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.owner.up.host.HostReport;
@@ -179,8 +180,10 @@ record DisklessHost(ReachedHost host, HostReport disks) {
                   "choose one there: %s setup-apkrepos -1".formatted(ssh));
           case "update" ->
               new Problem(
-                  "its package mirror cannot be reached: " + words(lacks),
-                  "check its Internet connection, gateway and DNS: %s apk update".formatted(ssh));
+                  "apk cannot read its repositories: " + words(lacks),
+                  KnownReasons.remedy(lacks)
+                          .orElse("check its Internet connection, gateway and DNS")
+                      + ". To try it: %s apk update".formatted(ssh));
           case "tag" ->
               new Problem(
                   "/etc/apk/repositories has a tagged repository, %s, and an installation would"
@@ -190,11 +193,15 @@ record DisklessHost(ReachedHost host, HostReport disks) {
                           .formatted(ssh)
                       + " /etc/apk/repositories");
           case "add" ->
-              new Problem(
-                  "its package mirror lacks a package that would be installed: " + words(lacks),
-                  "choose another mirror: %s setup-apkrepos -1; or, if you added that package and do"
-                          .formatted(ssh)
-                      + " not need it, remove it there: apk del NAME");
+              !lacks.contains("no such package") && KnownReasons.remedy(lacks).isPresent()
+                  ? new Problem(
+                      "apk cannot install its packages: " + words(lacks),
+                      KnownReasons.remedy(lacks).orElseThrow())
+                  : new Problem(
+                      "its package mirror lacks a package that would be installed: " + words(lacks),
+                      "choose another mirror: %s setup-apkrepos -1; or, if you added that package and do"
+                              .formatted(ssh)
+                          + " not need it, remove it there: apk del NAME");
           case "java" -> host.withoutJava();
           default ->
               new Problem(

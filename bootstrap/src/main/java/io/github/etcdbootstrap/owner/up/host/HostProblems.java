@@ -156,7 +156,7 @@ public record HostProblems(ReachedHost host, HostReport report) {
    * matches.
    */
   private static String nopass(String user) {
-    return "echo permit nopass %s >/etc/doas.d/30-%s.conf".formatted(user, user);
+    return "echo permit nopass %s >>/etc/doas.d/30-%s.conf".formatted(user, user);
   }
 
   /**

@@ -15,6 +15,7 @@ import io.github.etcdbootstrap.owner.up.host.ListedMembers;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.host.UpOutcome;
+import io.github.etcdbootstrap.owner.up.seed.SshLogins;
 import io.github.etcdbootstrap.owner.up.seed.UpHosts;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
 import java.time.Instant;
@@ -189,6 +190,7 @@ final class MemberRemoval {
               Folder.Access.ALL);
     }
     new AgentList(seed.folder()).remove(member);
+    new SshLogins(seed.folder()).remove(member);
     view.say(
         "%s was removed from the cluster and from %s"
             .formatted(member.name(), seed.inventoryFile()));

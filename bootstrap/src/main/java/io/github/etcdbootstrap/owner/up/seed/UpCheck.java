@@ -5,6 +5,9 @@ import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.IpAddress;
 import io.github.etcdbootstrap.core.model.Member;
+import io.github.etcdbootstrap.core.port.HostFailure;
+import io.github.etcdbootstrap.core.port.MessageText;
+import io.github.etcdbootstrap.core.seed.SeedKeys;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.InputProblems;
 import io.github.etcdbootstrap.core.text.Problem;
@@ -13,6 +16,7 @@ import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -52,7 +56,26 @@ public record UpCheck(HostSurvey survey, Optional<Content> inventory, List<Reach
     if (!wrongs.isEmpty()) {
       throw wrongs.asBadInput();
     }
+    // The members of a running cluster only get a warning, so that they can always be repaired.
+    BadInput.throwIfAny(MemberAddresses.of(hosts, seed).problems(hasRun ? check.joining : hosts));
     return check;
+  }
+
+  /** Returns what is wrong with the seed or the members, but does not stop a run. */
+  public List<String> warnings(UpSeed seed) {
+    List<String> warnings = new ArrayList<>(SeedKeys.warnings(seed.folder()));
+    seed.spec().ifPresent(spec -> warnings.addAll(new SshLogins(seed.folder()).warnings(spec)));
+    if (seed.hasRun(survey.hosts())) {
+      try {
+        MemberAddresses.of(survey.hosts(), seed)
+            .problems(survey.hosts())
+            .forEach(
+                found -> warnings.add(found.cause() + "\n" + MessageText.toDo(found.remedy())));
+      } catch (HostFailure e) {
+        warnings.add("the members' addresses were not checked: " + e.problem().cause());
+      }
+    }
+    return warnings;
   }
 
   /** Reports hosts that belong to another cluster than the seed on this machine. */

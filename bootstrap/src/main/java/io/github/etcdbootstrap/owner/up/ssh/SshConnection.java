@@ -67,6 +67,9 @@ final class SshConnection implements RemoteHost {
   /** The options of this connection. The first one of a kind counts. */
   private final List<String> options;
 
+  /** What ssh has printed so far, which may say what it is waiting for. */
+  private final StringBuffer errors = new StringBuffer();
+
   private boolean mayAsk;
   private CompletableFuture<Commands.Outcome> ended = new CompletableFuture<>();
 
@@ -107,7 +110,7 @@ final class SshConnection implements RemoteHost {
     if (!ready.isDone()) {
       throw ended.isDone()
           ? SshException.of(to, ended.join())
-          : SshException.timedOut(to, patience);
+          : SshException.timedOut(to, patience, errors.toString());
     }
     if (!needsPassword()) {
       becomeRoot = ready.join();
@@ -144,7 +147,8 @@ final class SshConnection implements RemoteHost {
     List<String> arguments = new ArrayList<>(options);
     arguments.addAll(List.of("-T", "-M", "-S", socket, "-oBatchMode=" + (mayAsk ? "no" : "yes")));
     arguments.addAll(List.of(to.login(), HostScript.HOLD.line(List.of())));
-    OutputListener listener = new OutputListener(this::readAnswer, line -> {});
+    OutputListener listener =
+        new OutputListener(this::readAnswer, line -> errors.append(line).append('\n'));
     return commands.run(
         LONGEST, CommandInput.OPEN, listener, "ssh", arguments.toArray(String[]::new));
   }

@@ -2,12 +2,14 @@ package io.github.etcdbootstrap.owner.up.ssh;
 
 import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.port.HostFailure;
+import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.core.text.ShellWord;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** The failure of a connection to a host. Its cause and remedy come from the messages of ssh. */
 public final class SshException extends HostFailure {
@@ -49,6 +51,13 @@ public final class SshException extends HostFailure {
    */
   private static final Pattern DOWNLOAD = Pattern.compile("\\d MB, [\\d.]+ MB/s");
 
+  /** Matches decoration, routine messages, and those of this program on the host. */
+  private static final Pattern NO_REASON =
+      Pattern.compile("|@.*|Warning: Permanently added .*|\\{\".*");
+
+  private static final int MOST_QUOTED = 5;
+  private static final int LONGEST_LINE = 1000;
+
   private final boolean mayNeedTerminal;
   private final boolean mayBeStarting;
 
@@ -83,8 +92,14 @@ public final class SshException extends HostFailure {
     if (failedLogin.find()) {
       return new SshException(
           to,
-          ": the login as this user was rejected",
-          loginRemedy(to, Optional.ofNullable(failedLogin.group(1)).orElse("password")),
+          ": the login as this user was rejected"
+              + quoted(
+                  messages(errors.substring(0, errors.lastIndexOf('\n', failedLogin.start()) + 1))),
+          SshReasons.remedy(errors)
+              .orElseGet(
+                  () ->
+                      loginRemedy(
+                          to, Optional.ofNullable(failedLogin.group(1)).orElse("password"))),
           true);
     } else if (errors.contains(TOO_MANY_KEYS)) {
       return new SshException(
@@ -93,19 +108,41 @@ public final class SshException extends HostFailure {
           "set the right key for it in ~/.ssh/config: IdentityFile FILE, IdentitiesOnly yes",
           false);
     }
-    String cause =
-        cause(
-            errors
-                .lines()
-                .map(String::strip)
-                .filter(line -> !line.isEmpty() && !DOWNLOAD.matcher(line).find())
-                .toList());
+    List<String> messages = messages(errors);
+    String cause = cause(messages);
+    List<String> others =
+        messages.stream()
+            .filter(
+                line ->
+                    !line.equals(cause)
+                        && !(errors.contains(VIA_JUMP_HOST)
+                            && AFTER_JUMP_HOST_FAILURE.matcher(line).matches()))
+            .toList();
     return new SshException(
         to,
-        " cannot be reached: " + cause.replaceFirst("^ssh: ", ""),
-        remedy(cause, errors) + to.login(),
+        " cannot be reached: " + cause.replaceFirst("^ssh: ", "") + quoted(others),
+        SshReasons.remedy(errors).orElse(remedy(cause, errors) + to.login()),
         false,
         NO_ANSWER.matcher(cause).find());
+  }
+
+  /** Returns the lines of ssh's output that may tell a reason. */
+  private static List<String> messages(String errors) {
+    return errors
+        .lines()
+        .map(String::strip)
+        .filter(line -> !NO_REASON.matcher(line).matches() && !DOWNLOAD.matcher(line).find())
+        .toList();
+  }
+
+  /** Returns the last messages as an addition to a cause. Earlier ones are a banner or progress. */
+  private static String quoted(List<String> messages) {
+    return messages.isEmpty()
+        ? ""
+        : messages.stream()
+            .skip(Math.max(0, messages.size() - MOST_QUOTED))
+            .map(line -> SafeText.text(line, LONGEST_LINE))
+            .collect(Collectors.joining("; ", " (ssh also said: ", ")"));
   }
 
   private static String remedy(String cause, String errors) {
@@ -134,10 +171,11 @@ public final class SshException extends HostFailure {
    * Reports a host that did not answer in time after the connection was made. It may wait for a key
    * press, or this machine for a touch of the security key.
    */
-  static SshException timedOut(Destination to, Duration after) {
+  static SshException timedOut(Destination to, Duration after, String errors) {
     return new SshException(
         to,
-        " did not respond within %d s".formatted(after.toSeconds()),
+        " did not respond within %d s".formatted(after.toSeconds())
+            + quoted(messages(DEBUGGING.matcher(errors).replaceAll(""))),
         "see whether it waits for you: ssh %s true".formatted(to.login()),
         false);
   }
@@ -164,7 +202,7 @@ public final class SshException extends HostFailure {
   private static String loginRemedy(Destination to, String methods) {
     String otherUser = to.user().isPresent() ? "" : ", or name the user: root@" + to.host();
     return methods.contains("password") || methods.contains("keyboard")
-        ? "copy your key there: ssh-copy-id %s (ssh-keygen creates one)%s"
+        ? "copy your key there: ssh-copy-id %s (if ~/.ssh has no key at all, ssh-keygen creates one)%s"
             .formatted(to.sshArguments(), otherUser)
         : "it accepts only keys. If yours has a passphrase, run ssh-add and try again. Otherwise"
             + " add your public key there, at its own keyboard, to .ssh/authorized_keys of "

@@ -60,8 +60,30 @@ class SshLoginsTest {
   }
 
   @Test
+  void keepsAndNamesAnEntryOfNoMember() throws IOException {
+    Files.writeString(folder.resolve(SshLogins.FILE), "x-k3s-m2: pi@192.168.7.12\n");
+
+    reached(1, "pi1");
+
+    assertThat(folder.resolve(SshLogins.FILE))
+        .content()
+        .contains("x-k3s-m2: \"pi@192.168.7.12\"", "x-k3s-m-1: \"pi1\"");
+    assertThat(ways.warnings(spec("192.168.7.11")))
+        .singleElement()
+        .asString()
+        .contains("`x-k3s-m2` is unknown", "did you mean `x-k3s-m-2`?");
+  }
+
+  @Test
   void ignoresAnInvalidFile() throws IOException {
     Files.writeString(folder.resolve(SshLogins.FILE), "x-k3s-m-1: -oProxyCommand\nx-k3s-m-2: [");
+    reached(1, "pi1");
+
+    assertThat(folder.resolve(SshLogins.FILE)).content().endsWith("[");
+    assertThat(ways.warnings(spec("192.168.7.11")))
+        .singleElement()
+        .asString()
+        .contains("not valid YAML");
     assertThat(toAll(spec("192.168.7.11")))
         .containsExactly("root@192.168.7.11", "root@192.168.7.12");
   }

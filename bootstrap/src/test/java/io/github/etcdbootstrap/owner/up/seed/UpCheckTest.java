@@ -64,6 +64,29 @@ class UpCheckTest {
   }
 
   @Test
+  void anotherSourceAddressStopsANewClusterButNoRepair() throws IOException {
+    hosts
+        .get(1)
+        .says
+        .put(
+            "routes",
+            """
+            route 192.168.7.11 192.168.7.11 dev wlan0 src 192.168.7.112
+            2: eth0    inet 192.168.7.12/24 scope global eth0
+            3: wlan0    inet 192.168.7.112/24 scope global wlan0
+            """);
+    String cause = "root@x-k3s-m-2: x-k3s-m-2 reaches the others from 192.168.7.112 (wlan0)";
+    assertThat(problems(survey())).singleElement().asString().startsWith(cause);
+
+    inventory("192.168.7.11", "192.168.7.12", "192.168.7.13");
+    hosts.forEach(FakeRemote::healthy);
+    assertThat(UpCheck.of(survey(), seed(), LINE, NOW).warnings(seed()))
+        .singleElement()
+        .asString()
+        .startsWith(cause);
+  }
+
+  @Test
   void reportsAPortThatIsInUse() {
     hosts.get(0).look.add("listener 0.0.0.0:2379 812/nginx:");
     hosts.get(1).look.add("listener ::ffff:192.168.7.12:2380 9/nc");

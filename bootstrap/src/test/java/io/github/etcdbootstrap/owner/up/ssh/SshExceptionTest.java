@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.port.HostFailure;
+import io.github.etcdbootstrap.core.text.Problem;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,7 +35,7 @@ class SshExceptionTest {
   /** A pulled cable can interrupt any command. */
   @Test
   void isNotReportedAsABug() {
-    assertThat(SshException.timedOut(Destination.of("pi1"), Duration.ZERO))
+    assertThat(SshException.timedOut(Destination.of("pi1"), Duration.ZERO, ""))
         .isInstanceOfSatisfying(
             HostFailure.class,
             e -> assertThat(e.problem().cause()).startsWith("pi1 did not respond"));
@@ -53,6 +54,49 @@ class SshExceptionTest {
   void recognizesAMachineThatMayBeStarting(String said, boolean expected) {
     Commands.Outcome ended = new Commands.Outcome("ssh", 255, "", said);
     assertThat(SshException.of(Destination.of("pi1"), ended).mayBeStarting()).isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      value = {
+        "Permissions 0644 for '/home/a/.ssh/id' are too open.|chmod 600 /home/a/.ssh/id",
+        "Load key \"/home/a/pi.ppk\": invalid format|/home/a/pi.ppk is not a private key",
+        "sign_and_send_pubkey: signing failed for ED25519 from agent: agent refused operation|unlock your ssh agent",
+        "no such identity: /home/a/pi: No such file or directory|correct the line IdentityFile /home/a/pi"
+      })
+  void showsWhatSshSaidBeforeAFailedLogin(String said, String remedy) {
+    Commands.Outcome ended =
+        new Commands.Outcome(
+            "ssh", 255, "", said + "\npi@pi1: Permission denied (publickey,password).");
+    Problem problem = SshException.of(Destination.of("pi1"), ended).problem();
+
+    assertThat(problem.cause()).endsWith("was rejected (ssh also said: " + said + ")");
+    assertThat(problem.remedy()).contains(remedy).doesNotContain("ssh-copy-id");
+  }
+
+  @Test
+  void namesTheWrongLineOfSshsSettings() {
+    String said =
+        "/home/a/.ssh/config: line 3: Bad configuration option: usr\n/home/a/.ssh/config: terminating, 1 bad configuration options";
+
+    assertThat(
+            SshException.of(Destination.of("pi1"), new Commands.Outcome("ssh", 255, "", said))
+                .problem()
+                .toString())
+        .contains("line 3: Bad configuration option: usr")
+        .endsWith("correct that line of /home/a/.ssh/config");
+  }
+
+  @Test
+  void saysWhatSshIsWaitingFor() {
+    assertThat(
+            SshException.timedOut(
+                    Destination.of("pi1"), Duration.ZERO, "Confirm user presence for key\n")
+                .problem()
+                .cause())
+        .endsWith("(ssh also said: Confirm user presence for key)");
   }
 
   @Test

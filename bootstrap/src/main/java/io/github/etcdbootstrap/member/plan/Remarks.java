@@ -1,0 +1,24 @@
+package io.github.etcdbootstrap.member.plan;
+
+import io.github.etcdbootstrap.core.port.MessageText;
+import io.github.etcdbootstrap.core.text.Problem;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What was noticed about the seed and the host when a run began.
+ *
+ * @param warnings warnings about the seed's files
+ * @param leftOut a line with the keys of the owner's template that are left out
+ * @param address why the member cannot use its address
+ */
+public record Remarks(List<String> warnings, Optional<String> leftOut, Optional<Problem> address) {
+  public Remarks {
+    warnings = List.copyOf(warnings);
+  }
+
+  /** Returns the problem with the address as a warning, for a cluster that runs already. */
+  public Optional<String> addressWarning() {
+    return address.map(problem -> problem.cause() + "\n" + MessageText.toDo(problem.remedy()));
+  }
+}

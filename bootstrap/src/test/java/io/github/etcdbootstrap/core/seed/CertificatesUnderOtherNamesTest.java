@@ -1,0 +1,113 @@
+package io.github.etcdbootstrap.core.seed;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.github.etcdbootstrap.core.model.CertificateFiles;
+import io.github.etcdbootstrap.core.model.ClusterSpec;
+import io.github.etcdbootstrap.core.model.Endpoints;
+import io.github.etcdbootstrap.core.model.HostPlacement;
+import io.github.etcdbootstrap.core.model.Member;
+import io.github.etcdbootstrap.core.pki.CertificateCheck;
+import io.github.etcdbootstrap.core.pki.HostCertificates;
+import io.github.etcdbootstrap.core.port.Certificates;
+import io.github.etcdbootstrap.core.text.Json;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class CertificatesUnderOtherNamesTest extends SeedMakerFixture {
+  private ClusterSpec spec;
+
+  @BeforeEach
+  void makeSeed() {
+    spec = make(TWO);
+  }
+
+  private void move(String from, String to) throws IOException {
+    Files.createDirectories(seed.resolve(to).getParent());
+    Files.move(seed.resolve(from), seed.resolve(to));
+  }
+
+  private void find() {
+    SeedCertificates.of(FolderSeed.of(seed), spec, spec.members().get(0).name());
+  }
+
+  private String check() {
+    Member self = spec.members().get(0);
+    CertificateFiles files = SeedCertificates.toCreate(FolderSeed.of(seed), spec, self.name());
+    HostCertificates host =
+        new HostCertificates(
+            spec, self, Endpoints.of(spec, self, false, HostPlacement.MACHINE), files);
+    return new CertificateCheck(FolderSeed.of(seed), clock)
+        .check(host, Certificates.Depth.FULL)
+        .problems()
+        .toString();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "ca.pem, rootCA.pem, a CA certificate",
+    "x-k3s-m-1.pem, x-k3s-m-1+2.pem, a certificate for x-k3s-m-1",
+    "x-k3s-m-1.pem, issued/01.crt, a certificate for x-k3s-m-1",
+    "x-k3s-m-1-key.pem, privkey, that key",
+    "client.pem, apiserver-etcd-client.txt, a certificate for clients"
+  })
+  void findsAFileByItsContent(String expected, String name, String what) throws IOException {
+    move(expected, name);
+    String cause = "%s is missing, but %s has %s".formatted(expected, name, what);
+
+    assertThatThrownBy(this::find).hasMessageContaining(cause);
+    assertThat(check()).contains(cause);
+  }
+
+  @Test
+  void offersNoCertificateThatHasAnotherTask() throws IOException {
+    Files.delete(seed.resolve("x-k3s-m-1.pem"));
+
+    assertThat(check()).contains("x-k3s-m-1.pem is missing\n");
+  }
+
+  @Test
+  void findsTheKeyOfTheAuthority() throws IOException {
+    Files.move(top.resolve("ca/ca-key.pem"), top.resolve("ca/rootCA-key.pem"));
+
+    assertThatThrownBy(() -> maker(top.resolve("ca")).renew(false))
+        .hasMessageContaining("but rootCA-key.pem has that key");
+  }
+
+  @Test
+  void namesTheFieldOfVaultsAnswer() throws IOException {
+    Path file = seed.resolve("x-k3s-m-1.pem");
+    Files.writeString(
+        file,
+        "{\"data\": %s}"
+            .formatted(
+                Json.line(
+                    "issuing_ca",
+                    Files.readString(seed.resolve("ca.pem")),
+                    "certificate",
+                    Files.readString(file))));
+
+    assertThat(check())
+        .contains("is JSON with PEM in the field .data.certificate", "jq -r .data.certificate")
+        .doesNotContain("sed");
+  }
+
+  @Test
+  void findsACertificateInAKubernetesSecret() throws IOException {
+    String encoded = Base64.getEncoder().encodeToString(Files.readAllBytes(seed.resolve("ca.pem")));
+    Files.writeString(
+        seed.resolve("secret.yaml"), "kind: Secret\ndata:\n  ca.crt: " + encoded + "\n");
+    Files.delete(seed.resolve("ca.pem"));
+
+    assertThat(check())
+        .contains(
+            "secret.yaml has a CA certificate: it is YAML with Base64 of PEM in the field .data.\"ca.crt\"");
+  }
+}
