@@ -24,7 +24,7 @@ class ReadmeTest {
   private static final Pattern BLOCK = Pattern.compile("(?m)(^ {4}.*\n)+");
 
   @ParameterizedTest
-  @ValueSource(strings = "docs/stick.md")
+  @ValueSource(strings = "docs/each-pi.md")
   void showsTheRealOutput(String page) throws IOException {
     List<String> printed = printed();
 

@@ -1,8 +1,8 @@
 package io.github.etcdbootstrap.hosts;
 
-import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,7 +24,7 @@ class EachPiHostsTest {
   @Test
   void formsAClusterThatTheSameShellCanAsk() {
     Stream.of(cluster.all()).forEach(cluster::teachNames);
-cluster.hosts.shell(1, WIFI).expect(0);
+    cluster.hosts.shell(1, WIFI).expect(0);
     DiskSnapshot before = cluster.disk(1);
     assertThat(cluster.run(1).expect(2).err()).contains("error: " + CAUSE);
     assertThat(cluster.disk(1).changesSince(before)).isEmpty();
