@@ -18,10 +18,6 @@ import java.util.Optional;
  * @param work what the steps do, such as `checking K3s' agents`
  */
 record SkipIfUnanswered(Progress view, String work, List<Step> steps) implements Step {
-  SkipIfUnanswered(Progress view, String work, Step... steps) {
-    this(view, work, List.of(steps));
-  }
-
   @Override
   public Plan plan(Fleet now) {
     Plan plan = Plan.nothing(now);

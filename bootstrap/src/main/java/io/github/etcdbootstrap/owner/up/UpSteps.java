@@ -20,6 +20,7 @@ import io.github.etcdbootstrap.owner.up.stolen.FinishLockout;
 import io.github.etcdbootstrap.owner.up.stolen.LockOutThief;
 import io.github.etcdbootstrap.owner.up.system.UpdateSystems;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * All steps of `up` in their order. `--plan` walks the same lists.
@@ -30,20 +31,35 @@ import java.util.List;
 record UpSteps(UpHosts hosts, Installation alpine, OwnersFolder work, SystemClock clock) {
   /** Returns the steps of one pass. Most runs have only one; each does nothing if not needed. */
   List<Step> ofPass(UpOptions options) {
-    UpSeed seed = hosts.seed();
-    Progress view = hosts.view();
-    NextUp next = hosts.line().next();
     RestoreDecision restore =
-        new RestoreDecision(seed, work, view, next, clock.now(), options.restore());
-    InstallK3s k3s = new InstallK3s(hosts, options.k3s(), alpine, clock);
+        new RestoreDecision(seed(), work, view(), next(), clock.now(), options.restore());
+    InstallK3s installK3s = new InstallK3s(hosts, options.k3s(), alpine, clock);
+    return Stream.of(
+            inspect(options, restore),
+            changeHosts(options, restore),
+            check(options, restore),
+            saveSeed(options),
+            etcd(options, installK3s),
+            k3s(options, installK3s),
+            finish(options))
+        .flatMap(List::stream)
+        .toList();
+  }
+
+  private List<Step> inspect(UpOptions options, RestoreDecision restore) {
     return List.of(
         new ReadBackup(restore),
         new LookAtHosts(hosts),
         new CheckNewAgents(hosts, options.agents()),
-        new LockHosts(view),
+        new LockHosts(view()),
         new CheckFilesForK3s(options.k3s().files()),
-        new TakeNewerSeed(seed.sync(), view),
-        new ReadOwnStore(seed.folder(), view),
+        new TakeNewerSeed(seed().sync(), view()),
+        new ReadOwnStore(seed().folder(), view()));
+  }
+
+  /** Decides which hosts belong to the cluster, and with which system, etcd and CA. */
+  private List<Step> changeHosts(UpOptions options, RestoreDecision restore) {
+    return List.of(
         new RemoveHost(hosts, options.remove(), options.yes(), clock),
         new SetAgentsApart(hosts),
         new AdoptSpareCards(hosts, options.spare(), options.stolen(), clock),
@@ -51,55 +67,98 @@ record UpSteps(UpHosts hosts, Installation alpine, OwnersFolder work, SystemCloc
         new DropOutdatedRestore(restore),
         new UnlessRestoring(
             restore, new LockOutThief(hosts, options.stolen(), options.yes(), clock)),
-        new UnlessRestoring(restore, new AdmitReturnedHosts(seed, view, next)),
+        new UnlessRestoring(restore, new AdmitReturnedHosts(seed(), view(), next())),
         new UnlessRestoring(restore, new ChangeEtcdVersion(hosts, clock)),
-        new ReplaceAuthority(seed, view, next, restore, options.yes()),
+        new ReplaceAuthority(seed(), view(), next(), restore, options.yes()));
+  }
+
+  /** Refuses, asks and takes a backup before etcd is touched. */
+  private List<Step> check(UpOptions options, RestoreDecision restore) {
+    LostClusterAdvice advice = new LostClusterAdvice(seed(), next(), clock.now());
+    return List.of(
         new CheckHosts(hosts),
         new CheckK3sAddress(hosts, options.k3sAddress()),
-        new AskAboutExistingK3s(options.k3s(), view),
-        new CopyNewestSnapshot(seed.snapshots(), options.isBackupCopied(), clock, view),
+        new AskAboutExistingK3s(options.k3s(), view()),
+        new CopyNewestSnapshot(seed().snapshots(), options.isBackupCopied(), clock, view()),
         new ConfirmRestore(hosts, restore, options.gone(), options.yes()),
-        new UnlessRestoring(
-            restore, new RefuseNewCards(new LostClusterAdvice(seed, next, clock.now()), view)),
-        new SaveAlertAddress(seed, options.alert()),
-        new SaveK3sAddress(seed, options.k3sAddress()),
-        new SaveVolumeSettings(seed.folder(), options.volumes()),
-        new UpdateSeed(hosts, clock),
+        new UnlessRestoring(restore, new RefuseNewCards(advice, view())));
+  }
+
+  private List<Step> saveSeed(UpOptions options) {
+    return List.of(
+        new SaveAlertAddress(seed(), options.alert()),
+        new SaveK3sAddress(seed(), options.k3sAddress()),
+        new SaveVolumeSettings(seed().folder(), options.volumes()),
+        new UpdateSeed(hosts, clock));
+  }
+
+  private List<Step> etcd(UpOptions options, InstallK3s installK3s) {
+    return List.of(
         new RestoreOnFirstHost(hosts, clock),
         new ApplyOnHosts(hosts, clock),
-        new ShrinkDatabases(options.defrag(), view),
+        new ShrinkDatabases(options.defrag(), view()),
         new FindLeader(hosts),
-        new ShowOutcome(hosts, k3s, clock),
-        new RestoreMissingVolumes(hosts, clock),
-        new FinishRestore(hosts, options.snapshot(), clock),
-        new SendFirstMessage(hosts),
-        new RestartExpiringK3s(hosts, clock),
-        k3s,
+        new ShowOutcome(hosts, installK3s, clock),
+        ifAnswered(
+            "restoring K3s' volumes and starting K3s",
+            new RestoreMissingVolumes(hosts, clock),
+            new FinishRestore(hosts, options.snapshot(), clock)),
+        new SendFirstMessage(hosts));
+  }
+
+  private List<Step> k3s(UpOptions options, InstallK3s installK3s) {
+    boolean mayTurnCopiesOn = options.k3s().isWanted() && options.volumes().copies().isEmpty();
+    return List.of(
+        ifAnswered("renewing K3s' certificates", new RestartExpiringK3s(hosts, clock)),
+        ifAnswered("checking K3s", installK3s, new ForgetRestore(hosts)),
         new ShareK3sAddress(hosts, options.k3sAddress()),
-        new SetUpAgents(hosts, alpine, options.k3s(), options.agents()),
+        ifAnswered(
+            "checking K3s' agents",
+            new SetUpAgents(hosts, alpine, options.k3s(), options.agents())),
         new ShareTimeZone(OwnersTimeZone.ofThisMachine()),
-        new CopyVolumes(hosts, options.k3s().isWanted() && options.volumes().copies().isEmpty()),
-        new RestoreVolume(hosts, options.volumes().restored(), options.yes(), clock),
-        new ForgetRestore(hosts),
+        ifAnswered("setting up the copies of volumes", new CopyVolumes(hosts, mayTurnCopiesOn)),
+        new RestoreVolume(hosts, options.volumes().restored(), options.yes(), clock));
+  }
+
+  private List<Step> finish(UpOptions options) {
+    return List.of(
         new ShareSeed(hosts, clock),
-        new NameExpiringCertificates(seed, view),
-        new UpdateSystems(hosts, options.system(), options.yes(), clock));
+        new NameExpiringCertificates(seed(), view()),
+        ifAnswered(
+            "finishing updates and restarts",
+            new UpdateSystems(hosts, options.system(), options.yes(), clock)));
   }
 
   /** Returns the steps after the last pass, also after one that refused to go on. */
   List<Step> atEnd(UpOptions options) {
     AgentRun agents = new AgentRun(hosts, alpine, options.k3s());
     return List.of(
-        new TellOfOldAuthority(hosts.seed().maker(), hosts.view()),
+        new TellOfOldAuthority(seed().maker(), view()),
         new FinishLockout(hosts, clock, members -> agents.run(options.agents(), members)));
   }
 
-  /** Returns the steps of `--remove` without a host. */
+  /** Returns the steps of `cluster destroy`. */
   List<Step> toRemoveCluster() {
     return List.of(
         new LookAtHosts(hosts),
-        new LockHosts(hosts.view()),
-        new TakeNewerSeed(hosts.seed().sync(), hosts.view()),
+        new LockHosts(view()),
+        new TakeNewerSeed(seed().sync(), view()),
         new RemoveCluster(hosts, clock));
+  }
+
+  private Step ifAnswered(String task, Step... steps) {
+    return new SkipIfUnanswered(view(), task, List.of(steps));
+  }
+
+  private UpSeed seed() {
+    return hosts.seed();
+  }
+
+  private Progress view() {
+    return hosts.view();
+  }
+
+  private NextUp next() {
+    return hosts.line().next();
   }
 }
