@@ -37,7 +37,7 @@ class CommandLineTest {
       --new-keys --no-snapshot --passphrase --passphrase-file --plan --prefix --root
       --seed --seed-place --service --to --unattended --update --validity --verbose --version --volume-copies
       --wait --within -V -h apply bake card certs check defrag init k3s lab list plan
-      refused renew report rotate save seed snapshot status up verify
+      cluster copy host update volume refused renew report rotate save seed snapshot status up verify
       """;
 
   @TempDir private Path root;

@@ -30,11 +30,10 @@ public final class CommonOptions {
               + " or the one medium under /media).")
   public Optional<String> seed = Optional.empty();
 
-  @Option(
-      names = "--color",
+  @Option(names = "--color",
       scope = ScopeType.INHERIT,
       paramLabel = "WHEN",
-      description = "auto, always or never (default: auto, which respects NO_COLOR).")
+      description = "auto (default; respects NO_COLOR), always or never.")
   private Color color = Color.auto;
 
   @Option(

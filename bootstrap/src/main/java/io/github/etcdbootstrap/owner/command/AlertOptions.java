@@ -10,19 +10,13 @@ import picocli.CommandLine.Option;
 
 /** The options for the address of alerts, which is typed or read from a file. */
 final class AlertOptions {
-  @Option(
-      names = "--alert",
-      description =
-          "Ask where to send a message when something fails: a web address, a mail address or a"
-              + " command. Sends a first message.")
+  @Option(names = "--alert",
+      description = "Ask where to send a message if something fails.")
   private boolean ask;
 
-  @Option(
-      names = "--alert-file",
+  @Option(names = "--alert-file",
       paramLabel = "FILE",
-      description =
-          "Like --alert, but read the address from the first line of this file; - is standard"
-              + " input.")
+      description = "Read that address from a file; - is standard input.")
   private String file;
 
   /** Returns true if {@link #address} asks for it. */

@@ -25,19 +25,15 @@ import picocli.CommandLine.TypeConversionException;
 final class AuthorityOptions {
   static final String KEY = CertificateFiles.keyOf(CertificateFiles.CA);
 
-  @Option(
-      names = "--ca-dir",
+  @Option(names = "--ca-dir",
       paramLabel = "DIR",
-      description =
-          "The folder with the CA's key, which is never copied to a host (default: the seed's, with"
-              + " -ca appended).")
+      description = {"The folder with the CA's key (default: seed-ca).", "That is the seed's name with -ca appended. It is never copied to a host."})
   private String caDir;
 
-  @Option(
-      names = "--validity",
+  @Option(names = "--validity",
       paramLabel = "TIME",
       converter = Days.class,
-      description = "How long certificates are valid, such as 400d or 10y (default: 10y).")
+      description = "How long certificates last (default: 10y).")
   private Duration validity = SeedMaker.TEN_YEARS;
 
   @Mixin private final PassphraseOptions passphrase = new PassphraseOptions();

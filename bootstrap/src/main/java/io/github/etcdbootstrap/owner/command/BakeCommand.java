@@ -11,7 +11,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 @Command(
-    name = "bake",
+    name = "bake", header = "Prepare a mounted root that becomes a member at its first boot.",
     description = {
       "Prepare the mounted root of another machine, so that it becomes a member at its first"
           + " boot.",

@@ -16,53 +16,37 @@ import picocli.CommandLine.Option;
 final class K3sOptions {
   static final String ADDRESS = "--k3s-address";
 
-  @Option(
-      names = "--k3s",
-      description = "Also prepare each host for K3s, and install K3s after asking.")
+  @Option(names = "--k3s",
+      description = "Install K3s, after asking.")
   private boolean isWanted;
 
-  @Option(
-      names = K3sCommandLine.BEGIN_EMPTY,
-      description =
-          "With --k3s: allow K3s to start without its existing deployments on these hosts.")
+  @Option(names = K3sCommandLine.BEGIN_EMPTY,
+      description = "Let K3s start without the deployments it has.")
   private boolean beginEmpty;
 
-  @Option(
-      names = "--k3s-version",
+  @Option(names = "--k3s-version",
       paramLabel = "VERSION",
-      description =
-          "With --k3s: the version of K3s, such as v1.34.2+k3s1. Also upgrades a K3s that runs.")
+      description = "Install or upgrade to it, such as v1.34.2+k3s1.")
   private Optional<String> version = Optional.empty();
 
-  @Option(
-      names = "--k3s-channel",
+  @Option(names = "--k3s-channel",
       paramLabel = "CHANNEL",
-      description =
-          "With --k3s: install the newest K3s of a channel: stable (default), latest, or one like"
-              + " v1.34. Also upgrades a K3s that runs, if you name a channel.")
+      description = "Or to the newest of stable, latest or v1.34.")
   private Optional<String> channel = Optional.empty();
 
-  @Option(
-      names = "--k3s-extra-args",
-      paramLabel = "ARGUMENTS",
-      description =
-          "With --k3s: options for the K3s server, in quotes, such as '--disable traefik'.")
+  @Option(names = "--k3s-extra-args",
+      paramLabel = "ARGS",
+      description = "Options for K3s, such as '--disable traefik'.")
   private Optional<String> arguments = Optional.empty();
 
-  @Option(
-      names = "--k3s-airgap",
+  @Option(names = "--k3s-airgap",
       paramLabel = "FOLDER",
-      description =
-          "With --k3s or --agent: install K3s from the files in this folder, for hosts without"
-              + " Internet.")
+      description = "Install K3s from these files, without Internet.")
   private Optional<String> files = Optional.empty();
 
-  @Option(
-      names = ADDRESS,
+  @Option(names = ADDRESS,
       paramLabel = "ADDRESS",
-      description =
-          "Give K3s' servers this free address, which one of them holds while it is ready. kubectl"
-              + " and agents use it. Later runs repair it, and none takes it off.")
+      description = "One free address for all servers, or `none`.")
   private Optional<String> address = Optional.empty();
 
   /** Returns the address that the servers are to share; an empty text takes it off. */

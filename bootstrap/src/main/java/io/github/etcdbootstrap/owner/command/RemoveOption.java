@@ -13,11 +13,8 @@ import picocli.CommandLine.Option;
 final class RemoveOption {
   static final String NAME = "--remove";
 
-  @Option(
-      names = NAME,
-      description =
-          "Remove this host from the cluster, and K3s, etcd and their data from it. Without a host:"
-              + " remove the whole cluster. Asks first.")
+  @Option(names = NAME,
+      hidden = true)
   private boolean isWanted;
 
   boolean isWanted() {

@@ -19,36 +19,27 @@ final class SystemOptions {
   /** Other spellings of a release, such as v3.23 or 3.23.1. */
   private static final Pattern RELEASE = Pattern.compile("[vV]?(\\d{1,4}\\.\\d{1,4})(\\.\\d+)?");
 
-  @Option(
-      names = UPDATE,
+  @Option(names = UPDATE,
       arity = "0..1",
       fallbackValue = "",
       paramLabel = "RELEASE",
-      description =
-          "Update Alpine's packages on one Pi after the other, after asking, and restart it if that"
-              + " is needed. With a RELEASE such as 3.23: go to that release of Alpine.")
+      hidden = true)
   private String update;
 
-  @Option(
-      names = REBOOT,
+  @Option(names = REBOOT,
       arity = "0..1",
       fallbackValue = "",
       paramLabel = "PI",
-      description = "Restart one Pi after the other, after asking, or only this one.")
+      hidden = true)
   private String reboot;
 
-  @Option(
-      names = "--off",
-      description =
-          "With --reboot PI: switch it off instead, and wait until you have switched it on again.")
+  @Option(names = "--off",
+      hidden = true)
   private boolean off;
 
-  @Option(
-      names = REPLACE,
+  @Option(names = REPLACE,
       paramLabel = "PI",
-      description =
-          "Before its card dies: copy K3s' volumes on this Pi once more, after asking, and switch it"
-              + " off for a new card.")
+      hidden = true)
   private String replace;
 
   boolean isWanted() {

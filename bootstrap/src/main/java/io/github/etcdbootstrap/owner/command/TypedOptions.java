@@ -36,7 +36,7 @@ final class TypedOptions {
         .collect(Collectors.joining());
   }
 
-  private static Stream<String> words(OptionSpec option) {
+  static Stream<String> words(OptionSpec option) {
     return option.arity().max() == 0
         ? Stream.of(option.longestName())
         : option.originalStringValues().stream()

@@ -1,5 +1,7 @@
 package io.github.etcdbootstrap.owner.command;
 
+import io.github.etcdbootstrap.owner.up.step.Step;
+import java.util.function.Function;
 import io.github.etcdbootstrap.core.command.CommonOptions;
 import io.github.etcdbootstrap.core.command.MessageStream;
 import io.github.etcdbootstrap.core.command.SignalHandler;
@@ -45,10 +47,7 @@ import picocli.CommandLine.Spec;
 
 @Command(
     name = "up",
-    description = {
-      "Turn these hosts into a healthy cluster, or repair it, from this machine over ssh.",
-      "Creates the seed here if there is none, and copies to each host only its own files."
-    })
+    description = {"Make or repair the cluster from this machine, over ssh.", "It creates the seed here if there is none."})
 public final class UpCommand extends Subcommand implements Callable<Integer> {
   private static final String SPARE = "--spare";
 
@@ -75,107 +74,72 @@ public final class UpCommand extends Subcommand implements Callable<Integer> {
 
   @Parameters(
       paramLabel = "[NAME=]USER@HOST",
-      description =
-          "A host as ssh knows it, such as root@192.168.7.11. Add NAME= to use another name than"
-              + " its own.")
-  private List<String> hosts = List.of();
+      description = "A host as ssh knows it; NAME= gives it a new name.")
+private List<String> hosts = List.of();
 
-  @Option(
-      names = "--cluster",
+  @Option(names = "--cluster",
       paramLabel = "NAME",
-      description = "The name of a new cluster (default: ${DEFAULT-VALUE}).",
+      description = "The name of a new cluster (default: k3s).",
       defaultValue = "k3s")
   private String cluster;
 
-  @Option(names = "--plan", description = "Only print what would be done on each host.")
+  @Option(names = "--plan", description = "Only print what would be done.")
   private boolean planOnly;
 
-  @Option(
-      names = "--defrag",
-      description =
-          "Also shrink databases that are mostly free space, which restarts etcd on one host at a"
-              + " time.")
+  @Option(names = "--defrag",
+      hidden = true)
   private boolean defrag;
 
-  @Option(
-      names = "--no-snapshot",
-      description = "Do not copy the newest snapshot of all hosts to this machine.")
+  @Option(names = "--no-snapshot",
+      description = "Do not copy the newest snapshot to this machine.")
   private boolean noSnapshot;
 
-  @Option(
-      names = "--yes",
-      description = {
-        "With --k3s: install K3s without asking.",
-        "With --restore: restore without asking, unless newer data may be lost.",
-        "With --restore-volume: restore without asking.",
-        "With --remove HOST: remove it without asking.",
-        "With --stolen: replace all keys without asking, except ssh keys.",
-        "With --update or --reboot: restart each Pi without asking.",
-        "With --replace PI: switch it off without asking.",
-        "After certs rotate: restart K3s without asking."
-      })
+  @Option(names = "--yes",
+      description = "Do not ask before K3s is installed or restarted.")
   private boolean yes;
 
-  @Option(
-      names = "--restore",
+  @Option(names = "--restore",
       arity = "0..1",
       fallbackValue = "",
       paramLabel = "FILE",
-      description =
-          "Restore the cluster after asking: from the newest data that is left, on a host"
-              + " or in a snapshot, or from this backup.")
+      hidden = true)
   private String restore;
 
-  @Option(
-      names = "--gone",
+  @Option(names = "--gone",
       paramLabel = "MEMBER",
-      description =
-          "With --restore: this silent member is gone for good, so restore without its data. Repeatable.")
+      hidden = true)
   private List<String> gone = List.of();
 
-  @Option(
-      names = "--stolen",
+  @Option(names = "--stolen",
       arity = "0..1",
       fallbackValue = "",
       paramLabel = "MEMBER",
-      description =
-          "Lock out a thief who has a Pi, after asking: remove stolen ssh keys and this member or"
-              + " K3s agent, and replace all keys of etcd and K3s. Without a name: for a stolen"
-              + " laptop, card or copy of the seed.")
+      hidden = true)
   private String stolen;
 
-  @Option(
-      names = SPARE,
+  @Option(names = SPARE,
       paramLabel = "MEMBER",
-      description =
-          "Replace this silent host with the Pi that has a spare card, although it is another Pi.")
+      description = "Replace this silent host with a spare Pi.")
   private String spare;
 
-  @Option(
-      names = "--install",
-      description = {
-        "Install Alpine on the card of a host that runs in memory. This erases the card, and asks"
-            + " first."
-      })
+  @Option(names = "--install",
+      description = "Erase the card and install Alpine, after asking.")
   private boolean install;
 
-  @Option(
-      names = "--agent",
+  @Option(names = "--agent",
       paramLabel = "USER@HOST",
-      description =
-          "Also make this host a K3s agent, which runs pods but is not a member. Repeatable. Later"
-              + " runs repair it.")
+      description = "Add a Pi that only runs pods. Repeatable.")
   private List<String> agents = List.of();
 
-  @Option(
-      names = "--wait",
+  @Option(names = "--wait",
       paramLabel = "SECONDS",
       converter = WaitOption.Seconds.class,
       defaultValue = "300",
-      description =
-          "How long to wait for Pis that are still starting, before a card is erased or a cluster"
-              + " is started (default: ${DEFAULT-VALUE}).")
+      description = "How long to wait for a Pi to start (default: 300).")
   private Duration wait;
+
+  /** The steps of a job that runs in place of the usual ones. */
+  Optional<Function<UpHosts, List<Step>>> ownSteps = Optional.empty();
 
   @Spec private CommandSpec spec;
   @Mixin private final EtcdOption etcd = new EtcdOption();
@@ -301,7 +265,7 @@ public final class UpCommand extends Subcommand implements Callable<Integer> {
       UpHosts all =
           new UpHosts(seed, line(destinations), remotes, program, view, view.isTerminal());
       UpRun run = new UpRun(all, Installation.of(all, install));
-      return planOnly ? run.plan(work) : run.run(work);
+      return ownSteps.map(job -> run.runAlone(job.apply(all), planOnly)).orElseGet(() -> planOnly ? run.plan(work) : run.run(work));
     } finally {
       onSignal.disarm();
     }

@@ -14,26 +14,19 @@ final class VolumeOptions {
   static final String COPIES = "--volume-copies";
   static final String RESTORED = "--restore-volume";
 
-  @Option(
-      names = COPIES,
+  @Option(names = COPIES,
       paramLabel = "WHERE",
-      description =
-          "Copy K3s' volumes every night: `on` to other Pis, `elsewhere` only to the place in the"
-              + " seed's file volume-store, or `off`. It is on if `up` installs the first K3s.")
+      description = "Copy volumes each night: on, elsewhere or off.")
   private Optional<String> copies = Optional.empty();
 
-  @Option(
-      names = RESTORED,
+  @Option(names = RESTORED,
       paramLabel = "NAMESPACE/CLAIM",
-      description =
-          "Bring one volume of K3s back from its newest copy, or from that of the day --from. Asks"
-              + " first, keeps what is there, and replaces the pods that use it.")
+      hidden = true)
   private Optional<String> restored = Optional.empty();
 
-  @Option(
-      names = "--from",
+  @Option(names = "--from",
       paramLabel = "DATE",
-      description = "With --restore-volume: the day of the copy, such as 2026-01-31.")
+      hidden = true)
   private Optional<String> from = Optional.empty();
 
   boolean hasQuestion() {

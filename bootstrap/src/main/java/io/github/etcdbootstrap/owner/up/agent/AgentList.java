@@ -1,5 +1,7 @@
 package io.github.etcdbootstrap.owner.up.agent;
 
+import io.github.etcdbootstrap.owner.up.host.HostSurvey;
+import io.github.etcdbootstrap.owner.up.seed.UpHosts;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.IpAddress;
 import io.github.etcdbootstrap.core.model.Member;
@@ -98,8 +100,13 @@ public record AgentList(Folder seed) {
     return Parse.of(MemberName::new, name).filter(n -> n.matchesHostname(hostname)).isPresent();
   }
 
+  /** Connects to all agents. */
+  public HostSurvey survey(UpHosts hosts) {
+    return HostSurvey.of(hosts.ssh(), List.copyOf(all().values()), hosts.terminal(), hosts.view());
+  }
+
   /** Adds an agent. Its earlier login is replaced, and so is an earlier name of its host. */
-  public void add(String name, Destination login) {
+public void add(String name, Destination login) {
     Map<String, Destination> agents = without((n, l) -> isName(n, name) || l.equals(login));
     agents.put(name, login);
     write(agents);

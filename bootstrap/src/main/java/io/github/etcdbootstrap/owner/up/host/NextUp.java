@@ -25,7 +25,7 @@ public record NextUp(String seed, String unfinished) {
 
   /** Returns the command with further options or hosts. */
   public String with(String options) {
-    return this + " " + options;
+    return "etcd-bootstrap " + JobSpelling.command(seed, " " + options);
   }
 
   /**
@@ -34,6 +34,6 @@ public record NextUp(String seed, String unfinished) {
    * @param hosts those that are not in the inventory yet
    */
   public String again(Stream<Destination> hosts) {
-    return this + unfinished + hosts.map(host -> " " + host).collect(Collectors.joining());
+    return "etcd-bootstrap " + JobSpelling.command(seed, unfinished + hosts.map(host -> " " + host).collect(Collectors.joining()));
   }
 }

@@ -50,8 +50,7 @@ public record RemoveCluster(UpHosts hosts, Clock clock) implements Step {
   }
 
   private HostSurvey agents() {
-    List<Destination> logins = List.copyOf(list().all().values());
-    return HostSurvey.of(hosts.ssh(), logins, hosts.terminal(), hosts.view());
+    return list().survey(hosts);
   }
 
   private AgentList list() {

@@ -1,0 +1,85 @@
+package io.github.etcdbootstrap.cli;
+
+import org.junit.jupiter.params.provider.CsvSource;
+import java.util.List;
+import io.github.etcdbootstrap.owner.up.host.NextUp;
+import io.github.etcdbootstrap.member.wiring.LiveSessions;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import io.github.etcdbootstrap.owner.command.JobCommand;
+import picocli.CommandLine;
+import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+/** Tests the commands for jobs: their help, and that each means the same as its option of `up`. */
+class JobCommandsTest {
+  private final CommandLine program = Main.commandLine(new LiveSessions(), Main.COMMANDS).setUsageHelpAutoWidth(false);
+
+  @ParameterizedTest
+  @CsvSource({
+    "host update, --update",
+    "host update 3.23 --yes, --update 3.23 --yes",
+    "host reboot --wait 10, --reboot --wait 10",
+    "host reboot pi --plan, --reboot pi --plan",
+    "host shutdown pi, --reboot pi --off",
+    "host replace-card pi --yes, --replace pi --yes",
+    "host remove pi, --remove pi",
+    "cluster restore, --restore",
+    "cluster restore x.db root@pi --etcd 3.6.14 --ca-dir keys, --restore x.db root@pi --etcd 3.6.14 --ca-dir keys",
+    "cluster restore --gone a --gone b, --restore --gone a --gone b",
+    "cluster defrag, --defrag",
+    "cluster lock-out, --stolen",
+    "cluster lock-out pi --passphrase, --stolen pi --passphrase",
+    "cluster destroy, --remove",
+    "volume restore home/photos --from 2026-01-31, --restore-volume home/photos --from 2026-01-31"
+  })
+  void bothSpellingsMeanTheSame(String command, String options) {
+    List<CommandLine> parsed = program.parseArgs(command.split(" ")).asCommandLineList();
+    JobCommand job = parsed.get(parsed.size() - 1).getCommand();
+    assertThat(job.upLine()).containsExactly(options.split(" "));
+    assertThat(new NextUp("", "").with(options)).isEqualTo("etcd-bootstrap " + command);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"--k3s", "--restore x.db --k3s", "--update --defrag", "root@pi --reboot pi"})
+  void messagesKeepALineThatNoJobTakes(String options) {
+    assertThat(new NextUp("", "").with(options)).isEqualTo("etcd-bootstrap up " + options);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"host remove", "host shutdown", "host reboot --k3s", "cluster destroy pi"})
+  void refusesAMissingNameAndForeignWords(String typed) {
+    assertThatThrownBy(() -> program.parseArgs(typed.split(" "))).isInstanceOf(CommandLine.ParameterException.class);
+  }
+
+  @Test
+  void eachHelpIsShort() {
+    assertFits(program, 40);
+    assertFits(program.getSubcommands().get("up"), 50);
+    for (String group : List.of("host", "cluster", "volume")) {
+      for (CommandLine job : program.getSubcommands().get(group).getSubcommands().values()) {
+        assertFits(job, 24);
+        assertThat(job.getUsageMessage()).contains("Example:\n  " + job.getCommandSpec().qualifiedName());
+      }
+    }
+  }
+
+  private static void assertFits(CommandLine command, int lines) {
+    assertThat(command.getUsageMessage().lines()).hasSizeLessThanOrEqualTo(lines).allMatch(line -> line.length() <= 80);
+  }
+
+  @Test
+  void theHelpOfUpShowsEachOptionThatIsNoJob() {
+    CommandLine up = program.getSubcommands().get("up");
+    assertThat(up.getCommandSpec().options())
+        .filteredOn(option -> !option.hidden())
+        .allSatisfy(option -> assertThat(up.getUsageMessage()).contains(option.longestName()));
+    assertThat(up.getUsageMessage()).doesNotContain("--restore", "--remove", "--reboot");
+  }
+
+  @Test
+  void aCommandForAPiNamesItsCounterpart() {
+    assertThat(FirstSteps.insteadOf("restore", "etcd-bootstrap")).hasValueSatisfying(line -> assertThat(line).endsWith("etcd-bootstrap cluster restore"));
+    assertThat(FirstSteps.insteadOf("up", "etcd-bootstrap")).isEmpty();
+  }
+}
