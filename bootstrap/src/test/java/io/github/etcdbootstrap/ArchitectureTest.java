@@ -139,7 +139,7 @@ class ArchitectureTest {
 
   @ArchTest static final ArchRule loginDependencies = knowsOnlyOf(UP, UP + ".login", UP_HOST, SSH);
 
-  /** `up --stolen` also replaces the keys of K3s, and takes stolen ssh keys off all hosts. */
+  /** `cluster lock-out` also replaces the keys of K3s, and takes stolen ssh keys off all hosts. */
   @ArchTest
   static final ArchRule stolenDependencies =
       knowsOnlyOf(

@@ -17,7 +17,11 @@ final class CommandList {
 
   static void divide(CommandLine program) {
     // A header is the short line in this list. The command's own help has its description.
-    program.getSubcommands().values().forEach(command -> command.getHelpSectionMap().remove(UsageMessageSpec.SECTION_KEY_HEADER));
+    program
+        .getSubcommands()
+        .values()
+        .forEach(
+            command -> command.getHelpSectionMap().remove(UsageMessageSpec.SECTION_KEY_HEADER));
     program.getHelpSectionMap().remove(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING);
     program
         .getHelpSectionMap()

@@ -1,19 +1,37 @@
 package io.github.etcdbootstrap.cli;
 
-import java.util.Optional;
 import java.util.Map;
+import java.util.Optional;
+
 /** The text for somebody who starts the program on a machine that cannot be a member. */
 final class FirstSteps {
   /** The commands of the owner's machine that do the work of a Pi's commands. */
   private static final Map<String, String> COUNTERPARTS =
-      Map.of("apply", "up", "plan", "up --plan", "verify", "status", "leave", "host remove HOST", "k3s", "up --k3s", "defrag", "cluster defrag", "restore", "cluster restore");
+      Map.of(
+          "apply",
+          "up",
+          "plan",
+          "up --plan",
+          "verify",
+          "status",
+          "leave",
+          "host remove HOST",
+          "k3s",
+          "up --k3s",
+          "defrag",
+          "cluster defrag",
+          "restore",
+          "cluster restore");
 
   private FirstSteps() {}
 
   /** Returns a remedy with the right command if {@code typed} is a command for a Pi. */
   static Optional<String> insteadOf(String typed, String command) {
     return Optional.ofNullable(COUNTERPARTS.get(typed))
-        .map(other -> "  do: `%s` is typed on a Pi; on this machine: %s %s".formatted(typed, command, other));
+        .map(
+            other ->
+                "  do: `%s` is typed on a Pi; on this machine: %s %s"
+                    .formatted(typed, command, other));
   }
 
   /**

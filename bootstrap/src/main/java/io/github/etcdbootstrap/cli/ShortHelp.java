@@ -1,14 +1,15 @@
 package io.github.etcdbootstrap.cli;
 
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import picocli.CommandLine.Model.CommandSpec;
-import java.util.LinkedHashMap;
-import java.util.ArrayList;
-import java.util.Map;
-import java.util.List;
-import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+
 /** The help of `up` and of the jobs, with one line for each option. */
 final class ShortHelp {
   private static final String EXAMPLES_OF_UP =
@@ -25,7 +26,18 @@ final class ShortHelp {
 
   static {
     GROUPS.put("A new cluster", List.of("--cluster", "--etcd", "--install"));
-    GROUPS.put("K3s", List.of("--k3s", "--agent", "--k3s-address", "--volume-copies", "--k3s-version", "--k3s-channel", "--k3s-extra-args", "--k3s-airgap", "--begin-empty"));
+    GROUPS.put(
+        "K3s",
+        List.of(
+            "--k3s",
+            "--agent",
+            "--k3s-address",
+            "--volume-copies",
+            "--k3s-version",
+            "--k3s-channel",
+            "--k3s-extra-args",
+            "--k3s-airgap",
+            "--begin-empty"));
     GROUPS.put("Before and on the bad day", List.of("--alert", "--alert-file", "--spare"));
     GROUPS.put("Each run", List.of("--plan", "--yes", "--wait"));
   }
@@ -56,7 +68,8 @@ final class ShortHelp {
       usage.append(word.required() ? " " + label : " [" + label + "]");
       rows.append(row(word.paramLabel(), word.description()[0]));
     }
-    return "%s [OPTIONS]\n%s\n%s".formatted(usage, String.join("\n", spec.usageMessage().description()), rows);
+    return "%s [OPTIONS]\n%s\n%s"
+        .formatted(usage, String.join("\n", spec.usageMessage().description()), rows);
   }
 
   private static String groups(CommandSpec spec) {
@@ -88,7 +101,9 @@ final class ShortHelp {
   }
 
   private static String rows(List<OptionSpec> options) {
-    return options.stream().map(option -> row(label(option), option.description()[0])).collect(Collectors.joining());
+    return options.stream()
+        .map(option -> row(label(option), option.description()[0]))
+        .collect(Collectors.joining());
   }
 
   private static String label(OptionSpec option) {

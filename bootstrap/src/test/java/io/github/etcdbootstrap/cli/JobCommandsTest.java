@@ -1,19 +1,22 @@
 package io.github.etcdbootstrap.cli;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import java.util.List;
-import io.github.etcdbootstrap.owner.up.host.NextUp;
-import io.github.etcdbootstrap.member.wiring.LiveSessions;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-import io.github.etcdbootstrap.owner.command.JobCommand;
-import picocli.CommandLine;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.github.etcdbootstrap.member.wiring.LiveSessions;
+import io.github.etcdbootstrap.owner.command.JobCommand;
+import io.github.etcdbootstrap.owner.up.host.NextUp;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
+
 /** Tests the commands for jobs: their help, and that each means the same as its option of `up`. */
 class JobCommandsTest {
-  private final CommandLine program = Main.commandLine(new LiveSessions(), Main.COMMANDS).setUsageHelpAutoWidth(false);
+  private final CommandLine program =
+      Main.commandLine(new LiveSessions(), Main.COMMANDS).setUsageHelpAutoWidth(false);
 
   @ParameterizedTest
   @CsvSource({
@@ -41,15 +44,18 @@ class JobCommandsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"--k3s", "--restore x.db --k3s", "--update --defrag", "root@pi --reboot pi"})
+  @ValueSource(
+      strings = {"--k3s", "--restore x.db --k3s", "--update --defrag", "root@pi --reboot pi"})
   void messagesKeepALineThatNoJobTakes(String options) {
     assertThat(new NextUp("", "").with(options)).isEqualTo("etcd-bootstrap up " + options);
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"host remove", "host shutdown", "host reboot --k3s", "cluster destroy pi"})
+  @ValueSource(
+      strings = {"host remove", "host shutdown", "host reboot --k3s", "cluster destroy pi"})
   void refusesAMissingNameAndForeignWords(String typed) {
-    assertThatThrownBy(() -> program.parseArgs(typed.split(" "))).isInstanceOf(CommandLine.ParameterException.class);
+    assertThatThrownBy(() -> program.parseArgs(typed.split(" ")))
+        .isInstanceOf(CommandLine.ParameterException.class);
   }
 
   @Test
@@ -59,13 +65,16 @@ class JobCommandsTest {
     for (String group : List.of("host", "cluster", "volume")) {
       for (CommandLine job : program.getSubcommands().get(group).getSubcommands().values()) {
         assertFits(job, 24);
-        assertThat(job.getUsageMessage()).contains("Example:\n  " + job.getCommandSpec().qualifiedName());
+        assertThat(job.getUsageMessage())
+            .contains("Example:\n  " + job.getCommandSpec().qualifiedName());
       }
     }
   }
 
   private static void assertFits(CommandLine command, int lines) {
-    assertThat(command.getUsageMessage().lines()).hasSizeLessThanOrEqualTo(lines).allMatch(line -> line.length() <= 80);
+    assertThat(command.getUsageMessage().lines())
+        .hasSizeLessThanOrEqualTo(lines)
+        .allMatch(line -> line.length() <= 80);
   }
 
   @Test
@@ -79,7 +88,8 @@ class JobCommandsTest {
 
   @Test
   void aCommandForAPiNamesItsCounterpart() {
-    assertThat(FirstSteps.insteadOf("restore", "etcd-bootstrap")).hasValueSatisfying(line -> assertThat(line).endsWith("etcd-bootstrap cluster restore"));
+    assertThat(FirstSteps.insteadOf("restore", "etcd-bootstrap"))
+        .hasValueSatisfying(line -> assertThat(line).endsWith("etcd-bootstrap cluster restore"));
     assertThat(FirstSteps.insteadOf("up", "etcd-bootstrap")).isEmpty();
   }
 }

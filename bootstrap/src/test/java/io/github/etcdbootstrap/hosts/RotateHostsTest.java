@@ -67,7 +67,7 @@ class RotateHostsTest {
               " is connected to etcd, but is not a member. ",
               Laptop.login(2) + "        its node is ready")
           .contains("new CA, step 2 of 3", "new CA, step 3 of 3", END)
-          .contains(" up --stolen");
+          .contains(" cluster lock-out");
       System.out.printf("the rest took %.1f s; %s%n", rest.seconds(), load.endAndFindAll());
     }
 

@@ -20,8 +20,8 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 
 /**
- * A Pi is stolen, and then a laptop. `up --stolen` makes the keys on them useless. The thief is
- * logged in by ssh when the first one begins.
+ * A Pi is stolen, and then a laptop. `cluster lock-out` makes the keys on them useless. The thief
+ * is logged in by ssh when the first one begins.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -237,7 +237,8 @@ class StolenHostsTest {
           .contains("x-k3s-m-3 is removed from the cluster", "Continue? yes or no:")
           .contains("Locked out: all 2 members refuse the old keys, on ports 2379 and 2380")
           .contains("Only you can do the rest:", "delete the old snapshots");
-      System.out.printf("up --stolen took %.1f s; %s%n", ended.seconds(), load.endAndFindAll());
+      System.out.printf(
+          "cluster lock-out took %.1f s; %s%n", ended.seconds(), load.endAndFindAll());
       return ended;
     }
   }

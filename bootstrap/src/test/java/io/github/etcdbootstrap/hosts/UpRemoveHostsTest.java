@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/** After `up --remove`, the disk of a host has the same files as before the first `up`. */
+/** After `cluster destroy`, the disk of a host has the same files as before the first `up`. */
 @Tag("up")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)

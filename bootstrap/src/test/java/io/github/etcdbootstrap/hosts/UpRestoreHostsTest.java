@@ -90,7 +90,7 @@ class UpRestoreHostsTest {
     laptop.newCards(1, 2, 3);
     assertThat(laptop.up().expect(REFUSED).out())
         .contains("no Pi has any data of k3s: all cards are new")
-        .containsPattern("do: restore the state of .* ago: java .* up --restore\n");
+        .containsPattern("do: restore the state of .* ago: java .* cluster restore\n");
 
     Result restored = laptop.up("--restore", "--yes").expect(0);
 
@@ -98,7 +98,7 @@ class UpRestoreHostsTest {
         .containsPattern(
             "The etcd cluster \"k3s\" has no majority. This restores the state of \\d+ [A-Z]")
         .contains("k3s\" is up (");
-    System.out.printf("up --restore: %.1f s%n", restored.seconds());
+    System.out.printf("cluster restore: %.1f s%n", restored.seconds());
     assertRestored();
     for (int host : new int[] {1, 2, 3}) {
       String told = "grep -h ^token: /etc/rancher/k3s/config.yaml.d/etcd.yaml";
@@ -225,7 +225,7 @@ class UpRestoreHostsTest {
     assertThat(plain.out())
         .contains(
             "Only if the other Pis are gone for good, restore the data that is left:\n  java ")
-        .contains("up --restore");
+        .contains("cluster restore");
 
     assertThat(laptop.up("--restore", "--yes").expect(0).out())
         .contains("This restores the latest data on x-k3s-m-1");
@@ -245,7 +245,7 @@ class UpRestoreHostsTest {
 
     assertThat(laptop.up("--restore", "--yes").expect(REFUSED).out())
         .contains("x-k3s-m-3 does not answer, and may have newer data")
-        .contains("up --restore --gone x-k3s-m-3 --yes");
+        .contains("cluster restore --gone x-k3s-m-3 --yes");
 
     laptop.hosts.cableIn(3);
     assertThat(laptop.up("--restore", "--yes").expect(0).out())
@@ -294,7 +294,7 @@ class UpRestoreHostsTest {
       laptop.cutAt(step, "k3s", restore);
       assertThat(laptop.up().expect(0).out())
           .contains("Nothing was restored: k3s runs as before")
-          .contains("up --restore " + snapshot());
+          .contains("cluster restore " + snapshot());
       assertThat(get(1, "later")).isEqualTo("written");
       for (int host : new int[] {1, 2, 3}) {
         laptop.hosts.shell(host, "rc-service k3s status").expect(0);

@@ -73,7 +73,7 @@ class AlertScriptTest {
     cluster.runAll(1, 2, 3);
     assertThat(cluster.messages())
         .containsExactly(
-            "k3s: x-k3s-a-1: Alpine has had no updates since 2026-10-01: run `up --update`" + FIX);
+            "k3s: x-k3s-a-1: Alpine has had no updates since 2026-10-01: run `host update`" + FIX);
   }
 
   /** Replacing a card may take some weeks. */

@@ -389,7 +389,7 @@ final class Adversary {
     }
   }
 
-  /** Runs `up --remove` for all hosts, whose cards still have the data and marks. */
+  /** Runs `cluster destroy` for all hosts, whose cards still have the data and marks. */
   private void removeAll() {
     long cluster = world.laptop.cluster();
     if (cluster != 0 && world.pis.stream().allMatch(pi -> pi.powered)) {

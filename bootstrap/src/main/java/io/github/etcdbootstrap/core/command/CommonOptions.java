@@ -30,7 +30,8 @@ public final class CommonOptions {
               + " or the one medium under /media).")
   public Optional<String> seed = Optional.empty();
 
-  @Option(names = "--color",
+  @Option(
+      names = "--color",
       scope = ScopeType.INHERIT,
       paramLabel = "WHEN",
       description = "auto (default; respects NO_COLOR), always or never.")

@@ -21,7 +21,8 @@ public record CommandNames(String run, String command, String login) {
   private static final String NAME = Layout.LAUNCHER.name();
 
   /** The commands for the owner's machine, in the order of the help. Some also work on a Pi. */
-  public static final String OWNERS_COMMANDS = "card|up|status|host|cluster|volume|report|snapshot|seed|certs|lab|bake";
+  public static final String OWNERS_COMMANDS =
+      "card|up|status|host|cluster|volume|report|snapshot|seed|certs|lab|bake";
 
   /** All commands, in the order of the help. */
   public static final String COMMANDS =

@@ -49,9 +49,9 @@ public record SilentMembers(List<String> names, int members) {
         If only power or network failed, fix that, then run:
           %1$s
         Only if too many cards are dead for a majority, %2$s, and restore the newest data that is left:
-          %1$s --restore\
+          %3$s\
         """
-            .formatted(up, cards.untilOn(names));
+            .formatted(up, cards.untilOn(names), JobSpelling.of(up + " --restore"));
   }
 
   /**

@@ -25,8 +25,11 @@ public record UpdateReminder(List<SystemNote> notes, LocalDate today, String up)
             names(UpdateReminder::isAwaitingCard), up)
         + line(
             "%s runs older programs than are installed. To restart it: %s\n",
-            names(note -> note.state() == SystemNote.State.OUTDATED), up + " --update")
-        + line("Alpine has had no updates on %s. To get them: %s\n", old(), up + " --update");
+            names(note -> note.state() == SystemNote.State.OUTDATED),
+            JobSpelling.of(up + " --update"))
+        + line(
+            "Alpine has had no updates on %s. To get them: %s\n",
+            old(), JobSpelling.of(up + " --update"));
   }
 
   private static boolean isAwaitingCard(SystemNote note) {

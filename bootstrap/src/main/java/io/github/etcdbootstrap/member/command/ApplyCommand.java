@@ -28,7 +28,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 @Command(
-    name = "apply", header = "Set up or repair this member.",
+    name = "apply",
+    header = "Set up or repair this member.",
     description =
         "Set up or repair this member: change what differs from the seed, join the cluster, and"
             + " check that it is healthy.")

@@ -14,7 +14,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 @Command(
-    name = "defrag", header = "Shrink this member's database.",
+    name = "defrag",
+    header = "Shrink this member's database.",
     description =
         "Shrink this member's database to what is in it; restarts etcd, if the others can do"
             + " without it.")

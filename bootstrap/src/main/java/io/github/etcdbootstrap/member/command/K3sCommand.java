@@ -24,7 +24,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 @Command(
-    name = "k3s", header = "Configure K3s on this host, and print how to install it.",
+    name = "k3s",
+    header = "Configure K3s on this host, and print how to install it.",
     description = "Configure K3s on this host for the cluster, and print how to install it.")
 public final class K3sCommand extends MemberCommand implements Callable<Integer> {
   /** The line before the command to run on each host. Scripts look for it. */

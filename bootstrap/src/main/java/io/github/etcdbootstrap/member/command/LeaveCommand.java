@@ -9,7 +9,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 @Command(
-    name = "leave", header = "Take this member out of the cluster.",
+    name = "leave",
+    header = "Take this member out of the cluster.",
     description =
         "Take this member out of the cluster, if the others can do without it, and stop and"
             + " disable etcd here; its data is kept aside.")

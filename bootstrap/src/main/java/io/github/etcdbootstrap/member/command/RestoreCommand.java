@@ -34,7 +34,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(
-    name = "restore", header = "Restore the cluster here, if its majority is gone for good.",
+    name = "restore",
+    header = "Restore the cluster here, if its majority is gone for good.",
     description =
         "Only if a majority is gone for good: restore the cluster on this host, from its own data"
             + " or a snapshot. Asks first.")

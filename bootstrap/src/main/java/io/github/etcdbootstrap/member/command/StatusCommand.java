@@ -112,11 +112,11 @@ public final class StatusCommand extends MemberCommand implements Callable<Integ
       for (DiskWarning disk : disks) {
         console.warning(disk.text());
         console.toDo(
-            "%setcd-bootstrap up%s --replace %s"
+            "%setcd-bootstrap host replace-card %s%s"
                 .formatted(
                     onMember ? "on your own machine: " : "",
-                    onMember ? "" : options.seedArgument(),
-                    disk.member()));
+                    disk.member(),
+                    onMember ? "" : options.seedArgument()));
       }
       console.alarms(statuses);
       forbidden.map(MessageText::of).map(String::stripTrailing).ifPresent(console::tell);

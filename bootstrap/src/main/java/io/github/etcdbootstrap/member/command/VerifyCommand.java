@@ -35,7 +35,8 @@ import picocli.CommandLine.Option;
  * programs in full, to find damage on the disk.
  */
 @Command(
-    name = "verify", header = "Check this member thoroughly.",
+    name = "verify",
+    header = "Check this member thoroughly.",
     description =
         "Check this member thoroughly. Fails if anything is to be changed, or it is not healthy.")
 public final class VerifyCommand extends MemberCommand implements Callable<Integer> {

@@ -10,11 +10,11 @@ import picocli.CommandLine.Option;
 
 /** The options for the address of alerts, which is typed or read from a file. */
 final class AlertOptions {
-  @Option(names = "--alert",
-      description = "Ask where to send a message if something fails.")
+  @Option(names = "--alert", description = "Ask where to send a message if something fails.")
   private boolean ask;
 
-  @Option(names = "--alert-file",
+  @Option(
+      names = "--alert-file",
       paramLabel = "FILE",
       description = "Read that address from a file; - is standard input.")
   private String file;

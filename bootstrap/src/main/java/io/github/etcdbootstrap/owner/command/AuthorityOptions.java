@@ -25,12 +25,17 @@ import picocli.CommandLine.TypeConversionException;
 final class AuthorityOptions {
   static final String KEY = CertificateFiles.keyOf(CertificateFiles.CA);
 
-  @Option(names = "--ca-dir",
+  @Option(
+      names = "--ca-dir",
       paramLabel = "DIR",
-      description = {"The folder with the CA's key (default: seed-ca).", "That is the seed's name with -ca appended. It is never copied to a host."})
+      description = {
+        "The folder with the CA's key (default: seed-ca).",
+        "That is the seed's name with -ca appended. It is never copied to a host."
+      })
   private String caDir;
 
-  @Option(names = "--validity",
+  @Option(
+      names = "--validity",
       paramLabel = "TIME",
       converter = Days.class,
       description = "How long certificates last (default: 10y).")

@@ -11,7 +11,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 @Command(
-    name = "bake", header = "Prepare a mounted root that becomes a member at its first boot.",
+    name = "bake",
+    header = "Prepare a mounted root that becomes a member at its first boot.",
     description = {
       "Prepare the mounted root of another machine, so that it becomes a member at its first"
           + " boot.",

@@ -40,7 +40,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(
-    name = "certs", header = "Check and renew certificates, or replace their CA.",
+    name = "certs",
+    header = "Check and renew certificates, or replace their CA.",
     description =
         "Check and renew certificates, or replace their CA: certs check, renew, rotate, refused.")
 public final class CertsCommand extends MemberCommand {

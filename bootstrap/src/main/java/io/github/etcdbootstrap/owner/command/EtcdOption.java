@@ -18,7 +18,8 @@ final class EtcdOption {
   private static final Pattern TYPED =
       Pattern.compile("[vV]?(\\d{1,3}\\.\\d{1,3})(\\.\\d{1,4})?(-\\d)?");
 
-  @Option(names = "--etcd",
+  @Option(
+      names = "--etcd",
       paramLabel = "VERSION",
       description = "The version of etcd, such as 3.5.33.")
   private Optional<String> version = Optional.empty();

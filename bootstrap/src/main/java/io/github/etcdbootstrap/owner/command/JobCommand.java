@@ -1,23 +1,24 @@
 package io.github.etcdbootstrap.owner.command;
 
-import io.github.etcdbootstrap.core.seed.CardSettings;
-import java.time.Duration;
 import io.github.etcdbootstrap.core.command.Subcommand;
-import picocli.CommandLine.Spec;
-import picocli.CommandLine.Model.CommandSpec;
+import io.github.etcdbootstrap.core.command.WaitOption;
+import io.github.etcdbootstrap.core.model.ClusterSpec;
+import io.github.etcdbootstrap.core.program.Program;
+import io.github.etcdbootstrap.core.seed.CardSettings;
+import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.owner.up.seed.UpHosts;
 import io.github.etcdbootstrap.owner.up.step.Step;
-import java.util.stream.Stream;
-import io.github.etcdbootstrap.core.model.ClusterSpec;
-import picocli.CommandLine.Option;
-import java.util.Optional;
-import io.github.etcdbootstrap.core.text.BadInput;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
-import picocli.CommandLine;
-import io.github.etcdbootstrap.core.command.WaitOption;
 import java.util.function.Function;
-import io.github.etcdbootstrap.core.program.Program;
+import java.util.stream.Stream;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
 /** The base of the commands for a job that is done once. Each becomes a line of `up`. */
 public abstract class JobCommand extends Subcommand implements Callable<Integer> {
   static final String REPAIRS = "It first repairs the cluster, as `up` does.";
@@ -44,8 +45,10 @@ public abstract class JobCommand extends Subcommand implements Callable<Integer>
 
   @Override
   public Integer call() {
-    boolean hasSeed = Stream.of(ClusterSpec.FILE, CardSettings.FILE).anyMatch(file -> options.ownersSeed().read(file).isPresent());
-if (!hasSeed && !hasHosts()) {
+    boolean hasSeed =
+        Stream.of(ClusterSpec.FILE, CardSettings.FILE)
+            .anyMatch(file -> options.ownersSeed().read(file).isPresent());
+    if (!hasSeed && !hasHosts()) {
       throw new BadInput(
           "there is no seed in " + options.ownersSeed().place(),
           Program.isOnHost()

@@ -16,35 +16,40 @@ import picocli.CommandLine.Option;
 final class K3sOptions {
   static final String ADDRESS = "--k3s-address";
 
-  @Option(names = "--k3s",
-      description = "Install K3s, after asking.")
+  @Option(names = "--k3s", description = "Install K3s, after asking.")
   private boolean isWanted;
 
-  @Option(names = K3sCommandLine.BEGIN_EMPTY,
+  @Option(
+      names = K3sCommandLine.BEGIN_EMPTY,
       description = "Let K3s start without the deployments it has.")
   private boolean beginEmpty;
 
-  @Option(names = "--k3s-version",
+  @Option(
+      names = "--k3s-version",
       paramLabel = "VERSION",
       description = "Install or upgrade to it, such as v1.34.2+k3s1.")
   private Optional<String> version = Optional.empty();
 
-  @Option(names = "--k3s-channel",
+  @Option(
+      names = "--k3s-channel",
       paramLabel = "CHANNEL",
       description = "Or to the newest of stable, latest or v1.34.")
   private Optional<String> channel = Optional.empty();
 
-  @Option(names = "--k3s-extra-args",
+  @Option(
+      names = "--k3s-extra-args",
       paramLabel = "ARGS",
       description = "Options for K3s, such as '--disable traefik'.")
   private Optional<String> arguments = Optional.empty();
 
-  @Option(names = "--k3s-airgap",
+  @Option(
+      names = "--k3s-airgap",
       paramLabel = "FOLDER",
       description = "Install K3s from these files, without Internet.")
   private Optional<String> files = Optional.empty();
 
-  @Option(names = ADDRESS,
+  @Option(
+      names = ADDRESS,
       paramLabel = "ADDRESS",
       description = "One free address for all servers, or `none`.")
   private Optional<String> address = Optional.empty();

@@ -15,13 +15,21 @@ import picocli.CommandLine.Option;
 final class PassphraseOptions implements Passphrase {
   static final String VARIABLE = "ETCD_BOOTSTRAP_CA_PASSPHRASE";
 
-  @Option(names = "--passphrase",
-      description = {"Encrypt a new CA key with a passphrase.", "For a key that is already encrypted, the passphrase is always asked for."})
+  @Option(
+      names = "--passphrase",
+      description = {
+        "Encrypt a new CA key with a passphrase.",
+        "For a key that is already encrypted, the passphrase is always asked for."
+      })
   private boolean ask;
 
-  @Option(names = "--passphrase-file",
+  @Option(
+      names = "--passphrase-file",
       paramLabel = "FILE",
-      description = {"Read that passphrase from a file.", "It can also be in the variable " + VARIABLE + "."})
+      description = {
+        "Read that passphrase from a file.",
+        "It can also be in the variable " + VARIABLE + "."
+      })
   private String file;
 
   Map<String, String> environment = System.getenv();

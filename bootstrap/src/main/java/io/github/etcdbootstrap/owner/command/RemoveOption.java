@@ -13,8 +13,7 @@ import picocli.CommandLine.Option;
 final class RemoveOption {
   static final String NAME = "--remove";
 
-  @Option(names = NAME,
-      hidden = true)
+  @Option(names = NAME, hidden = true)
   private boolean isWanted;
 
   boolean isWanted() {

@@ -19,27 +19,16 @@ final class SystemOptions {
   /** Other spellings of a release, such as v3.23 or 3.23.1. */
   private static final Pattern RELEASE = Pattern.compile("[vV]?(\\d{1,4}\\.\\d{1,4})(\\.\\d+)?");
 
-  @Option(names = UPDATE,
-      arity = "0..1",
-      fallbackValue = "",
-      paramLabel = "RELEASE",
-      hidden = true)
+  @Option(names = UPDATE, arity = "0..1", fallbackValue = "", paramLabel = "RELEASE", hidden = true)
   private String update;
 
-  @Option(names = REBOOT,
-      arity = "0..1",
-      fallbackValue = "",
-      paramLabel = "PI",
-      hidden = true)
+  @Option(names = REBOOT, arity = "0..1", fallbackValue = "", paramLabel = "PI", hidden = true)
   private String reboot;
 
-  @Option(names = "--off",
-      hidden = true)
+  @Option(names = "--off", hidden = true)
   private boolean off;
 
-  @Option(names = REPLACE,
-      paramLabel = "PI",
-      hidden = true)
+  @Option(names = REPLACE, paramLabel = "PI", hidden = true)
   private String replace;
 
   boolean isWanted() {
@@ -62,9 +51,9 @@ final class SystemOptions {
     } else if (update != null && !update.matches("|\\d{1,4}\\.\\d{1,4}")) {
       Matcher meant = RELEASE.matcher(update);
       throw new BadInput(
-          "--update %s: this is no release of Alpine such as 3.23".formatted(SafeText.text(update)),
+          "%s is no release of Alpine such as 3.23".formatted(SafeText.text(update)),
           meant.matches()
-              ? "pass the release alone: --update " + meant.group(1)
+              ? "pass the release alone: " + meant.group(1)
               : "leave it out to update all Pis to the newest packages of their release");
     }
     if (replace != null) {

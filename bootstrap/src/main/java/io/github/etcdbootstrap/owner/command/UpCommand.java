@@ -1,7 +1,5 @@
 package io.github.etcdbootstrap.owner.command;
 
-import io.github.etcdbootstrap.owner.up.step.Step;
-import java.util.function.Function;
 import io.github.etcdbootstrap.core.command.CommonOptions;
 import io.github.etcdbootstrap.core.command.MessageStream;
 import io.github.etcdbootstrap.core.command.SignalHandler;
@@ -31,12 +29,14 @@ import io.github.etcdbootstrap.owner.up.seed.UpSeed;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import io.github.etcdbootstrap.owner.up.ssh.RemoteHosts;
 import io.github.etcdbootstrap.owner.up.ssh.Ssh;
+import io.github.etcdbootstrap.owner.up.step.Step;
 import io.github.etcdbootstrap.owner.up.stolen.Lockout;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -47,7 +47,10 @@ import picocli.CommandLine.Spec;
 
 @Command(
     name = "up",
-    description = {"Make or repair the cluster from this machine, over ssh.", "It creates the seed here if there is none."})
+    description = {
+      "Make or repair the cluster from this machine, over ssh.",
+      "It creates the seed here if there is none."
+    })
 public final class UpCommand extends Subcommand implements Callable<Integer> {
   private static final String SPARE = "--spare";
 
@@ -75,9 +78,10 @@ public final class UpCommand extends Subcommand implements Callable<Integer> {
   @Parameters(
       paramLabel = "[NAME=]USER@HOST",
       description = "A host as ssh knows it; NAME= gives it a new name.")
-private List<String> hosts = List.of();
+  private List<String> hosts = List.of();
 
-  @Option(names = "--cluster",
+  @Option(
+      names = "--cluster",
       paramLabel = "NAME",
       description = "The name of a new cluster (default: k3s).",
       defaultValue = "k3s")
@@ -86,52 +90,51 @@ private List<String> hosts = List.of();
   @Option(names = "--plan", description = "Only print what would be done.")
   private boolean planOnly;
 
-  @Option(names = "--defrag",
-      hidden = true)
+  @Option(names = "--defrag", hidden = true)
   private boolean defrag;
 
-  @Option(names = "--no-snapshot",
-      description = "Do not copy the newest snapshot to this machine.")
+  @Option(names = "--no-snapshot", description = "Do not copy the newest snapshot to this machine.")
   private boolean noSnapshot;
 
-  @Option(names = "--yes",
-      description = "Do not ask before K3s is installed or restarted.")
+  @Option(names = "--yes", description = "Do not ask before K3s is installed or restarted.")
   private boolean yes;
 
-  @Option(names = "--restore",
+  @Option(
+      names = "--restore",
       arity = "0..1",
       fallbackValue = "",
       paramLabel = "FILE",
       hidden = true)
   private String restore;
 
-  @Option(names = "--gone",
-      paramLabel = "MEMBER",
-      hidden = true)
+  @Option(names = "--gone", paramLabel = "MEMBER", hidden = true)
   private List<String> gone = List.of();
 
-  @Option(names = "--stolen",
+  @Option(
+      names = "--stolen",
       arity = "0..1",
       fallbackValue = "",
       paramLabel = "MEMBER",
       hidden = true)
   private String stolen;
 
-  @Option(names = SPARE,
+  @Option(
+      names = SPARE,
       paramLabel = "MEMBER",
       description = "Replace this silent host with a spare Pi.")
   private String spare;
 
-  @Option(names = "--install",
-      description = "Erase the card and install Alpine, after asking.")
+  @Option(names = "--install", description = "Erase the card and install Alpine, after asking.")
   private boolean install;
 
-  @Option(names = "--agent",
+  @Option(
+      names = "--agent",
       paramLabel = "USER@HOST",
       description = "Add a Pi that only runs pods. Repeatable.")
   private List<String> agents = List.of();
 
-  @Option(names = "--wait",
+  @Option(
+      names = "--wait",
       paramLabel = "SECONDS",
       converter = WaitOption.Seconds.class,
       defaultValue = "300",
@@ -265,7 +268,9 @@ private List<String> hosts = List.of();
       UpHosts all =
           new UpHosts(seed, line(destinations), remotes, program, view, view.isTerminal());
       UpRun run = new UpRun(all, Installation.of(all, install));
-      return ownSteps.map(job -> run.runAlone(job.apply(all), planOnly)).orElseGet(() -> planOnly ? run.plan(work) : run.run(work));
+      return ownSteps
+          .map(job -> run.runAlone(job.apply(all), planOnly))
+          .orElseGet(() -> planOnly ? run.plan(work) : run.run(work));
     } finally {
       onSignal.disarm();
     }

@@ -1,30 +1,43 @@
 package io.github.etcdbootstrap.owner.command;
 
 import io.github.etcdbootstrap.owner.up.CopyVolumesNow;
-import picocli.CommandLine.Mixin;
-import io.github.etcdbootstrap.owner.up.step.Step;
-import io.github.etcdbootstrap.owner.up.seed.UpHosts;
-import picocli.CommandLine.Command;
-import java.util.stream.Stream;
-import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Option;
-import java.util.Optional;
-import java.util.List;
 import io.github.etcdbootstrap.owner.up.ListVolumeCopies;
+import io.github.etcdbootstrap.owner.up.seed.UpHosts;
+import io.github.etcdbootstrap.owner.up.step.Step;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
 /** The command `volume`, with a class for each of its jobs. */
-@Command(name = "volume", description = "List, make or restore copies of K3s' volumes.", subcommands = {VolumeCommands.ListCopies.class, VolumeCommands.Copy.class, VolumeCommands.Restore.class})
+@Command(
+    name = "volume",
+    description = "List, make or restore copies of K3s' volumes.",
+    subcommands = {
+      VolumeCommands.ListCopies.class,
+      VolumeCommands.Copy.class,
+      VolumeCommands.Restore.class
+    })
 public final class VolumeCommands {
-  @Command(name = "list", description = {"Show all copies of one volume, or of all volumes.", "Changes nothing."}, footer = "etcd-bootstrap volume list home/photos")
+  @Command(
+      name = "list",
+      description = {"Show all copies of one volume, or of all volumes.", "Changes nothing."},
+      footer = "etcd-bootstrap volume list home/photos")
   static final class ListCopies extends JobCommand {
-@Parameters(arity = "0..1", paramLabel = "NAMESPACE/CLAIM", description = "The volume, such as home/photos (default: all).")
- private Optional<String> claim = Optional.empty();
+    @Parameters(
+        arity = "0..1",
+        paramLabel = "NAMESPACE/CLAIM",
+        description = "The volume, such as home/photos (default: all).")
+    private Optional<String> claim = Optional.empty();
 
-
-@Override
-Optional<Function<UpHosts, List<Step>>> ownSteps() {
-return Optional.of(hosts -> List.of(new ListVolumeCopies(hosts, claim)));
-}
+    @Override
+    Optional<Function<UpHosts, List<Step>>> ownSteps() {
+      return Optional.of(hosts -> List.of(new ListVolumeCopies(hosts, claim)));
+    }
 
     @Override
     Stream<String> words() {
@@ -32,17 +45,26 @@ return Optional.of(hosts -> List.of(new ListVolumeCopies(hosts, claim)));
     }
   }
 
-  @Command(name = "copy", description = {"Copy one volume, or all volumes, now.", "Use it before you upgrade an application."}, footer = "etcd-bootstrap volume copy home/photos")
+  @Command(
+      name = "copy",
+      description = {
+        "Copy one volume, or all volumes, now.",
+        "Use it before you upgrade an application."
+      },
+      footer = "etcd-bootstrap volume copy home/photos")
   static final class Copy extends JobCommand {
-@Parameters(arity = "0..1", paramLabel = "NAMESPACE/CLAIM", description = "The volume, such as home/photos (default: all).")
- private Optional<String> claim = Optional.empty();
+    @Parameters(
+        arity = "0..1",
+        paramLabel = "NAMESPACE/CLAIM",
+        description = "The volume, such as home/photos (default: all).")
+    private Optional<String> claim = Optional.empty();
 
-@Mixin private final PlanAndWait run = new PlanAndWait();
+    @Mixin private final PlanAndWait run = new PlanAndWait();
 
-@Override
-Optional<Function<UpHosts, List<Step>>> ownSteps() {
-return Optional.of(hosts -> List.of(new CopyVolumesNow(hosts, claim)));
-}
+    @Override
+    Optional<Function<UpHosts, List<Step>>> ownSteps() {
+      return Optional.of(hosts -> List.of(new CopyVolumesNow(hosts, claim)));
+    }
 
     @Override
     Stream<String> words() {
@@ -50,16 +72,26 @@ return Optional.of(hosts -> List.of(new CopyVolumesNow(hosts, claim)));
     }
   }
 
-  @Command(name = "restore", description = {"Bring one volume back from a copy.", "Asks first, keeps what is there, and replaces the pods that use it.", JobCommand.REPAIRS}, footer = "etcd-bootstrap volume restore home/photos --from 2026-01-31")
+  @Command(
+      name = "restore",
+      description = {
+        "Bring one volume back from a copy.",
+        "Asks first, keeps what is there, and replaces the pods that use it.",
+        JobCommand.REPAIRS
+      },
+      footer = "etcd-bootstrap volume restore home/photos --from 2026-01-31")
   static final class Restore extends JobCommand {
-@Parameters(paramLabel = "NAMESPACE/CLAIM", description = "The volume, such as home/photos.")
- private String claim;
+    @Parameters(paramLabel = "NAMESPACE/CLAIM", description = "The volume, such as home/photos.")
+    private String claim;
 
-@Option(names = "--from", paramLabel = "DATE", description = "The day of the copy (default: the newest one).")
-private String from;
+    @Option(
+        names = "--from",
+        paramLabel = "DATE",
+        description = "The day of the copy (default: the newest one).")
+    private String from;
 
-@Mixin private final YesOption yes = new YesOption();
-@Mixin private final PlanAndWait run = new PlanAndWait();
+    @Mixin private final YesOption yes = new YesOption();
+    @Mixin private final PlanAndWait run = new PlanAndWait();
 
     @Override
     Stream<String> words() {

@@ -14,19 +14,16 @@ final class VolumeOptions {
   static final String COPIES = "--volume-copies";
   static final String RESTORED = "--restore-volume";
 
-  @Option(names = COPIES,
+  @Option(
+      names = COPIES,
       paramLabel = "WHERE",
       description = "Copy volumes each night: on, elsewhere or off.")
   private Optional<String> copies = Optional.empty();
 
-  @Option(names = RESTORED,
-      paramLabel = "NAMESPACE/CLAIM",
-      hidden = true)
+  @Option(names = RESTORED, paramLabel = "NAMESPACE/CLAIM", hidden = true)
   private Optional<String> restored = Optional.empty();
 
-  @Option(names = "--from",
-      paramLabel = "DATE",
-      hidden = true)
+  @Option(names = "--from", paramLabel = "DATE", hidden = true)
   private Optional<String> from = Optional.empty();
 
   boolean hasQuestion() {

@@ -1,27 +1,28 @@
 package io.github.etcdbootstrap.owner.up;
 
+import io.github.etcdbootstrap.core.k3s.K3sNode;
 import io.github.etcdbootstrap.core.k3s.LocalVolume;
+import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.HostFailure;
+import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.SafeText;
+import io.github.etcdbootstrap.owner.up.agent.AgentList;
+import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.k3s.K3sNodes;
+import io.github.etcdbootstrap.owner.up.k3s.ListedVolumes;
+import io.github.etcdbootstrap.owner.up.seed.UpHosts;
+import io.github.etcdbootstrap.owner.up.step.Fleet;
+import io.github.etcdbootstrap.owner.up.step.Plan;
+import io.github.etcdbootstrap.owner.up.step.Step;
 import io.github.etcdbootstrap.owner.up.volumes.VolumeCopier;
 import io.github.etcdbootstrap.owner.up.volumes.VolumeSettings;
-import io.github.etcdbootstrap.owner.up.seed.UpHosts;
-import io.github.etcdbootstrap.owner.up.step.Plan;
-import java.util.Optional;
-import io.github.etcdbootstrap.owner.up.k3s.K3sNodes;
-import io.github.etcdbootstrap.owner.up.agent.AgentList;
-import io.github.etcdbootstrap.owner.up.k3s.ListedVolumes;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import io.github.etcdbootstrap.core.port.ExitCode;
-import java.util.LinkedHashMap;
-import io.github.etcdbootstrap.core.text.Problem;
-import io.github.etcdbootstrap.core.k3s.K3sNode;
-import io.github.etcdbootstrap.owner.up.host.Progress;
-import io.github.etcdbootstrap.core.text.SafeText;
-import io.github.etcdbootstrap.owner.up.step.Step;
-import io.github.etcdbootstrap.owner.up.step.Fleet;
-import io.github.etcdbootstrap.core.text.BadInput;
+import java.util.Optional;
+
 /**
  * Copies K3s' volumes now. The exit code is 1 unless each of them got a good copy.
  *
@@ -30,7 +31,8 @@ import io.github.etcdbootstrap.core.text.BadInput;
 public record CopyVolumesNow(UpHosts hosts, Optional<String> claim) implements Step {
   @Override
   public Plan plan(Fleet now) {
-    return Plan.changes(volumes(now).stream().map(volume -> "copy the volume " + name(volume)).toList(), now);
+    return Plan.changes(
+        volumes(now).stream().map(volume -> "copy the volume " + name(volume)).toList(), now);
   }
 
   @Override
@@ -40,9 +42,11 @@ public record CopyVolumesNow(UpHosts hosts, Optional<String> claim) implements S
     K3sNodes nodes = K3sNodes.of(member(now));
     Map<LocalVolume, String> failed = new LinkedHashMap<>();
     volumes.forEach(volume -> failed.put(volume, "its Pi does not answer, or K3s names none"));
-    for (ReachedHost host : now.survey().plus(new AgentList(hosts.seed().folder()).survey(hosts)).hosts()) {
+    for (ReachedHost host :
+        now.survey().plus(new AgentList(hosts.seed().folder()).survey(hosts)).hosts()) {
       Optional<String> node = nodes.node(host).map(K3sNode::name);
-      List<LocalVolume> own = volumes.stream().filter(volume -> node.equals(Optional.of(volume.node()))).toList();
+      List<LocalVolume> own =
+          volumes.stream().filter(volume -> node.equals(Optional.of(volume.node()))).toList();
       own.forEach(failed::remove);
       failed.putAll(new VolumeCopier(host).copy(own, view));
     }
@@ -52,7 +56,10 @@ public record CopyVolumesNow(UpHosts hosts, Optional<String> claim) implements S
     }
     for (LocalVolume volume : volumes) {
       if (failed.containsKey(volume)) {
-        view.say(new Problem(name(volume) + " got no good copy: " + failed.get(volume), "fix that, then run the same command again"));
+        view.say(
+            new Problem(
+                name(volume) + " got no good copy: " + failed.get(volume),
+                "fix that, then run the same command again"));
       } else {
         view.say(name(volume) + " was copied.");
       }
@@ -62,8 +69,12 @@ public record CopyVolumesNow(UpHosts hosts, Optional<String> claim) implements S
 
   private List<LocalVolume> volumes(Fleet now) {
     VolumeSettings settings = VolumeSettings.orDefault(hosts.seed().folder());
-    List<LocalVolume> copied = ListedVolumes.of(member(now)).stream().filter(volume -> !volume.claim().isEmpty() && settings.covers(volume)).toList();
-    List<LocalVolume> wanted = copied.stream().filter(volume -> claim.map(volume.claim()::equals).orElse(true)).toList();
+    List<LocalVolume> copied =
+        ListedVolumes.of(member(now)).stream()
+            .filter(volume -> !volume.claim().isEmpty() && settings.covers(volume))
+            .toList();
+    List<LocalVolume> wanted =
+        copied.stream().filter(volume -> claim.map(volume.claim()::equals).orElse(true)).toList();
     if (wanted.isEmpty() && claim.isPresent()) {
       throw new BadInput(
           SafeText.text(claim.get()) + " is none of the volumes that are copied",
@@ -75,7 +86,11 @@ public record CopyVolumesNow(UpHosts hosts, Optional<String> claim) implements S
   private ReachedHost member(Fleet now) {
     return now.healthy().stream()
         .findFirst()
-        .orElseThrow(() -> new HostFailure("no member of etcd is healthy, so K3s' volumes are unknown", "repair the cluster: " + hosts.line().next()));
+        .orElseThrow(
+            () ->
+                new HostFailure(
+                    "no member of etcd is healthy, so K3s' volumes are unknown",
+                    "repair the cluster: " + hosts.line().next()));
   }
 
   private static String name(LocalVolume volume) {

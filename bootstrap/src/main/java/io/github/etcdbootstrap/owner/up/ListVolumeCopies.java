@@ -1,17 +1,18 @@
 package io.github.etcdbootstrap.owner.up;
 
-import java.util.List;
 import io.github.etcdbootstrap.core.port.ExitCode;
-import io.github.etcdbootstrap.owner.up.step.Step;
-import io.github.etcdbootstrap.owner.up.seed.UpHosts;
-import java.util.Optional;
-import io.github.etcdbootstrap.owner.up.host.Progress;
-import io.github.etcdbootstrap.owner.up.agent.AgentList;
-import io.github.etcdbootstrap.owner.up.step.Plan;
-import io.github.etcdbootstrap.owner.up.step.Fleet;
-import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.core.text.SafeText;
+import io.github.etcdbootstrap.owner.up.agent.AgentList;
+import io.github.etcdbootstrap.owner.up.host.Progress;
+import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.seed.UpHosts;
+import io.github.etcdbootstrap.owner.up.step.Fleet;
+import io.github.etcdbootstrap.owner.up.step.Plan;
+import io.github.etcdbootstrap.owner.up.step.Step;
 import io.github.etcdbootstrap.owner.up.volumes.VolumeList;
+import java.util.List;
+import java.util.Optional;
+
 /**
  * Prints the copies of K3s' volumes. The exit code is 1 if a store did not answer, since the table
  * may then be incomplete.
@@ -27,10 +28,16 @@ public record ListVolumeCopies(UpHosts hosts, Optional<String> claim) implements
   @Override
   public Optional<Fleet> run(Fleet now) {
     Progress view = hosts.view();
-    List<ReachedHost> reached = now.survey().plus(new AgentList(hosts.seed().folder()).survey(hosts)).hosts();
-    VolumeList list = VolumeList.of(hosts.seed(), hosts.seed().spec().orElseThrow().members(), reached, claim, view);
+    List<ReachedHost> reached =
+        now.survey().plus(new AgentList(hosts.seed().folder()).survey(hosts)).hosts();
+    VolumeList list =
+        VolumeList.of(
+            hosts.seed(), hosts.seed().spec().orElseThrow().members(), reached, claim, view);
     view.end();
-    String none = "The stores that answer have no copy" + claim.map(SafeText::text).map(" of "::concat).orElse("") + ".";
+    String none =
+        "The stores that answer have no copy"
+            + claim.map(SafeText::text).map(" of "::concat).orElse("")
+            + ".";
     view.say(list.table().isEmpty() ? none : list.table().stripTrailing());
     list.failures().forEach(failure -> view.say("warning: " + failure));
     return Optional.of(now.withExit(list.failures().isEmpty() ? ExitCode.OK : ExitCode.FAILED));

@@ -79,8 +79,7 @@ record RestoreVolume(
             .toList();
     if (volume.node().isEmpty() && found.size() != 1) {
       throw new BadInput(
-          "--restore-volume %s: K3s does not say which node has this volume"
-              .formatted(volume.claim()),
+          "%s: K3s does not say which node has this volume".formatted(volume.claim()),
           "run this on that node: /usr/local/lib/etcd-bootstrap/k3s-volumes restore "
               + ShellWord.of(volume.folder()));
     }
@@ -94,8 +93,7 @@ record RestoreVolume(
         .orElseThrow(
             () ->
                 new BadInput(
-                    "--restore-volume %s: K3s has no such volume on a Pi"
-                        .formatted(SafeText.text(claim)),
+                    "%s: K3s has no such volume on a Pi".formatted(SafeText.text(claim)),
                     "name one of these: "
                         + volumes.stream()
                             .map(LocalVolume::claim)

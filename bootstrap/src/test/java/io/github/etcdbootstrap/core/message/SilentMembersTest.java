@@ -36,7 +36,7 @@ class SilentMembersTest {
             """);
     assertThat(new SilentMembers(List.of("a", "b"), 3).remedies(UP, NONE))
         .contains("  etcd-bootstrap card a\n  etcd-bootstrap card b\n")
-        .endsWith("  etcd-bootstrap up --seed s --restore");
+        .endsWith("  etcd-bootstrap cluster restore --seed s");
   }
 
   @Test

@@ -18,9 +18,9 @@ class UpdateReminderTest {
   void namesWhatIsToBeDone() {
     assertThat(words("2026-12-01 current")).isEmpty();
     assertThat(words("2026-11-30 current"))
-        .isEqualTo("Alpine has had no updates on pi since 2026-11-30. To get them: up --update\n");
+        .isEqualTo("Alpine has had no updates on pi since 2026-11-30. To get them: host update\n");
     assertThat(words("2026-12-30 outdated"))
-        .isEqualTo("pi runs older programs than are installed. To restart it: up --update\n");
+        .isEqualTo("pi runs older programs than are installed. To restart it: host update\n");
     assertThat(words("2026-12-30 updating 3.23"))
         .isEqualTo("An update or restart was interrupted on pi. To finish it: up\n");
     assertThat(words("2026-12-30 awaiting-card"))

@@ -201,7 +201,7 @@ class ReadOnlyCommandsTest extends ReadOnlyCommandFixture {
     sessions.world.cluster.keys.put("/etcd-bootstrap/disk/x-k3s-m-9", "it has left the cluster");
 
     assertThat(sessions.run("status").err())
-        .contains("warning: " + warning + "\n", " up --replace x-k3s-m-2\n")
+        .contains("warning: " + warning + "\n", " host replace-card x-k3s-m-2\n")
         .doesNotContain("x-k3s-m-9");
     assertThat(sessions.run("status", "--json").out())
         .contains("\"wornDisks\": {\n    \"x-k3s-m-2\": \"" + warning + "\"\n  }");

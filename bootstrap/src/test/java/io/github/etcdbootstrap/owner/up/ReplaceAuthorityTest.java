@@ -141,7 +141,7 @@ class ReplaceAuthorityTest {
     OwnersFolder.at(top.resolve("seed").toString())
         .add("k3s-token", Content.of("secret"), Folder.Access.OWNER_ALONE);
     changeAuthority(false);
-    assertThat(view.said).last().asString().endsWith("etcd-bootstrap up --seed /x --stolen");
+    assertThat(view.said).last().asString().endsWith("etcd-bootstrap cluster lock-out --seed /x");
   }
 
   /** The new member would be cut off without a certificate of the new authority. */

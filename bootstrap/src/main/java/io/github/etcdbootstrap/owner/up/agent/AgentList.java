@@ -1,7 +1,5 @@
 package io.github.etcdbootstrap.owner.up.agent;
 
-import io.github.etcdbootstrap.owner.up.host.HostSurvey;
-import io.github.etcdbootstrap.owner.up.seed.UpHosts;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.IpAddress;
 import io.github.etcdbootstrap.core.model.Member;
@@ -13,7 +11,9 @@ import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Parse;
 import io.github.etcdbootstrap.core.text.YamlFields;
 import io.github.etcdbootstrap.core.text.YamlReader;
+import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.seed.UpHosts;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import java.util.List;
 import java.util.Map;
@@ -106,7 +106,7 @@ public record AgentList(Folder seed) {
   }
 
   /** Adds an agent. Its earlier login is replaced, and so is an earlier name of its host. */
-public void add(String name, Destination login) {
+  public void add(String name, Destination login) {
     Map<String, Destination> agents = without((n, l) -> isName(n, name) || l.equals(login));
     agents.put(name, login);
     write(agents);

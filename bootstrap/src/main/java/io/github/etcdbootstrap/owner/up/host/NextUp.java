@@ -1,5 +1,6 @@
 package io.github.etcdbootstrap.owner.up.host;
 
+import io.github.etcdbootstrap.core.message.JobSpelling;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -25,7 +26,7 @@ public record NextUp(String seed, String unfinished) {
 
   /** Returns the command with further options or hosts. */
   public String with(String options) {
-    return "etcd-bootstrap " + JobSpelling.command(seed, " " + options);
+    return JobSpelling.of(this + " " + options);
   }
 
   /**
@@ -34,6 +35,7 @@ public record NextUp(String seed, String unfinished) {
    * @param hosts those that are not in the inventory yet
    */
   public String again(Stream<Destination> hosts) {
-    return "etcd-bootstrap " + JobSpelling.command(seed, unfinished + hosts.map(host -> " " + host).collect(Collectors.joining()));
+    return JobSpelling.of(
+        this + unfinished + hosts.map(host -> " " + host).collect(Collectors.joining()));
   }
 }

@@ -15,7 +15,6 @@ import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.seed.UpCheck;
 import io.github.etcdbootstrap.owner.up.seed.UpHosts;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
-import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import io.github.etcdbootstrap.owner.up.ssh.HostTasks;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.Plan;

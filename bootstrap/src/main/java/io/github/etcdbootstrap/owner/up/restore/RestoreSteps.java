@@ -101,7 +101,7 @@ record RestoreSteps(SeedSnapshots here, ClusterSpec spec, Progress view, Instant
           .run(OutputListener.NONE, "snapshot", "check", DATABASE.value())
           .requireSuccess(
               "etcd cannot read the backup, so nothing was changed",
-              "choose another file: etcd-bootstrap up --restore FILE");
+              "choose another file: etcd-bootstrap cluster restore FILE");
     }
   }
 

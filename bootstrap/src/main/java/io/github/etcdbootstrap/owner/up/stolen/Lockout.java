@@ -50,7 +50,7 @@ public final class Lockout {
         .ifPresent(
             other -> {
               throw new BadInput(
-                  "--stolen takes one Pi at a time",
+                  "a lockout takes one Pi at a time",
                   "run it for %s first, and then for %s"
                       .formatted(SafeText.text(stolen), other.host()));
             });

@@ -114,7 +114,7 @@ record Theft(
         .replace(
             FILE,
             Content.of(
-                "# What `etcd-bootstrap up --stolen` is locking out; the next `up` continues.\n"
+                "# What `etcd-bootstrap cluster lock-out` is locking out; the next `up` continues.\n"
                     + ("ssh: %s\nmember: %s\naddress: %s\nnode: %s\n"
                             + "k3s-keys: %s\nk3s-authority: %s\nk3s: %s\n")
                         .formatted(

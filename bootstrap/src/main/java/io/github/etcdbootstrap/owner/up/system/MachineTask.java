@@ -90,7 +90,7 @@ record MachineTask(
   static void requireCurrentRelease(List<Machine> machines, SystemRequest request) {
     if (machines.stream().allMatch(machine -> isAhead(machine, request))) {
       throw new BadInput(
-          "--update %s: all machines run a later release of Alpine"
+          "all machines run a later release of Alpine than %s"
               .formatted(request.release().orElseThrow()),
           "leave the release out, or pass the next one");
     }

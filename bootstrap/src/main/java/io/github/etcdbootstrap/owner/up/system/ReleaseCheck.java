@@ -34,7 +34,7 @@ record ReleaseCheck(
             host.problem(
                 "it runs Alpine %s, which can only be updated to %s"
                     .formatted(current, current.next()),
-                "take one release after the other: --update " + current.next()));
+                "take one release after the other: host update " + current.next()));
   }
 
   /** Returns the problem if apk would install another release, or packages of another one. */
@@ -65,7 +65,7 @@ record ReleaseCheck(
     }
     return problem(
         "this update leads to Alpine %s, not to %s".formatted(installed, wanted),
-        (installed.equals(current.next()) ? "pass --update %s, or ".formatted(installed) : "")
+        (installed.equals(current.next()) ? "run `host update %s`, or ".formatted(installed) : "")
             + pin.formatted(current));
   }
 

@@ -258,7 +258,7 @@ public record LostVolumes(
 
   private void offer(LocalVolume volume, VolumeCopy copy, String what) {
     view.say(
-        "%1$s %2$s. To restore that, run `up` with: --restore-volume %1$s --from %3$s"
+        "%1$s %2$s. To restore that: etcd-bootstrap volume restore %1$s --from %3$s"
             .formatted(volume.claim(), what, copy.day()));
   }
 

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests what `up --remove` does on the hosts, when it refuses, and how it continues. */
+/** Tests what `cluster destroy` does on the hosts, when it refuses, and how it continues. */
 class RemovalTest {
   private static final String INVENTORY =
       """

@@ -244,7 +244,7 @@ class RestoreStepsTest {
     assertThat(view.said)
         .contains(
             "Nothing was restored: k3s-edge runs as before. To restore it after all: etcd-bootstrap"
-                + " up --restore x.db");
+                + " cluster restore x.db");
     assertThat(pending()).isEmpty();
   }
 

@@ -116,7 +116,7 @@ class RestoreTest {
     assertThat(isConfirmed(survey(1), YESTERDAY, true, false)).isFalse();
     assertThat(String.join("\n", said()))
         .contains("x-k3s-m-2, x-k3s-m-3 cannot be reached")
-        .endsWith("etcd-bootstrap up --restore x.db --gone x-k3s-m-2 --gone x-k3s-m-3 --yes");
+        .endsWith("etcd-bootstrap cluster restore x.db --gone x-k3s-m-2 --gone x-k3s-m-3 --yes");
     gone.addAll(List.of("x-k3s-m-2", "x-k3s-m-3"));
     assertThat(isConfirmed(survey(1), YESTERDAY, true, false)).isTrue();
     assertThat(isConfirmed(survey(3), YESTERDAY, true, false))
@@ -226,7 +226,7 @@ class RestoreTest {
         .isEqualTo("x-k3s-m-3 does not answer, and may have newer data (is off)");
     assertThat(said.get(2))
         .contains("--yes is not enough while x-k3s-m-3 may have newer data")
-        .contains("gone for good: etcd-bootstrap up --restore --gone x-k3s-m-3 --yes\n");
+        .contains("gone for good: etcd-bootstrap cluster restore --gone x-k3s-m-3 --yes\n");
     assertThat(pending()).isEmpty();
 
     assertThat(confirmed(NEWEST, survey(2), true)).as("the owner says no").isEmpty();
@@ -271,7 +271,7 @@ class RestoreTest {
         .singleElement()
         .asString()
         .startsWith("Nothing was restored: k3s-edge runs")
-        .endsWith("To restore it after all: etcd-bootstrap up --restore x.db");
+        .endsWith("To restore it after all: etcd-bootstrap cluster restore x.db");
   }
 
   @Test
@@ -390,7 +390,7 @@ class RestoreTest {
     assertThat(confirmed(Optional.of("k.db"), survey(3), false)).isEmpty();
     assertThat(said().get(0))
         .startsWith("refused: k.db was written by etcd 3.6, which etcd 3.5.2 cannot read")
-        .containsPattern("do: .*: etcd-bootstrap up --etcd 3\\.6\\.\\d+ --restore k\\.db");
+        .containsPattern("do: .*: etcd-bootstrap cluster restore k\\.db --etcd 3\\.6\\.\\d+");
   }
 
   /** There is no cluster.yml yet in which the owner could set the quota. */
@@ -429,7 +429,7 @@ class RestoreTest {
     assertThat(out.forNewCards(survey(3)).orElseThrow().commands())
         .singleElement()
         .asString()
-        .matches("restore the state of 2\\d .*, 9 hours ago: etcd-bootstrap up --restore");
+        .matches("restore the state of 2\\d .*, 9 hours ago: etcd-bootstrap cluster restore");
     hosts.get(0).look.add(DATA);
     assertThat(out.forNewCards(survey(3))).isEmpty();
   }

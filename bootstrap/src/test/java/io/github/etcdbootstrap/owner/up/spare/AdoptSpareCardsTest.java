@@ -222,7 +222,7 @@ class AdoptSpareCardsTest {
         .says.put("leases", "{\"value\":\"%s\"}".formatted(lease));
   }
 
-  /** `up --stolen` removes it from the cluster. */
+  /** `cluster lock-out` removes it from the cluster. */
   @Test
   void replacesNoStolenPi() {
     spare(1, "02:00:99");

@@ -221,7 +221,7 @@ class LockoutTest {
         .noneMatch(said -> said.contains("Which of them were stolen?"))
         .last()
         .asString()
-        .contains("no ssh key was removed", "etcd-bootstrap up --stolen");
+        .contains("no ssh key was removed", "etcd-bootstrap cluster lock-out");
   }
 
   /** Interrupts the run at each call to a host in turn. A run without options continues. */
@@ -304,7 +304,7 @@ class LockoutTest {
   @Test
   void refusesWithoutAMajorityUntilTheClusterIsRestored() {
     assertThat(up(Optional.of("x-k3s-m-3"), 1)).isEqualTo(ExitCode.REFUSED);
-    assertThat(view.said).last().asString().contains("only 1 of 3", "up --restore");
+    assertThat(view.said).last().asString().contains("only 1 of 3", "cluster restore");
 
     String alone = "1, started, x-k3s-m-1, https://192.168.7.11:2380, , false\n";
     hosts.get(0).says.put("members", alone);

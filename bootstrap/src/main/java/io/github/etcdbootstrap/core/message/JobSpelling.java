@@ -1,12 +1,13 @@
-package io.github.etcdbootstrap.owner.up.host;
+package io.github.etcdbootstrap.core.message;
 
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+
 /**
  * The command for each job that is also an option of `up`. Messages print the command, unless the
  * line has options that only `up` takes.
  */
-enum JobSpelling {
+public enum JobSpelling {
   SHUTDOWN("host shutdown", "--reboot (VALUE) --off", ""),
   REBOOT("host reboot", "--reboot(?: (VALUE))?", ""),
   UPDATE("host update", "--update(?: (VALUE))?", ""),
@@ -23,6 +24,9 @@ enum JobSpelling {
 
   private static final String CA = "--(?:ca-dir|validity|passphrase-file) VALUE|--passphrase";
 
+  private static final Pattern UP =
+      Pattern.compile("((?:etcd-bootstrap )?)up((?: --seed %s)?)(.*)".formatted(VALUE));
+
   private final String command;
   private final Pattern line;
 
@@ -33,15 +37,17 @@ enum JobSpelling {
   JobSpelling(String command, String option, String others) {
     String rest = "((?: (?:--yes|--plan|--wait VALUE%s))*)".formatted(others);
     this.command = command;
-    this.line = Pattern.compile((rest + " " + option + rest).replace("CA", CA).replace("VALUE", VALUE));
+    this.line =
+        Pattern.compile((rest + " " + option + rest).replace("CA", CA).replace("VALUE", VALUE));
   }
 
-  /**
-   * Returns the command that does the same as `up` with these options.
-   *
-   * @param seed the option for the seed, and the other options, each with a space before it
-   */
-  static String command(String seed, String options) {
+  /** Returns the command that does the same as this line of `up`. */
+  public static String of(String line) {
+    Matcher up = UP.matcher(line);
+    return up.matches() ? up.group(1) + command(up.group(2), up.group(3)) : line;
+  }
+
+  private static String command(String seed, String options) {
     for (JobSpelling job : values()) {
       Matcher found = job.line.matcher(options);
       if (found.matches()) {
