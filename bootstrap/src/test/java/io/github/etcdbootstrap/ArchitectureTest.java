@@ -123,16 +123,16 @@ class ArchitectureTest {
 
   @ArchTest
   static final ArchRule volumesDependencies =
-      knowsOnlyOf(UP, UP + ".volumes", UP_SEED, UP_HOST, SSH);
+      knowsOnlyOf(UP, UP + ".volumes", UP_STEP, UP_SEED, UP_HOST, SSH);
 
   /** A new card gets its volumes back before K3s starts there. */
   @ArchTest
   static final ArchRule upK3sDependencies =
-      knowsOnlyOf(UP, UP + ".k3s", UP + ".volumes", UP_SEED, UP_HOST, SSH);
+      knowsOnlyOf(UP, UP + ".k3s", UP + ".volumes", UP_STEP, UP_SEED, UP_HOST, SSH);
 
   @ArchTest
   static final ArchRule alpineDependencies =
-      knowsOnlyOf(UP, UP + ".alpine", GATE, UP_SEED, UP_HOST, SSH);
+      knowsOnlyOf(UP, UP + ".alpine", GATE, UP_STEP, UP_SEED, UP_HOST, SSH);
 
   @ArchTest
   static final ArchRule reportDependencies = knowsOnlyOf(UP, UP + ".report", UP_HOST, SSH);

@@ -7,7 +7,7 @@ import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.owner.card.CardHost;
 import io.github.etcdbootstrap.owner.card.ListedHost;
-import io.github.etcdbootstrap.owner.up.agent.AgentList;
+import io.github.etcdbootstrap.owner.up.seed.AgentList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -1,9 +1,9 @@
 package io.github.etcdbootstrap.owner.command;
 
-import io.github.etcdbootstrap.owner.up.CopyVolumesNow;
-import io.github.etcdbootstrap.owner.up.ListVolumeCopies;
-import io.github.etcdbootstrap.owner.up.seed.UpHosts;
 import io.github.etcdbootstrap.owner.up.step.Step;
+import io.github.etcdbootstrap.owner.up.step.UpHosts;
+import io.github.etcdbootstrap.owner.up.volumes.CopyVolumesNow;
+import io.github.etcdbootstrap.owner.up.volumes.ListVolumeCopies;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;

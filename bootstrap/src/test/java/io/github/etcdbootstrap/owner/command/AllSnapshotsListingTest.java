@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonParser;
 import io.github.etcdbootstrap.core.text.Problem;
-import io.github.etcdbootstrap.owner.up.AllSnapshots;
-import io.github.etcdbootstrap.owner.up.AllSnapshots.StoredSnapshot;
+import io.github.etcdbootstrap.owner.up.etcd.AllSnapshots;
+import io.github.etcdbootstrap.owner.up.etcd.AllSnapshots.StoredSnapshot;
 import io.github.etcdbootstrap.owner.up.host.HostSnapshot;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;

@@ -50,7 +50,7 @@ public final class FakeRemote implements RemoteHost {
   private final String name;
   public final List<String> look = new ArrayList<>();
   public final Map<String, Integer> exits = new HashMap<>();
-  Optional<String> failure = Optional.empty();
+  public Optional<String> failure = Optional.empty();
 
   /** Runs before each command, and may interrupt it. */
   public Runnable before = () -> {};

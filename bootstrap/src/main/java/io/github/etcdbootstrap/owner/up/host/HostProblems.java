@@ -8,7 +8,6 @@ import io.github.etcdbootstrap.core.port.Host;
 import io.github.etcdbootstrap.core.port.PortConflicts;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.core.text.SafeText;
-import io.github.etcdbootstrap.owner.up.alpine.Installation;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -36,7 +35,7 @@ public record HostProblems(ReachedHost host, HostReport report) {
     return new HostProblems(host, host.report());
   }
 
-  /** Reports a system that runs from memory. {@link Installation} can install it on the card. */
+  /** Reports a system that runs from memory. `up` can install it on the card. */
   public Optional<Problem> memoryProblem() {
     return report.isInMemory()
         ? Optional.of(

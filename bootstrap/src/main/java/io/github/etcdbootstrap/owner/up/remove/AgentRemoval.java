@@ -1,11 +1,11 @@
 package io.github.etcdbootstrap.owner.up.remove;
 
-import io.github.etcdbootstrap.owner.up.agent.AgentList;
 import io.github.etcdbootstrap.owner.up.gate.MemberGate;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
-import io.github.etcdbootstrap.owner.up.seed.UpHosts;
+import io.github.etcdbootstrap.owner.up.seed.AgentList;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
+import io.github.etcdbootstrap.owner.up.step.UpHosts;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -6,19 +6,19 @@ import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.MessageText;
 import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.text.BadInput;
-import io.github.etcdbootstrap.owner.up.agent.AgentList;
 import io.github.etcdbootstrap.owner.up.gate.ErasePermit;
 import io.github.etcdbootstrap.owner.up.gate.MemberGate;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.seed.AgentList;
 import io.github.etcdbootstrap.owner.up.seed.UpCheck;
-import io.github.etcdbootstrap.owner.up.seed.UpHosts;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
 import io.github.etcdbootstrap.owner.up.ssh.HostTasks;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.Plan;
 import io.github.etcdbootstrap.owner.up.step.Step;
+import io.github.etcdbootstrap.owner.up.step.UpHosts;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -33,7 +33,7 @@ import java.util.stream.Stream;
 public record RemoveCluster(UpHosts hosts, Clock clock) implements Step {
   @Override
   public Plan plan(Fleet now) {
-    HostSurvey ofAgents = agents();
+    HostSurvey ofAgents = hosts.surveyAgents();
     HostSurvey survey = checked(now.survey(), ofAgents);
     if (!survey.missing().isEmpty()) {
       List<String> lines = missing(survey).toList();
@@ -45,11 +45,7 @@ public record RemoveCluster(UpHosts hosts, Clock clock) implements Step {
 
   @Override
   public Optional<Fleet> run(Fleet now) {
-    return Optional.of(now).filter(any -> remove(now.survey(), agents()));
-  }
-
-  private HostSurvey agents() {
-    return list().survey(hosts);
+    return Optional.of(now).filter(any -> remove(now.survey(), hosts.surveyAgents()));
   }
 
   private AgentList list() {

@@ -69,7 +69,7 @@ public final class Inventory {
     return MemberIdentity.likeliest(spec, host.identity()).isEmpty();
   }
 
-  static boolean isMember(ClusterSpec spec, ReachedHost host, Member member) {
+  public static boolean isMember(ClusterSpec spec, ReachedHost host, Member member) {
     return MemberIdentity.likeliest(spec, host.identity()).filter(member::equals).isPresent();
   }
 

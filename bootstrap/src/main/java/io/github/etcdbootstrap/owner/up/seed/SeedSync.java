@@ -168,7 +168,7 @@ public record SeedSync(OwnersFolder folder) {
     }
 
     /** Returns the merged inventory; empty if neither this machine nor a host has one. */
-    Optional<ClusterSpec> spec() {
+    public Optional<ClusterSpec> spec() {
       return merged.isWhole() ? Optional.of(merged.spec()) : Optional.empty();
     }
 

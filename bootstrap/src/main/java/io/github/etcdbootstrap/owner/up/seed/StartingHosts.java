@@ -15,7 +15,7 @@ import java.util.function.BiFunction;
  *
  * @param patience how long to wait for all of them
  */
-record StartingHosts(UpSeed seed, Duration patience, Clock clock, Progress view) {
+public record StartingHosts(UpSeed seed, Duration patience, Clock clock, Progress view) {
   /** A Pi answers within this time after it was switched on. */
   private static final Duration USUAL_START = Duration.ofSeconds(30);
 
@@ -26,7 +26,7 @@ record StartingHosts(UpSeed seed, Duration patience, Clock clock, Progress view)
    *
    * @param again connects to the missing hosts again, and shows a text in the meantime
    */
-  HostSurvey await(HostSurvey first, BiFunction<HostSurvey, String, HostSurvey> again) {
+  public HostSurvey await(HostSurvey first, BiFunction<HostSurvey, String, HostSurvey> again) {
     if (patience.isZero() || !isWorthWaiting(first)) {
       return first;
     }

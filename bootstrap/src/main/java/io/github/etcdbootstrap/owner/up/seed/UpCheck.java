@@ -37,7 +37,7 @@ public record UpCheck(HostSurvey survey, Optional<Content> inventory, List<Reach
    * @param now the time by this machine's clock
    * @throws BadInput naming every problem on any host
    */
-  static UpCheck of(HostSurvey survey, UpSeed seed, UpLine line, Instant now) {
+  public static UpCheck of(HostSurvey survey, UpSeed seed, UpLine line, Instant now) {
     InputProblems wrongs = new InputProblems();
     List<ReachedHost> hosts = survey.hosts();
     hosts.forEach(host -> HostProblems.of(host).clockProblem(now).ifPresent(wrongs::add));

@@ -1,11 +1,11 @@
 package io.github.etcdbootstrap.owner.up.spare;
 
 import io.github.etcdbootstrap.core.model.Member;
+import io.github.etcdbootstrap.owner.up.host.K3sNodes;
 import io.github.etcdbootstrap.owner.up.host.NextUp;
 import io.github.etcdbootstrap.owner.up.host.PastTime;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
-import io.github.etcdbootstrap.owner.up.k3s.K3sNodes;
 import io.github.etcdbootstrap.owner.up.seed.MacAddresses;
 import java.time.Duration;
 import java.time.Instant;

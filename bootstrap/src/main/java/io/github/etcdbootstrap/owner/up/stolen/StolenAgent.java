@@ -1,11 +1,11 @@
 package io.github.etcdbootstrap.owner.up.stolen;
 
 import io.github.etcdbootstrap.core.port.Refusal;
-import io.github.etcdbootstrap.owner.up.agent.AgentList;
+import io.github.etcdbootstrap.owner.up.host.K3sNodes;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
-import io.github.etcdbootstrap.owner.up.k3s.K3sNodes;
-import io.github.etcdbootstrap.owner.up.seed.UpHosts;
+import io.github.etcdbootstrap.owner.up.seed.AgentList;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
+import io.github.etcdbootstrap.owner.up.step.UpHosts;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -7,7 +7,7 @@ import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.owner.up.gate.MemberGate;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
-import io.github.etcdbootstrap.owner.up.seed.UpHosts;
+import io.github.etcdbootstrap.owner.up.step.UpHosts;
 import io.github.etcdbootstrap.owner.up.system.NodePods.Pod;
 import io.github.etcdbootstrap.owner.up.system.SystemRequest.Work;
 import java.util.ArrayList;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.etcdbootstrap.core.k3s.InstallLine;
 import io.github.etcdbootstrap.core.k3s.K3sNode;
+import io.github.etcdbootstrap.owner.up.host.K3sNodes;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

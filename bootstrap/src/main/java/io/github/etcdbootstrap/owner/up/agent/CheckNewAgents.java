@@ -1,0 +1,38 @@
+package io.github.etcdbootstrap.owner.up.agent;
+
+import io.github.etcdbootstrap.owner.up.host.HostSurvey;
+import io.github.etcdbootstrap.owner.up.ssh.Destination;
+import io.github.etcdbootstrap.owner.up.step.Fleet;
+import io.github.etcdbootstrap.owner.up.step.Plan;
+import io.github.etcdbootstrap.owner.up.step.Step;
+import io.github.etcdbootstrap.owner.up.step.UpHosts;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Refuses members that were named as K3s agents.
+ *
+ * @param typed the hosts that become agents
+ */
+public record CheckNewAgents(UpHosts hosts, List<Destination> typed) implements Step {
+  @Override
+  public Plan plan(Fleet now) {
+    checked(now);
+    return Plan.nothing(now);
+  }
+
+  @Override
+  public Optional<Fleet> run(Fleet now) {
+    new AgentAdmission(hosts).saveLogins(checked(now));
+    return Optional.of(now);
+  }
+
+  private HostSurvey checked(Fleet now) {
+    if (typed.isEmpty()) {
+      return new HostSurvey(List.of(), List.of());
+    }
+    HostSurvey agents = HostSurvey.of(hosts.ssh(), typed, hosts.terminal(), hosts.view());
+    new AgentAdmission(hosts).check(agents, now.survey());
+    return agents;
+  }
+}

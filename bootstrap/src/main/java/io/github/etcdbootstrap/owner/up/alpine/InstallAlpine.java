@@ -1,0 +1,19 @@
+package io.github.etcdbootstrap.owner.up.alpine;
+
+import io.github.etcdbootstrap.owner.up.step.Fleet;
+import io.github.etcdbootstrap.owner.up.step.Plan;
+import io.github.etcdbootstrap.owner.up.step.Step;
+import java.util.Optional;
+
+/** Installs Alpine on hosts whose system runs in memory, and erases their cards for it. */
+public record InstallAlpine(Installation alpine) implements Step {
+  @Override
+  public Plan plan(Fleet now) {
+    return Plan.changes(alpine.plan(now.survey()), now);
+  }
+
+  @Override
+  public Optional<Fleet> run(Fleet now) {
+    return Optional.of(now.with(alpine.on(now.survey())));
+  }
+}

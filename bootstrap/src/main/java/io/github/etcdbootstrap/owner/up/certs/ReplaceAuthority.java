@@ -1,0 +1,127 @@
+package io.github.etcdbootstrap.owner.up.certs;
+
+import io.github.etcdbootstrap.core.model.ClusterSpec;
+import io.github.etcdbootstrap.core.port.Cluster.ListedMember;
+import io.github.etcdbootstrap.core.port.Seed;
+import io.github.etcdbootstrap.core.seed.NextAuthority.State;
+import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.owner.up.host.HostSurvey;
+import io.github.etcdbootstrap.owner.up.host.ListedMembers;
+import io.github.etcdbootstrap.owner.up.host.NextUp;
+import io.github.etcdbootstrap.owner.up.host.Progress;
+import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.k3s.K3sTrust;
+import io.github.etcdbootstrap.owner.up.restore.RestoreDecision;
+import io.github.etcdbootstrap.owner.up.seed.TrustUpdate;
+import io.github.etcdbootstrap.owner.up.seed.UpSeed;
+import io.github.etcdbootstrap.owner.up.ssh.HostTasks;
+import io.github.etcdbootstrap.owner.up.step.Fleet;
+import io.github.etcdbootstrap.owner.up.step.Plan;
+import io.github.etcdbootstrap.owner.up.step.Step;
+import io.github.etcdbootstrap.owner.up.stolen.Lockout;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Moves a cluster to another certificate authority, in one pass of `up` for each state of its seed.
+ * A state begins only when every member uses the certificates of the one before.
+ *
+ * @param restore while it is wanted, the authority stays as it is
+ * @param yes whether K3s may be restarted without a question
+ */
+public record ReplaceAuthority(
+    UpSeed seed, Progress view, NextUp nextUp, RestoreDecision restore, boolean yes)
+    implements Step {
+  private static final String ALSO_STOLEN =
+      "If somebody has the old keys, they may also have the token and kubeconfig of K3s, which give"
+          + " full access to it. To replace these too: ";
+
+  /** A member that joins in these states has only a certificate of the old authority. */
+  private static final Set<State> BOTH = EnumSet.of(State.TRUSTED, State.IN_USE);
+
+  @Override
+  public Plan plan(Fleet now) {
+    return Plan.changes(state().map(State::nextStep).stream().toList(), now);
+  }
+
+  @Override
+  public Optional<Fleet> run(Fleet now) {
+    boolean isRestoring = restore.isWanted(now.hosts());
+    if (!isRestoring && state().filter(BOTH::contains).isPresent()) {
+      seed.maker().makeNext();
+    }
+    boolean goesOn = isRestoring || state().isEmpty() || goesOn(state().get(), now);
+    return Optional.of(
+        now.withNext(now.next().or(() -> state().filter(any -> goesOn).map(State::nextStep))));
+  }
+
+  private Optional<State> state() {
+    return seed.maker().next().state();
+  }
+
+  /**
+   * Goes on to the next state if all members are ready for it. The first pass may fix what is
+   * missing; after that, it stops the change.
+   *
+   * @return false if another pass would not get further
+   */
+  private boolean goesOn(State state, Fleet now) {
+    ClusterSpec spec = seed.spec().orElseThrow();
+    List<Problem> missing = membershipProblems(spec, now.survey());
+    List<TrustUpdate> members =
+        missing.isEmpty() ? HostTasks.map(now.hosts(), TrustUpdate::of) : List.of();
+    members.forEach(host -> host.problem(seed).ifPresent(missing::add));
+    if (!missing.isEmpty()) {
+      missing.stream().filter(any -> !now.isFirstPass()).forEach(view::say);
+      return now.isFirstPass();
+    } else if (state == State.TRUSTED && !trust().isReady(spec, members)) {
+      return false;
+    } else {
+      seed.maker().next().advance();
+      view.say(state.nextStep());
+      if (state == State.ONLY_TRUSTED
+          && !Lockout.isRunning(seed)
+          && Stream.of(Seed.K3S_TOKEN, Seed.KUBECONFIG)
+              .anyMatch(file -> seed.folder().read(file).isPresent())) {
+        view.say(ALSO_STOLEN + nextUp.with("--stolen"));
+      }
+      return true;
+    }
+  }
+
+  /** An owner who locks out a thief has agreed to all restarts of K3s. */
+  private K3sTrust trust() {
+    boolean isLockout = Lockout.isRunning(seed);
+    return new K3sTrust(seed, view, nextUp, yes || isLockout, isLockout);
+  }
+
+  /** A member that misses a step would trust no other member when it is back. */
+  private List<Problem> membershipProblems(ClusterSpec spec, HostSurvey survey) {
+    List<Problem> problems = new ArrayList<>();
+    survey.missing().forEach(missing -> problems.add(missing.problem()));
+    Optional<ListedMembers> members = survey.hosts().stream().findFirst().map(ReachedHost::members);
+    if (members.isPresent() && !members.get().areKnown()) {
+      problems.add(
+          new Problem(
+              "etcd does not list its members, so its CA stays as it is",
+              "check that a majority of the members is on, then run: " + nextUp));
+    }
+    members.stream()
+        .flatMap(listed -> listed.all().stream())
+        .filter(m -> spec.members().stream().noneMatch(known -> ListedMembers.isSame(m, known)))
+        .forEach(listed -> problems.add(unknown(listed)));
+    return problems;
+  }
+
+  private Problem unknown(ListedMember member) {
+    return new Problem(
+        "the cluster has a member that is not in %s: %s, %s"
+            .formatted(seed.inventoryFile(), member.name(), String.join(", ", member.peerUrls())),
+        "add it there, or remove it from the cluster. On any host: etcdctl member remove "
+            + member.id());
+  }
+}

@@ -1,0 +1,182 @@
+package io.github.etcdbootstrap.owner.up.etcd;
+
+import com.google.gson.JsonObject;
+import io.github.etcdbootstrap.core.host.Commands;
+import io.github.etcdbootstrap.core.model.EtcdVersion;
+import io.github.etcdbootstrap.core.port.Clock;
+import io.github.etcdbootstrap.core.port.Cluster.ListedMember;
+import io.github.etcdbootstrap.core.port.Deadline;
+import io.github.etcdbootstrap.core.port.HostFailure;
+import io.github.etcdbootstrap.core.port.Refusal;
+import io.github.etcdbootstrap.core.text.Json;
+import io.github.etcdbootstrap.owner.up.host.HostSurvey;
+import io.github.etcdbootstrap.owner.up.host.ListedMembers;
+import io.github.etcdbootstrap.owner.up.host.NextUp;
+import io.github.etcdbootstrap.owner.up.host.Progress;
+import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.seed.UpgradePath;
+import io.github.etcdbootstrap.owner.up.ssh.NoAnswer;
+import io.github.etcdbootstrap.owner.up.step.Fleet;
+import io.github.etcdbootstrap.owner.up.step.Plan;
+import io.github.etcdbootstrap.owner.up.step.Step;
+import io.github.etcdbootstrap.owner.up.step.UpHosts;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Prepares the cluster for another minor version of etcd, which the later steps install. It changes
+ * one minor version in each pass of `up`. The versions that its members run tell the next one, so
+ * an interrupted upgrade continues where it stopped.
+ */
+public record ChangeEtcdVersion(UpHosts hosts, Clock clock) implements Step {
+  private static final Duration PAUSE = Duration.ofSeconds(2);
+  private static final Duration CONVERSION_TIMEOUT = Duration.ofMinutes(2);
+
+  @Override
+  public Plan plan(Fleet now) {
+    UpgradePath path = path(now);
+    if (path.steps().isEmpty()) {
+      return Plan.nothing(now);
+    }
+    return refusal(path, now.survey())
+        .map(Plan::refused)
+        .orElseGet(() -> Plan.changes(List.of(path.description()), after(path, now)));
+  }
+
+  @Override
+  public Optional<Fleet> run(Fleet now) {
+    UpgradePath path = path(now);
+    if (!path.isDowngrade()) {
+      cancelDowngrade(now.survey());
+    }
+    if (path.steps().isEmpty()) {
+      return Optional.of(after(path, now));
+    }
+    HostSurvey survey = now.survey().settled(clock);
+    Progress view = hosts.view();
+    Optional<Refusal> refusal = refusal(path, survey);
+    if (refusal.isPresent()) {
+      view.end();
+      view.say(refusal.get());
+      return Optional.empty();
+    }
+    view.say(path.description() + ", one host at a time");
+    Fleet after = after(path, now.with(survey));
+    if (after.isLastPass()) {
+      view.say(
+          "USB sticks and baked cards still have the old etcd: copy the seed and this program to a"
+              + " stick again, and bake such cards again");
+    }
+    if (path.isDowngradeOfAll()) {
+      convertData(survey.hosts().get(0), path.steps().get(0), path.running().size());
+    }
+    return Optional.of(after);
+  }
+
+  private UpgradePath path(Fleet now) {
+    return hosts.seed().etcd().path(now.hosts(), now.changes());
+  }
+
+  /**
+   * Returns the reason why the next step cannot begin. It is found before any host is changed. A
+   * downgrade is not refused while some members still run the old version, since the new one may
+   * not work.
+   */
+  private Optional<Refusal> refusal(UpgradePath path, HostSurvey survey) {
+    if (path.isDowngrade() && !path.isDowngradeOfAll()) {
+      return Optional.empty();
+    }
+    List<String> seen = new ArrayList<>();
+    survey.missing().forEach(missing -> seen.add(missing.problem().cause()));
+    survey.hosts().stream()
+        .filter(host -> !host.report().isHealthy())
+        .forEach(host -> seen.add(host.login() + ": its etcd is not healthy"));
+    ListedMembers members = ListedMembers.of(survey.hosts());
+    if (seen.isEmpty() && !members.areKnown()) {
+      seen.add("etcd does not list its members");
+    }
+    members.all().stream()
+        .filter(ListedMember::learner)
+        .forEach(listed -> seen.add("a member that is still joining: " + listed.label()));
+    NextUp next = hosts.line().next();
+    return seen.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            Refusal.stands(
+                path.description() + ": all members have to be healthy first. Nothing was changed",
+                seen,
+                "fix that first, with the current version: "
+                    + next.with("--etcd " + Collections.min(path.running())),
+                "then run the same command again"));
+  }
+
+  /** Leaves the first version to this pass, and the second one to the next. */
+  private Fleet after(UpgradePath path, Fleet now) {
+    return now.with(hosts.seed().etcd().changesFor(path, now.changes()))
+        .withNext(path.steps().stream().skip(1).findFirst().map(version -> "etcd " + version));
+  }
+
+  /**
+   * Cancels an unfinished downgrade, which would keep the cluster at the older version. If there is
+   * none, etcd says so and nothing changes.
+   */
+  private static void cancelDowngrade(HostSurvey survey) {
+    survey.hosts().stream()
+        .filter(host -> host.report().isAheadOfItsCluster())
+        .findFirst()
+        .ifPresent(host -> host.etcdctl("downgrade cancel"));
+  }
+
+  /**
+   * Makes all members write their data in the format of an older version, which only etcd itself
+   * can do.
+   *
+   * @throws HostFailure if a member keeps the newer format
+   */
+  private void convertData(ReachedHost host, EtcdVersion reader, int members) {
+    hosts.view().say("converting the data to the format of etcd %s".formatted(reader.series()));
+    String enable = "downgrade enable " + reader.series();
+    Deadline deadline = Deadline.in(clock, CONVERSION_TIMEOUT);
+    Commands.Outcome enabled = host.etcdctl(enable);
+    while (countReady(host, reader) < members) {
+      if (deadline.isOver()) {
+        throw new HostFailure(
+            "etcd does not convert its data to the format of %s: %s"
+                .formatted(reader.series(), enabled.reason()),
+            "stay with the version that runs, or restore a snapshot from before the upgrade, which"
+                + " `snapshot list` shows: "
+                + hosts.line().next().with("--etcd %s --restore FILE".formatted(reader)));
+      }
+      clock.sleep(PAUSE);
+      // After an upgrade or downgrade, etcd refuses another one for some seconds.
+      enabled = enabled.succeeded() ? enabled : host.etcdctl(enable);
+    }
+  }
+
+  /** Returns how many members are known to have converted their data. */
+  private static long countReady(ReachedHost host, EtcdVersion reader) {
+    try {
+      String answer = host.askEtcd("endpoint status --cluster --write-out=json", Optional::of);
+      return Json.read("the status of etcd", answer).getAsJsonArray().asList().stream()
+          .map(member -> member.getAsJsonObject().getAsJsonObject("Status"))
+          .filter(status -> isReady(status, reader))
+          .count();
+    } catch (NoAnswer e) {
+      // The caller asks again until its deadline.
+      return 0;
+    }
+  }
+
+  /** Without the second condition, a member that is being upgraded would count too. */
+  private static boolean isReady(JsonObject status, EtcdVersion reader) {
+    return status.has("storageVersion")
+        && EtcdVersion.read(status.get("storageVersion").getAsString())
+            .filter(reader::isOfSameMinor)
+            .isPresent()
+        && status.has("downgradeInfo")
+        && status.getAsJsonObject("downgradeInfo").has("enabled");
+  }
+}

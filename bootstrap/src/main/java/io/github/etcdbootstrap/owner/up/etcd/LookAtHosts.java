@@ -1,0 +1,23 @@
+package io.github.etcdbootstrap.owner.up.etcd;
+
+import io.github.etcdbootstrap.owner.up.step.Fleet;
+import io.github.etcdbootstrap.owner.up.step.Plan;
+import io.github.etcdbootstrap.owner.up.step.Step;
+import io.github.etcdbootstrap.owner.up.step.UpHosts;
+import java.util.Optional;
+
+/**
+ * Connects to the named hosts and to all members, waits for those that are starting, and asks each
+ * for its state.
+ */
+public record LookAtHosts(UpHosts hosts) implements Step {
+  @Override
+  public Plan plan(Fleet now) {
+    return Plan.nothing(now.with(hosts.look()));
+  }
+
+  @Override
+  public Optional<Fleet> run(Fleet now) {
+    return Optional.of(now.with(hosts.look()));
+  }
+}

@@ -1,0 +1,29 @@
+package io.github.etcdbootstrap.owner.up.etcd;
+
+import io.github.etcdbootstrap.core.port.Clock;
+import io.github.etcdbootstrap.owner.up.host.HostResult;
+import io.github.etcdbootstrap.owner.up.step.Fleet;
+import io.github.etcdbootstrap.owner.up.step.Plan;
+import io.github.etcdbootstrap.owner.up.step.Rollout;
+import io.github.etcdbootstrap.owner.up.step.Step;
+import io.github.etcdbootstrap.owner.up.step.UpHosts;
+import java.util.List;
+import java.util.Optional;
+
+/** Copies what later steps have changed in the seed, such as the list of agents, to the hosts. */
+public record ShareSeed(UpHosts hosts, Clock clock) implements Step {
+  /** The steps that change the seed say so. */
+  @Override
+  public Plan plan(Fleet now) {
+    return Plan.nothing(now);
+  }
+
+  @Override
+  public Optional<Fleet> run(Fleet now) {
+    if (hosts.seed().sync().recordRevision()) {
+      List<HostResult> healthy = now.results().stream().filter(HostResult::succeeded).toList();
+      Rollout.to(Rollout.lookAgain(healthy), hosts, now.changes().newBirth(), clock).copyFiles();
+    }
+    return Optional.of(now);
+  }
+}

@@ -1,0 +1,74 @@
+package io.github.etcdbootstrap.owner.up.etcd;
+
+import io.github.etcdbootstrap.core.message.MembersTable;
+import io.github.etcdbootstrap.core.model.DatabaseSize;
+import io.github.etcdbootstrap.owner.up.host.HostResult;
+import io.github.etcdbootstrap.owner.up.host.Progress;
+import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.step.Fleet;
+import io.github.etcdbootstrap.owner.up.step.Plan;
+import io.github.etcdbootstrap.owner.up.step.Rollout;
+import io.github.etcdbootstrap.owner.up.step.Step;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Shrinks one database at a time, if that is worth a restart of its etcd.
+ *
+ * @param isWanted true if the owner has asked for it
+ */
+public record ShrinkDatabases(boolean isWanted, Progress progress) implements Step {
+  @Override
+  public Plan plan(Fleet now) {
+    return Plan.ofHosts(
+        host ->
+            Optional.of("shrink its database: " + size(host))
+                .filter(any -> isWanted && host.report().database().isWorthShrinking()),
+        now);
+  }
+
+  /** Runs if all members are healthy. Looks again, since the leader may have changed. */
+  @Override
+  public Optional<Fleet> run(Fleet now) {
+    if (!isWanted || now.succeeded().size() < now.results().size()) {
+      return Optional.of(now);
+    }
+    List<HostResult> ended = shrink(Rollout.lookAgain(now.results()));
+    return Optional.of(now.with(Stream.concat(now.results().stream(), ended.stream()).toList()));
+  }
+
+  /** The leader comes last, so that leadership moves only once. */
+  List<HostResult> shrink(List<ReachedHost> hosts) {
+    return hosts.stream()
+        .sorted(Comparator.comparing(host -> host.report().isLeader()))
+        .flatMap(host -> shrink(host).stream())
+        .toList();
+  }
+
+  /** Returns the result; empty if the database is small enough. */
+  private Optional<HostResult> shrink(ReachedHost host) {
+    if (!host.report().database().isWorthShrinking()) {
+      progress.step(host.destination(), "its database stays as it is: " + size(host));
+      return Optional.empty();
+    }
+    progress.detail(host.destination(), "running `defrag`");
+    HostResult ended =
+        HostResult.of(host, () -> host.program().run(progress.detail(host), "defrag"));
+    progress.step(
+        host.destination(),
+        ended.succeeded()
+            ? MembersTable.size(host.report().database().file())
+                + " → "
+                + MembersTable.size(host.again().report().database().file())
+            : "its database was not shrunk");
+    return Optional.of(ended);
+  }
+
+  private static String size(ReachedHost host) {
+    DatabaseSize database = host.report().database();
+    return "%s, of which %s is in use"
+        .formatted(MembersTable.size(database.file()), MembersTable.size(database.inUse()));
+  }
+}

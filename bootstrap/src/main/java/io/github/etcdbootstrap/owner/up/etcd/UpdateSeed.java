@@ -1,0 +1,36 @@
+package io.github.etcdbootstrap.owner.up.etcd;
+
+import io.github.etcdbootstrap.core.model.ClusterSpec;
+import io.github.etcdbootstrap.core.port.Clock;
+import io.github.etcdbootstrap.owner.up.host.Progress;
+import io.github.etcdbootstrap.owner.up.seed.UpCheck;
+import io.github.etcdbootstrap.owner.up.seed.UpSeed;
+import io.github.etcdbootstrap.owner.up.step.Fleet;
+import io.github.etcdbootstrap.owner.up.step.Plan;
+import io.github.etcdbootstrap.owner.up.step.Step;
+import io.github.etcdbootstrap.owner.up.step.UpHosts;
+import java.util.Optional;
+
+/** Makes the seed, or adds what it lacks for these hosts, and which members have run. */
+public record UpdateSeed(UpHosts hosts, Clock clock) implements Step {
+  @Override
+  public Plan plan(Fleet now) {
+    return Plan.changes(hosts.seed().plan(hosts.check(now.survey()), now.changes()), now);
+  }
+
+  @Override
+  public Optional<Fleet> run(Fleet now) {
+    UpSeed seed = hosts.seed();
+    Progress view = hosts.view();
+    UpCheck check = hosts.check(now.survey());
+    ClusterSpec spec = seed.update(check, now.changes());
+    if (check.inventory().isPresent()) {
+      view.say(
+          "seed: made in %s\n  Keep %s too: its key is needed to add members."
+              .formatted(seed.place(), seed.maker().authorityPlace()));
+      seed.etcd().note(spec, now.changes()).ifPresent(view::say);
+    }
+    seed.history().collect(now.hosts(), clock.now().toString());
+    return Optional.of(now.with(now.changes().withBirth(seed.newBirth())));
+  }
+}

@@ -1,0 +1,29 @@
+package io.github.etcdbootstrap.owner.up.k3s;
+
+import io.github.etcdbootstrap.owner.up.step.Fleet;
+import io.github.etcdbootstrap.owner.up.step.Plan;
+import io.github.etcdbootstrap.owner.up.step.Step;
+import java.util.Optional;
+
+/**
+ * Checks the files for an installation of K3s without Internet, before any card is erased for it.
+ *
+ * @param files the files, if the owner has named any
+ */
+public record CheckFilesForK3s(Optional<K3sFiles> files) implements Step {
+  @Override
+  public Plan plan(Fleet now) {
+    check(now);
+    return Plan.nothing(now);
+  }
+
+  @Override
+  public Optional<Fleet> run(Fleet now) {
+    check(now);
+    return Optional.of(now);
+  }
+
+  private void check(Fleet now) {
+    files.ifPresent(folder -> folder.check(now.hosts()));
+  }
+}

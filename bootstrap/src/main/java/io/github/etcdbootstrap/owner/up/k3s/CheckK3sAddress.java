@@ -1,0 +1,48 @@
+package io.github.etcdbootstrap.owner.up.k3s;
+
+import io.github.etcdbootstrap.core.model.Content;
+import io.github.etcdbootstrap.core.model.SharedAddress;
+import io.github.etcdbootstrap.owner.up.seed.AgentList;
+import io.github.etcdbootstrap.owner.up.seed.UpSeed;
+import io.github.etcdbootstrap.owner.up.step.Fleet;
+import io.github.etcdbootstrap.owner.up.step.Plan;
+import io.github.etcdbootstrap.owner.up.step.Step;
+import io.github.etcdbootstrap.owner.up.step.UpHosts;
+import java.util.Optional;
+
+/**
+ * Refuses an address for K3s that its servers cannot share.
+ *
+ * @param typed the address that they get; an empty text takes it off, and without one they keep the
+ *     one in the seed
+ */
+public record CheckK3sAddress(UpHosts hosts, Optional<Content> typed) implements Step {
+  @Override
+  public Plan plan(Fleet now) {
+    check(now);
+    return Plan.nothing(now);
+  }
+
+  @Override
+  public Optional<Fleet> run(Fleet now) {
+    check(now);
+    return Optional.of(now);
+  }
+
+  private void check(Fleet now) {
+    UpSeed seed = hosts.seed();
+    Optional<SharedAddress> before = seed.k3sAddress();
+    Optional<SharedAddress> wanted = seed.k3sAddress(typed);
+    if (wanted.isPresent()) {
+      AddressCheck address =
+          new AddressCheck(
+              wanted.get(),
+              seed.plannedSpec(hosts.check(now.survey()), now.changes()),
+              now.hosts());
+      address.requireNoMachine(new AgentList(seed.folder()).all().values());
+      if (!wanted.equals(before)) {
+        address.requireFree();
+      }
+    }
+  }
+}

@@ -1,0 +1,49 @@
+package io.github.etcdbootstrap.owner.up.k3s;
+
+import io.github.etcdbootstrap.core.k3s.K3sNode;
+import io.github.etcdbootstrap.core.model.Member;
+import io.github.etcdbootstrap.core.port.Clock;
+import io.github.etcdbootstrap.owner.up.host.K3sNodes;
+import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.seed.AgentList;
+import io.github.etcdbootstrap.owner.up.step.Fleet;
+import io.github.etcdbootstrap.owner.up.step.Plan;
+import io.github.etcdbootstrap.owner.up.step.Step;
+import io.github.etcdbootstrap.owner.up.step.UpHosts;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Restarts K3s on members where its certificates end soon, which renews them. */
+public record RestartExpiringK3s(UpHosts hosts, Clock clock) implements Step {
+  @Override
+  public Plan plan(Fleet now) {
+    return Plan.ofHosts(renewal()::plan, now);
+  }
+
+  @Override
+  public Optional<Fleet> run(Fleet now) {
+    List<ReachedHost> members = now.usable();
+    if (!now.isLastPass() || members.stream().allMatch(host -> renewal().plan(host).isEmpty())) {
+      return Optional.of(now);
+    }
+    return Optional.of(now.withExit(renewal().onMembers(members, unknownNodes(members.get(0)))));
+  }
+
+  private RenewK3sCertificates renewal() {
+    return new RenewK3sCertificates(hosts.seed(), hosts.view(), clock.now());
+  }
+
+  /** Returns the nodes of K3s that are neither members nor agents that `up` has set up. */
+  private List<String> unknownNodes(ReachedHost member) {
+    List<Member> members = hosts.seed().spec().orElseThrow().members();
+    Set<String> agents = new AgentList(hosts.seed().folder()).all().keySet();
+    return K3sNodes.of(member).all().stream()
+        .filter(
+            node ->
+                members.stream().noneMatch(m -> node.isOn(m.name().value(), m.address().value())))
+        .map(K3sNode::name)
+        .filter(name -> agents.stream().noneMatch(name::equalsIgnoreCase))
+        .toList();
+  }
+}

@@ -1,0 +1,39 @@
+package io.github.etcdbootstrap.owner.up.restore;
+
+import io.github.etcdbootstrap.core.model.ClusterSpec;
+import io.github.etcdbootstrap.owner.up.step.Fleet;
+import io.github.etcdbootstrap.owner.up.step.Plan;
+import io.github.etcdbootstrap.owner.up.step.Step;
+import io.github.etcdbootstrap.owner.up.step.UpHosts;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Asks the owner to confirm what a restore may lose.
+ *
+ * @param gone the members that the owner has named as gone for good
+ * @param yes true to restore without a question, unless the cluster may be running or a silent
+ *     member may have newer data
+ */
+public record ConfirmRestore(UpHosts hosts, RestoreDecision restore, List<String> gone, boolean yes)
+    implements Step {
+  @Override
+  public Plan plan(Fleet now) {
+    return now.hosts().isEmpty() || !restore.isWanted(now.hosts())
+        ? Plan.nothing(now)
+        : restore.plan(now, cluster(now), gone);
+  }
+
+  @Override
+  public Optional<Fleet> run(Fleet now) {
+    return restore.isWanted(now.hosts())
+        ? restore
+            .confirm(now.survey(), cluster(now), now.changes(), gone, yes, hosts.terminal())
+            .map(now::with)
+        : Optional.of(now);
+  }
+
+  private ClusterSpec cluster(Fleet now) {
+    return hosts.seed().plannedSpec(hosts.check(now.survey()), now.changes());
+  }
+}

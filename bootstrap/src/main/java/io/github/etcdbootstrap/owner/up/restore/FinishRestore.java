@@ -1,0 +1,28 @@
+package io.github.etcdbootstrap.owner.up.restore;
+
+import io.github.etcdbootstrap.core.port.Clock;
+import io.github.etcdbootstrap.owner.up.step.Fleet;
+import io.github.etcdbootstrap.owner.up.step.Plan;
+import io.github.etcdbootstrap.owner.up.step.Step;
+import io.github.etcdbootstrap.owner.up.step.UpHosts;
+import java.util.Optional;
+
+/**
+ * Starts K3s again where a restore has stopped it, saves a snapshot of the restored cluster, and
+ * says what is left to do.
+ *
+ * @param snapshot false if the owner wants no snapshot on this machine
+ */
+public record FinishRestore(UpHosts hosts, boolean snapshot, Clock clock) implements Step {
+  /** {@link ConfirmRestore} says what is restored. */
+  @Override
+  public Plan plan(Fleet now) {
+    return Plan.nothing(now);
+  }
+
+  @Override
+  public Optional<Fleet> run(Fleet now) {
+    RestoreEnd.of(hosts).tell(now.results(), now.survey().missing(), snapshot, clock.now());
+    return Optional.of(now);
+  }
+}

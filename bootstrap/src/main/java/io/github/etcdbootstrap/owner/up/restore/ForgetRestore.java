@@ -1,0 +1,26 @@
+package io.github.etcdbootstrap.owner.up.restore;
+
+import io.github.etcdbootstrap.owner.up.step.Fleet;
+import io.github.etcdbootstrap.owner.up.step.Plan;
+import io.github.etcdbootstrap.owner.up.step.Step;
+import io.github.etcdbootstrap.owner.up.step.UpHosts;
+import java.util.Optional;
+
+/**
+ * Forgets a restore that is complete. Until then, the next `up` continues it, and {@link
+ * InstallK3s} knows that K3s belongs to it.
+ */
+public record ForgetRestore(UpHosts hosts) implements Step {
+  @Override
+  public Plan plan(Fleet now) {
+    return Plan.nothing(now);
+  }
+
+  @Override
+  public Optional<Fleet> run(Fleet now) {
+    if (now.isLastPass()) {
+      RestoreEnd.of(hosts).forget(now.results(), now.survey().missing());
+    }
+    return Optional.of(now);
+  }
+}

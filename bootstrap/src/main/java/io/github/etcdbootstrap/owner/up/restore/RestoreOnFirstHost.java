@@ -1,0 +1,31 @@
+package io.github.etcdbootstrap.owner.up.restore;
+
+import io.github.etcdbootstrap.core.port.Clock;
+import io.github.etcdbootstrap.owner.up.host.HostSurvey;
+import io.github.etcdbootstrap.owner.up.step.Fleet;
+import io.github.etcdbootstrap.owner.up.step.Plan;
+import io.github.etcdbootstrap.owner.up.step.Rollout;
+import io.github.etcdbootstrap.owner.up.step.Step;
+import io.github.etcdbootstrap.owner.up.step.UpHosts;
+import java.util.Optional;
+
+/** Restores the cluster on one host if the owner has confirmed that; the others join it later. */
+public record RestoreOnFirstHost(UpHosts hosts, Clock clock) implements Step {
+  /** {@link ConfirmRestore} says what is restored. */
+  @Override
+  public Plan plan(Fleet now) {
+    return Plan.nothing(now);
+  }
+
+  @Override
+  public Optional<Fleet> run(Fleet now) {
+    Restore restore = Restore.of(hosts, clock.now());
+    now.changes().restored().ifPresent(restore::confirm);
+    Restore.Restored restored =
+        restore.run(
+            now.hosts(),
+            () -> Rollout.to(now.hosts(), hosts, now.changes().newBirth(), clock).copyFiles());
+    return Optional.of(
+        now.with(new HostSurvey(restored.hosts(), now.survey().missing())).with(restored.failed()));
+  }
+}

@@ -1,0 +1,138 @@
+package io.github.etcdbootstrap.owner.up.seed;
+
+import io.github.etcdbootstrap.core.model.Content;
+import io.github.etcdbootstrap.core.model.IpAddress;
+import io.github.etcdbootstrap.core.model.Member;
+import io.github.etcdbootstrap.core.model.MemberName;
+import io.github.etcdbootstrap.core.port.Folder;
+import io.github.etcdbootstrap.core.port.Seed;
+import io.github.etcdbootstrap.core.seed.CardSettings;
+import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.core.text.Parse;
+import io.github.etcdbootstrap.core.text.YamlFields;
+import io.github.etcdbootstrap.core.text.YamlReader;
+import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.ssh.Destination;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BiPredicate;
+import java.util.stream.Collectors;
+
+/**
+ * The K3s agents that `up` repairs, with the login of each. They are in a file of their own beside
+ * `cluster.yml`, because programs on older cards refuse an inventory with keys that they do not
+ * know.
+ */
+public record AgentList(Folder seed) {
+  public static final String FILE = Seed.AGENTS;
+
+  private static final String HEADER =
+      "# The K3s agents of this cluster. `etcd-bootstrap up` repairs them.\n";
+
+  /**
+   * Returns the login of each agent by its name.
+   *
+   * @throws BadInput if the file has another form
+   */
+  public Map<String, Destination> all() {
+    Map<String, Destination> agents = new TreeMap<>();
+    Optional<Content> file = seed.read(FILE);
+    if (file.isPresent()) {
+      YamlFields fields = new YamlFields(FILE, YamlReader.readMapping(FILE, file.get().bytes()));
+      fields
+          .mapping()
+          .entries()
+          .keySet()
+          .forEach(
+              name ->
+                  fields.string(name).ifPresent(login -> agents.put(name, Destination.of(login))));
+      fields.throwIfBad();
+    }
+    return agents;
+  }
+
+  /** Returns the agents whose address is known, from the login or from their last card. */
+  public List<Member> hosts() {
+    List<Member> prepared =
+        new CardSettings(seed).all().stream().map(CardSettings.Card::host).toList();
+    return all().entrySet().stream()
+        .flatMap(agent -> host(agent.getKey(), agent.getValue(), prepared).stream())
+        .toList();
+  }
+
+  private static Optional<Member> host(String name, Destination login, List<Member> prepared) {
+    return Parse.of(MemberName::new, name)
+        .flatMap(
+            known ->
+                IpAddress.read(login.host())
+                    .map(address -> new Member(known, address))
+                    .or(() -> prepared.stream().filter(m -> m.name().equals(known)).findFirst()));
+  }
+
+  /** Returns the login of an agent by its name or address; empty if there is no such agent. */
+  public Optional<Destination> find(Destination typed) {
+    return find((name, login) -> isName(name, typed.host()) || login.host().equals(typed.host()));
+  }
+
+  /**
+   * Returns the login of the agent on this host; empty if none has its name or an address of it.
+   */
+  public Optional<Destination> find(ReachedHost host) {
+    return find(
+        (name, login) ->
+            isName(name, host.name())
+                || host.identity().addresses().stream()
+                    .anyMatch(own -> own.address().value().equals(login.host())));
+  }
+
+  private Optional<Destination> find(BiPredicate<String, Destination> isIt) {
+    return all().entrySet().stream()
+        .filter(agent -> isIt.test(agent.getKey(), agent.getValue()))
+        .map(Map.Entry::getValue)
+        .findFirst();
+  }
+
+  private static boolean isName(String name, String hostname) {
+    return Parse.of(MemberName::new, name).filter(n -> n.matchesHostname(hostname)).isPresent();
+  }
+
+  /** Adds an agent. Its earlier login is replaced, and so is an earlier name of its host. */
+  public void add(String name, Destination login) {
+    Map<String, Destination> agents = without((n, l) -> isName(n, name) || l.equals(login));
+    agents.put(name, login);
+    write(agents);
+  }
+
+  /** Deletes an agent from the list. */
+  public void remove(Destination login) {
+    write(without((name, other) -> other.equals(login)));
+  }
+
+  /** Deletes the host of this member from the list, and returns its login if it was there. */
+  public Optional<Destination> remove(Member member) {
+    Optional<Destination> agent =
+        find((name, login) -> isName(name, member.name().value()) || login.leadsTo(member));
+    agent.ifPresent(this::remove);
+    return agent;
+  }
+
+  private Map<String, Destination> without(BiPredicate<String, Destination> removed) {
+    Map<String, Destination> agents = all();
+    agents.entrySet().removeIf(agent -> removed.test(agent.getKey(), agent.getValue()));
+    return agents;
+  }
+
+  private void write(Map<String, Destination> agents) {
+    if (agents.isEmpty()) {
+      seed.remove(FILE);
+      return;
+    }
+    String lines =
+        agents.entrySet().stream()
+            .map(agent -> "%s: \"%s\"\n".formatted(agent.getKey(), agent.getValue().login()))
+            .collect(Collectors.joining());
+    seed.update(FILE, Content.of(HEADER + lines), Folder.Access.ALL);
+  }
+}

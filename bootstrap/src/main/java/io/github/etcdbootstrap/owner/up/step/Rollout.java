@@ -1,0 +1,254 @@
+package io.github.etcdbootstrap.owner.up.step;
+
+import io.github.etcdbootstrap.core.host.OutputListener;
+import io.github.etcdbootstrap.core.model.ClusterSpec;
+import io.github.etcdbootstrap.core.port.Clock;
+import io.github.etcdbootstrap.core.port.ExitCode;
+import io.github.etcdbootstrap.core.port.HostFailure;
+import io.github.etcdbootstrap.owner.up.host.HostFiles;
+import io.github.etcdbootstrap.owner.up.host.HostResult;
+import io.github.etcdbootstrap.owner.up.host.Progress;
+import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.host.UpStage;
+import io.github.etcdbootstrap.owner.up.seed.UpSeed;
+import io.github.etcdbootstrap.owner.up.ssh.Destination;
+import io.github.etcdbootstrap.owner.up.ssh.HostTasks;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Copies the missing files to all hosts and runs this program there. While no majority answers, it
+ * runs on all hosts at once, since the first members have to start together. Otherwise it runs on
+ * one host at a time.
+ */
+public final class Rollout {
+  /** All first members start at once, so one that is late has lost its connection. */
+  private static final List<String> FIRST_APPLY = List.of("apply", "--wait", "120");
+
+  private final Map<ReachedHost, HostFiles> files;
+  private final boolean hasRun;
+  private final Optional<String> newBirth;
+  private final Runnable beforeFirstStart;
+  private final Clock clock;
+  private final Progress progress;
+  private volatile boolean hasApplied;
+  private List<String> applyCommand = List.of("apply");
+
+  /**
+   * @param files the files that each host lacks
+   * @param hasRun false for the first start of the cluster
+   * @param newBirth the token of the cluster's birth if this run has created it
+   * @param beforeFirstStart runs before any first member may start
+   * @param clock sets the clock of hosts that are behind
+   */
+  public Rollout(
+      Map<ReachedHost, HostFiles> files,
+      boolean hasRun,
+      Optional<String> newBirth,
+      Runnable beforeFirstStart,
+      Clock clock,
+      Progress progress) {
+    this.files = files;
+    this.hasRun = hasRun;
+    this.newBirth = newBirth;
+    this.beforeFirstStart = beforeFirstStart;
+    this.clock = clock;
+    this.progress = progress;
+  }
+
+  /**
+   * Prepares a rollout of this program and the seed to these hosts.
+   *
+   * @param newBirth the token of the cluster's birth if this run has created it
+   */
+  public static Rollout to(
+      List<ReachedHost> to, UpHosts hosts, Optional<String> newBirth, Clock clock) {
+    UpSeed seed = hosts.seed();
+    ClusterSpec spec = seed.spec().orElseThrow();
+    Map<ReachedHost, HostFiles> files = new LinkedHashMap<>();
+    to.forEach(host -> files.put(host, hosts.files(host, spec)));
+    return new Rollout(
+        files, seed.hasRun(to), newBirth, seed.history()::recordStart, clock, hosts.view());
+  }
+
+  /** Returns true if the etcd of this host is healthy and needs no new files. */
+  private boolean isUpToDate(ReachedHost host) {
+    return host.report().isHealthy() && files.get(host).isIrrelevantToEtcd();
+  }
+
+  /**
+   * Runs this program on the hosts. At a first start nothing runs unless every member can start.
+   *
+   * @param rejoining true if members of a cluster that was given up should join the restored one,
+   *     which the owner has confirmed
+   */
+  public List<HostResult> run(boolean rejoining) {
+    List<HostResult> results = new ArrayList<>(copyFiles());
+    if (rejoining) {
+      applyCommand = List.of("apply", "--rejoin");
+    }
+    if (!hasRun) {
+      if (results.isEmpty()) {
+        results.addAll(refused());
+      }
+      if (!results.isEmpty()) {
+        return results;
+      }
+      beforeFirstStart.run();
+      applyCommand = FIRST_APPLY;
+    }
+    List<ReachedHost> ready = without(results);
+    if (ready.stream().noneMatch(host -> host.report().isHealthy())) {
+      List<HostResult> together = HostTasks.map(ready, hasRun ? this::apply : this::applyFirst);
+      // They ran together. Those that succeeded count as later, so the others get a second try.
+      results.addAll(
+          retried(together.stream().sorted(Comparator.comparing(HostResult::succeeded)).toList()));
+      return results;
+    }
+    results.addAll(unchanged(ready));
+    List<ReachedHost> rest = new ArrayList<>(without(results));
+    rest.forEach(host -> progress.detail(host.destination(), "waiting for its turn"));
+    // Hosts that are down come first: a healthy one restarts only while a majority stays healthy.
+    rest.sort(Comparator.comparing(host -> host.report().isHealthy()));
+    results.addAll(retried(rest.stream().map(this::apply).toList()));
+    return results;
+  }
+
+  /** Returns the hosts that refuse to start: the others would wait for them in vain. */
+  private List<HostResult> refused() {
+    return HostTasks.map(hosts(), host -> run(host, OutputListener.NONE, "plan")).stream()
+        .filter(end -> !end.succeeded() && end.exit() != ExitCode.CHANGES_PENDING)
+        .toList();
+  }
+
+  /**
+   * Gives a host that failed a second try if a later host succeeded, which may have fixed the
+   * cause.
+   *
+   * @param results in the order in which the hosts ran
+   */
+  private List<HostResult> retried(List<HostResult> results) {
+    List<HostResult> last = new ArrayList<>();
+    for (int i = 0; i < results.size(); i++) {
+      HostResult result = results.get(i);
+      boolean laterSucceeded = results.stream().skip(i + 1L).anyMatch(HostResult::succeeded);
+      last.add(laterSucceeded && result.isWorthRetrying() ? apply(result.host()) : result);
+    }
+    return last;
+  }
+
+  /** Returns the current state of the hosts that still answer. */
+  public static List<ReachedHost> lookAgain(List<HostResult> results) {
+    return HostTasks.map(results, Rollout::lookAgain).stream().flatMap(Optional::stream).toList();
+  }
+
+  private static Optional<ReachedHost> lookAgain(HostResult result) {
+    try {
+      return Optional.of(result.host().again());
+    } catch (HostFailure e) {
+      return Optional.empty();
+    }
+  }
+
+  /** Returns true if `apply` has run on any host. */
+  public boolean hasApplied() {
+    return hasApplied;
+  }
+
+  private List<ReachedHost> hosts() {
+    return List.copyOf(files.keySet());
+  }
+
+  private List<ReachedHost> without(List<HostResult> results) {
+    List<ReachedHost> done = results.stream().map(HostResult::host).toList();
+    return hosts().stream().filter(host -> !done.contains(host)).toList();
+  }
+
+  /** Copies the missing files to all hosts, and returns only the failures. */
+  public List<HostResult> copyFiles() {
+    return HostTasks.map(hosts(), this::copyFiles).stream().flatMap(Optional::stream).toList();
+  }
+
+  private Optional<HostResult> copyFiles(ReachedHost host) {
+    HostFiles missing = files.get(host);
+    try {
+      prepare(host);
+      if (!missing.isIrrelevantToEtcd()) {
+        String what = "copying %d files".formatted(missing.missing().size());
+        progress.begin(host.destination(), UpStage.FILES, what);
+      }
+      host.receive(missing);
+      return Optional.empty();
+    } catch (HostFailure e) {
+      return Optional.of(HostResult.failed(host, e.problem()));
+    }
+  }
+
+  private void prepare(ReachedHost host) {
+    Instant now = clock.now();
+    if (host.isBehind(now)) {
+      progress.step(host.destination(), "its clock is behind: setting it to " + now);
+      host.setClock(now);
+    }
+    if (!host.report().hasJava()) {
+      progress.begin(host.destination(), UpStage.JAVA, "installing Java");
+      host.installJava();
+      progress.finish(host.destination(), "Java installed");
+    }
+  }
+
+  /** Asks the healthy hosts at the same time, and returns those that need no change. */
+  private List<HostResult> unchanged(List<ReachedHost> ready) {
+    List<ReachedHost> upToDate = ready.stream().filter(this::isUpToDate).toList();
+    List<HostResult> unchanged =
+        HostTasks.map(upToDate, host -> run(host, OutputListener.NONE, "plan")).stream()
+            .filter(HostResult::succeeded)
+            .toList();
+    unchanged.forEach(result -> progress.step(result.host().destination(), "nothing to change"));
+    return unchanged;
+  }
+
+  /**
+   * Tells the first run on each host that the birth is new. A second one is not told, since members
+   * may have joined by then.
+   */
+  private HostResult applyFirst(ReachedHost host) {
+    Stream<String> told = newBirth.stream().flatMap(token -> Stream.of("--new-birth", token));
+    return apply(host, Stream.concat(FIRST_APPLY.stream(), told).toList());
+  }
+
+  private HostResult apply(ReachedHost host) {
+    return apply(host, applyCommand);
+  }
+
+  private HostResult apply(ReachedHost host, List<String> command) {
+    hasApplied = true;
+    Destination to = host.destination();
+    progress.begin(to, UpStage.ETCD, "setting up etcd");
+    OutputListener listener =
+        new OutputListener(step -> progress.step(to, step), detail -> progress.detail(to, detail));
+    HostResult result = run(host, listener, command.toArray(String[]::new));
+    if (!result.succeeded()) {
+      progress.step(to, "failed");
+    }
+    return result;
+  }
+
+  private HostResult run(ReachedHost host, OutputListener listener, String... command) {
+    return HostResult.of(
+        host,
+        () -> {
+          HostResult result = host.program().run(listener, command);
+          if (result.succeeded()) {
+            host.removeTarballs(files.get(host));
+          }
+          return result;
+        });
+  }
+}

@@ -1,0 +1,42 @@
+package io.github.etcdbootstrap.owner.up.volumes;
+
+import io.github.etcdbootstrap.core.port.ExitCode;
+import io.github.etcdbootstrap.core.text.SafeText;
+import io.github.etcdbootstrap.owner.up.host.Progress;
+import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.step.Fleet;
+import io.github.etcdbootstrap.owner.up.step.Plan;
+import io.github.etcdbootstrap.owner.up.step.Step;
+import io.github.etcdbootstrap.owner.up.step.UpHosts;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Prints the copies of K3s' volumes. The exit code is 1 if a store did not answer, since the table
+ * may then be incomplete.
+ *
+ * @param claim such as `home/photos`; empty for all volumes
+ */
+public record ListVolumeCopies(UpHosts hosts, Optional<String> claim) implements Step {
+  @Override
+  public Plan plan(Fleet now) {
+    return Plan.nothing(now);
+  }
+
+  @Override
+  public Optional<Fleet> run(Fleet now) {
+    Progress view = hosts.view();
+    List<ReachedHost> reached = now.survey().plus(hosts.surveyAgents()).hosts();
+    VolumeList list =
+        VolumeList.of(
+            hosts.seed(), hosts.seed().spec().orElseThrow().members(), reached, claim, view);
+    view.end();
+    String none =
+        "The stores that answer have no copy"
+            + claim.map(SafeText::text).map(" of "::concat).orElse("")
+            + ".";
+    view.say(list.table().isEmpty() ? none : list.table().stripTrailing());
+    list.failures().forEach(failure -> view.say("warning: " + failure));
+    return Optional.of(now.withExit(list.failures().isEmpty() ? ExitCode.OK : ExitCode.FAILED));
+  }
+}

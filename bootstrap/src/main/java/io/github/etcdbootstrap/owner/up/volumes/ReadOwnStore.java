@@ -1,0 +1,44 @@
+package io.github.etcdbootstrap.owner.up.volumes;
+
+import io.github.etcdbootstrap.core.port.Folder;
+import io.github.etcdbootstrap.core.port.MessageText;
+import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.owner.up.host.Progress;
+import io.github.etcdbootstrap.owner.up.step.Fleet;
+import io.github.etcdbootstrap.owner.up.step.Plan;
+import io.github.etcdbootstrap.owner.up.step.Step;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Fetches the files for the owner's own store that only the hosts have, and says what is wrong with
+ * `seed/volume-store`. The run goes on in any case.
+ */
+public record ReadOwnStore(Folder seed, Progress view) implements Step {
+  @Override
+  public Plan plan(Fleet now) {
+    tell(now);
+    return Plan.nothing(now);
+  }
+
+  @Override
+  public Optional<Fleet> run(Fleet now) {
+    if (now.isFirstPass()) {
+      OwnStore.fetchFiles(seed, now.hosts());
+      tell(now);
+    }
+    return Optional.of(now);
+  }
+
+  private void tell(Fleet now) {
+    List<Problem> problems = OwnStore.problemsIn(seed);
+    for (Problem problem : problems) {
+      view.say(
+          "warning: %s. The place is refused, and gets no copies\n%s"
+              .formatted(problem.cause(), MessageText.toDo(problem.remedy())));
+    }
+    if (problems.isEmpty() && !OwnStore.isKnownTo(now.hosts(), seed)) {
+      OwnStore.warningsIn(seed).forEach(view::say);
+    }
+  }
+}

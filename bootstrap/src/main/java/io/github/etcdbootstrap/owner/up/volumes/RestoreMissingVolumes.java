@@ -1,0 +1,89 @@
+package io.github.etcdbootstrap.owner.up.volumes;
+
+import io.github.etcdbootstrap.core.k3s.K3sNode;
+import io.github.etcdbootstrap.core.k3s.LocalVolume;
+import io.github.etcdbootstrap.core.port.Clock;
+import io.github.etcdbootstrap.owner.up.host.HostSurvey;
+import io.github.etcdbootstrap.owner.up.host.K3sNodes;
+import io.github.etcdbootstrap.owner.up.host.K3sService;
+import io.github.etcdbootstrap.owner.up.host.ListedVolumes;
+import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.seed.AgentList;
+import io.github.etcdbootstrap.owner.up.ssh.Destination;
+import io.github.etcdbootstrap.owner.up.step.Fleet;
+import io.github.etcdbootstrap.owner.up.step.Plan;
+import io.github.etcdbootstrap.owner.up.step.Step;
+import io.github.etcdbootstrap.owner.up.step.UpHosts;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Brings back volumes that K3s lists again after a restore of the cluster, but whose folder was
+ * deleted since, on servers and agents. {@link FinishRestore} starts K3s afterwards. New cards get
+ * their volumes when K3s is installed there.
+ */
+public record RestoreMissingVolumes(UpHosts hosts, Clock clock) implements Step {
+  /** {@link ConfirmRestore} says what is restored. */
+  @Override
+  public Plan plan(Fleet now) {
+    return Plan.nothing(now);
+  }
+
+  @Override
+  public Optional<Fleet> run(Fleet now) {
+    List<ReachedHost> members = now.succeeded();
+    boolean isRestored =
+        now.changes().restored().isPresent() && !now.usable().isEmpty()
+            || members.stream().anyMatch(host -> host.report().hasStoppedK3s());
+    if (!isRestored) {
+      return Optional.of(now);
+    }
+    K3sNodes nodes = K3sNodes.ofAny(members);
+    if (nodes.all().isEmpty()) {
+      return Optional.of(now);
+    }
+    List<LocalVolume> listed = ListedVolumes.of(members.get(0));
+    LostVolumes volumes =
+        new LostVolumes(
+            hosts.seed(),
+            hosts.seed().spec().orElseThrow().members(),
+            hosts.view(),
+            clock,
+            members);
+    for (ReachedHost host : Stream.concat(members.stream(), agents(listed).stream()).toList()) {
+      Optional<K3sNode> node = nodes.node(host);
+      if (node.isPresent() && (host.report().hasStoppedK3s() || K3sService.on(host).isPresent())) {
+        volumes.restore(host, node.get(), listed);
+        volumes.tellOfUnlisted(host, K3sNode.storage(nodes.all()), listed);
+      }
+    }
+    return Optional.of(now);
+  }
+
+  /** Returns the agents that answer, and names the volumes of the others. */
+  private List<ReachedHost> agents(List<LocalVolume> listed) {
+    Map<String, Destination> agents = new AgentList(hosts.seed().folder()).all();
+    HostSurvey survey =
+        HostSurvey.of(hosts.ssh(), List.copyOf(agents.values()), hosts.terminal(), hosts.view());
+    for (HostSurvey.Missing off : survey.missing()) {
+      List<String> claims =
+          listed.stream()
+              .filter(volume -> off.destination().equals(agents.get(volume.node())))
+              .map(LocalVolume::claim)
+              .toList();
+      if (!claims.isEmpty()) {
+        hosts
+            .view()
+            .say(
+                "warning: %s does not answer, so its volumes were not checked: %s. If one was deleted since the backup: %s"
+                    .formatted(
+                        off.destination().login(),
+                        String.join(", ", claims),
+                        hosts.line().next().with("--restore-volume NAMESPACE/CLAIM")));
+      }
+    }
+    return survey.hosts();
+  }
+}
