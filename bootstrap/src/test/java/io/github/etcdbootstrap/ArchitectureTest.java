@@ -40,8 +40,10 @@ import static io.github.etcdbootstrap.Packages.UP;
 import static io.github.etcdbootstrap.Packages.UP_HOST;
 import static io.github.etcdbootstrap.Packages.UP_SEED;
 import static io.github.etcdbootstrap.Packages.UP_STEP;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
@@ -49,6 +51,14 @@ import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Checks which package may know which, as docs/architecture.md describes it. */
@@ -218,6 +228,38 @@ class ArchitectureTest {
   @ArchTest
   static final ArchRule noCycles =
       slices().matching(ROOT + ".(**)").should().beFreeOfCycles().allowEmptyShould(true);
+
+  @ArchTest
+  static final ArchRule etcdStepsDependencies =
+      knowsOnlyOf(UP, UP + ".etcd", UP + ".restore", UP_STEP, UP_SEED, UP_HOST, SSH);
+
+  @ArchTest
+  static final ArchRule alertDependencies =
+      knowsOnlyOf(UP, UP + ".alert", UP_STEP, UP_SEED, UP_HOST, SSH);
+
+  /** An import for Javadoc alone leaves nothing in the class files, so this reads the sources. */
+  @ArchTest
+  static void importsHaveNoCycles(JavaClasses unused) throws IOException {
+    Pattern imported = Pattern.compile("(?m)^import (" + ROOT + "[.a-z0-9]*)\\.[A-Z]");
+    Map<String, Set<String>> imports = new HashMap<>();
+    Path sources = Path.of("src/main/java");
+    try (Stream<Path> files = Files.walk(sources)) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        String home = sources.relativize(file.getParent()).toString().replace('/', '.');
+        Set<String> others = imports.computeIfAbsent(home, any -> new HashSet<>());
+        imported
+            .matcher(Files.readString(file))
+            .results()
+            .forEach(found -> others.add(found.group(1)));
+        others.remove(home);
+      }
+    }
+    // Each round drops the packages that import none of those that are left.
+    for (int round = imports.size(); round > 0; round--) {
+      imports.values().removeIf(others -> others.stream().noneMatch(imports::containsKey));
+    }
+    assertThat(imports.keySet()).isEmpty();
+  }
 
   @ArchTest static final ArchRule changesHaveNoCycles = hasNoCyclesWithin(CHANGE);
 

@@ -17,7 +17,6 @@ import io.github.etcdbootstrap.owner.up.step.Step;
 import io.github.etcdbootstrap.owner.up.step.UpHosts;
 import io.github.etcdbootstrap.owner.up.stolen.Lockout;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Installs or upgrades K3s if that was typed. Otherwise brings it back where it is missing, and
@@ -37,9 +36,9 @@ record InstallK3s(UpHosts hosts, K3sRequest request, Installation alpine, Clock 
   }
 
   @Override
-  public Optional<Fleet> run(Fleet now) {
+  public Fleet run(Fleet now) {
     if (!now.isLastPass()) {
-      return Optional.of(now);
+      return now;
     }
     List<ReachedHost> members = now.usable();
     K3sNodes nodes = K3sNodes.ofAny(members);
@@ -54,7 +53,7 @@ record InstallK3s(UpHosts hosts, K3sRequest request, Installation alpine, Clock 
     } else if (exit == ExitCode.OK && !nodes.all().isEmpty()) {
       exit = k3s.repair(members);
     }
-    return Optional.of(now.withExit(exit));
+    return now.withExit(exit);
   }
 
   /** K3s must not start where a restore has stopped it before its volumes are back. */

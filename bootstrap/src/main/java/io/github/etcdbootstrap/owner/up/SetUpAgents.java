@@ -10,7 +10,6 @@ import io.github.etcdbootstrap.owner.up.step.Step;
 import io.github.etcdbootstrap.owner.up.step.UpHosts;
 import io.github.etcdbootstrap.owner.up.stolen.Lockout;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Adds the K3s agents that were typed, and repairs all others. A lockout does that once K3s has
@@ -26,10 +25,10 @@ record SetUpAgents(UpHosts hosts, Installation alpine, K3sRequest request, List<
   }
 
   @Override
-  public Optional<Fleet> run(Fleet now) {
+  public Fleet run(Fleet now) {
     boolean isNeeded =
         now.isLastPass() && !now.usable().isEmpty() && !Lockout.isRunning(hosts.seed());
-    return Optional.of(isNeeded ? now.withExit(agents().run(typed, now.usable())) : now);
+    return isNeeded ? now.withExit(agents().run(typed, now.usable())) : now;
   }
 
   private AgentRun agents() {

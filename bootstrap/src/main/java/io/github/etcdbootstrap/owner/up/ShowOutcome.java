@@ -20,7 +20,6 @@ import io.github.etcdbootstrap.owner.up.step.UpHosts;
 import io.github.etcdbootstrap.owner.up.volumes.VolumeSettings;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -36,7 +35,7 @@ record ShowOutcome(UpHosts hosts, InstallK3s k3s, SystemClock clock) implements 
   }
 
   @Override
-  public Optional<Fleet> run(Fleet now) {
+  public Fleet run(Fleet now) {
     Progress view = hosts.view();
     NextUp next = hosts.line().next();
     UpOutcome outcome = hosts.outcome(now.survey(), now.results());
@@ -49,13 +48,13 @@ record ShowOutcome(UpHosts hosts, InstallK3s k3s, SystemClock clock) implements 
     if (now.isLastPass() && outcome.succeeded() && !now.hasLeader()) {
       view.say(
           new LeaderCheck(outcome.members(), now.succeeded()).problem(next, hosts.cardAdvice()));
-      return Optional.of(now.withExit(ExitCode.FAILED));
+      return now.withExit(ExitCode.FAILED);
     } else if (now.isLastPass()) {
       ClusterSpec spec = hosts.seed().spec().orElseThrow();
       outcome.show(
           view, spec, table.join(), suggestions, clock.sinceStart(), next, hosts.cardAdvice());
     }
-    return Optional.of(now);
+    return now;
   }
 
   private List<String> suggestions(Fleet now) {

@@ -278,7 +278,7 @@ class UpPlanTest {
   }
 
   private static Fleet run(Step step, Fleet now) {
-    return step.run(now).orElseThrow();
+    return step.run(now);
   }
 
   private static List<HostResult> succeeded(Fleet fleet) {

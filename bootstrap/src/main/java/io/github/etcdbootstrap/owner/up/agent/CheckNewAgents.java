@@ -7,7 +7,6 @@ import io.github.etcdbootstrap.owner.up.step.Plan;
 import io.github.etcdbootstrap.owner.up.step.Step;
 import io.github.etcdbootstrap.owner.up.step.UpHosts;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Refuses members that were named as K3s agents.
@@ -22,9 +21,9 @@ public record CheckNewAgents(UpHosts hosts, List<Destination> typed) implements 
   }
 
   @Override
-  public Optional<Fleet> run(Fleet now) {
+  public Fleet run(Fleet now) {
     new AgentAdmission(hosts).saveLogins(checked(now));
-    return Optional.of(now);
+    return now;
   }
 
   private HostSurvey checked(Fleet now) {

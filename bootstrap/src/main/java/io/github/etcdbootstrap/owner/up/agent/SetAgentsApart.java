@@ -4,7 +4,6 @@ import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.Plan;
 import io.github.etcdbootstrap.owner.up.step.Step;
 import io.github.etcdbootstrap.owner.up.step.UpHosts;
-import java.util.Optional;
 
 /** Leaves K3s agents that were named like members to a later step, which repairs them. */
 public record SetAgentsApart(UpHosts hosts) implements Step {
@@ -14,10 +13,10 @@ public record SetAgentsApart(UpHosts hosts) implements Step {
   }
 
   @Override
-  public Optional<Fleet> run(Fleet now) {
+  public Fleet run(Fleet now) {
     AgentAdmission agents = new AgentAdmission(hosts);
     agents.forgetMembers();
     agents.saveLogins(now.survey());
-    return Optional.of(now.with(agents.withoutAgents(now.survey())));
+    return now.with(agents.withoutAgents(now.survey()));
   }
 }

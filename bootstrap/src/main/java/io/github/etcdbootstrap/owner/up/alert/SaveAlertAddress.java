@@ -24,13 +24,13 @@ public record SaveAlertAddress(UpSeed seed, Optional<Content> typed) implements 
   }
 
   @Override
-  public Optional<Fleet> run(Fleet now) {
+  public Fleet run(Fleet now) {
     if (typed.isPresent()) {
       seed.saveAlert(typed.get());
       new FirstMessage(seed.folder()).request();
     } else {
       seed.alert();
     }
-    return Optional.of(now);
+    return now;
   }
 }

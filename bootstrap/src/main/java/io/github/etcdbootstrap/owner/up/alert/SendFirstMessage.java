@@ -4,7 +4,6 @@ import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.Plan;
 import io.github.etcdbootstrap.owner.up.step.Step;
 import io.github.etcdbootstrap.owner.up.step.UpHosts;
-import java.util.Optional;
 
 /** Sends a first message to a new address, so that the owner sees it arrive. */
 public record SendFirstMessage(UpHosts hosts) implements Step {
@@ -15,13 +14,9 @@ public record SendFirstMessage(UpHosts hosts) implements Step {
   }
 
   @Override
-  public Optional<Fleet> run(Fleet now) {
-    return Optional.of(
-        now.withExit(
-            new FirstMessage(hosts.seed().folder())
-                .send(
-                    hosts.outcome(now.survey(), now.results()),
-                    hosts.view(),
-                    hosts.line().next())));
+  public Fleet run(Fleet now) {
+    return now.withExit(
+        new FirstMessage(hosts.seed().folder())
+            .send(hosts.outcome(now.survey(), now.results()), hosts.view(), hosts.line().next()));
   }
 }

@@ -15,10 +15,10 @@ public record ShareTimeZone(OwnersTimeZone zone) implements Step {
   }
 
   @Override
-  public Optional<Fleet> run(Fleet now) {
+  public Fleet run(Fleet now) {
     if (now.isLastPass()) {
       now.usable().forEach(zone::sendTo);
     }
-    return Optional.of(now);
+    return now;
   }
 }

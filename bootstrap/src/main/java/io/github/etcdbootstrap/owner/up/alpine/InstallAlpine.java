@@ -3,7 +3,6 @@ package io.github.etcdbootstrap.owner.up.alpine;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.Plan;
 import io.github.etcdbootstrap.owner.up.step.Step;
-import java.util.Optional;
 
 /** Installs Alpine on hosts whose system runs in memory, and erases their cards for it. */
 public record InstallAlpine(Installation alpine) implements Step {
@@ -13,7 +12,7 @@ public record InstallAlpine(Installation alpine) implements Step {
   }
 
   @Override
-  public Optional<Fleet> run(Fleet now) {
-    return Optional.of(now.with(alpine.on(now.survey())));
+  public Fleet run(Fleet now) {
+    return now.with(alpine.on(now.survey()));
   }
 }

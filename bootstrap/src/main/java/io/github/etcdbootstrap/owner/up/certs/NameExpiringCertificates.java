@@ -20,11 +20,11 @@ public record NameExpiringCertificates(UpSeed seed, Progress view) implements St
   }
 
   @Override
-  public Optional<Fleet> run(Fleet now) {
+  public Fleet run(Fleet now) {
     if (now.isLastPass()) {
       warnings().forEach(view::say);
     }
-    return Optional.of(now);
+    return now;
   }
 
   private List<String> warnings() {

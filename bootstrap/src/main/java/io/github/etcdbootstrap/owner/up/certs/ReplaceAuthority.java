@@ -49,14 +49,13 @@ public record ReplaceAuthority(
   }
 
   @Override
-  public Optional<Fleet> run(Fleet now) {
+  public Fleet run(Fleet now) {
     boolean isRestoring = restore.isWanted(now.hosts());
     if (!isRestoring && state().filter(BOTH::contains).isPresent()) {
       seed.maker().makeNext();
     }
     boolean goesOn = isRestoring || state().isEmpty() || goesOn(state().get(), now);
-    return Optional.of(
-        now.withNext(now.next().or(() -> state().filter(any -> goesOn).map(State::nextStep))));
+    return now.withNext(now.next().or(() -> state().filter(any -> goesOn).map(State::nextStep)));
   }
 
   private Optional<State> state() {

@@ -6,7 +6,6 @@ import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.Plan;
 import io.github.etcdbootstrap.owner.up.step.Step;
-import java.util.Optional;
 
 /** Says after the last pass if a new certificate authority could not take over yet. */
 public record TellOfOldAuthority(SeedMaker seed, Progress view) implements Step {
@@ -16,13 +15,13 @@ public record TellOfOldAuthority(SeedMaker seed, Progress view) implements Step 
   }
 
   @Override
-  public Optional<Fleet> run(Fleet now) {
+  public Fleet run(Fleet now) {
     if (seed.next().state().isEmpty()) {
-      return Optional.of(now);
+      return now;
     }
     view.say(
         "The new CA takes over once that is fixed and `up` has run again. The old keys open the"
             + " cluster until then.");
-    return Optional.of(now.withExit(ExitCode.CHANGES_PENDING));
+    return now.withExit(ExitCode.CHANGES_PENDING);
   }
 }

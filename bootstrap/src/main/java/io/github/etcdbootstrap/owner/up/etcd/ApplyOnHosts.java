@@ -18,7 +18,6 @@ import io.github.etcdbootstrap.owner.up.step.Step;
 import io.github.etcdbootstrap.owner.up.step.UpHosts;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /** Gives each host its files, and runs this program there, which sets up or repairs its etcd. */
 public record ApplyOnHosts(UpHosts hosts, Clock clock) implements Step {
@@ -49,7 +48,7 @@ public record ApplyOnHosts(UpHosts hosts, Clock clock) implements Step {
   }
 
   @Override
-  public Optional<Fleet> run(Fleet now) {
+  public Fleet run(Fleet now) {
     // After a restore that failed on the first host, the old cluster goes on if there is one.
     List<HostResult> results = new ArrayList<>(now.results());
     if (results.isEmpty() || now.hosts().stream().anyMatch(RestoreChoice::hasData)) {
@@ -59,7 +58,7 @@ public record ApplyOnHosts(UpHosts hosts, Clock clock) implements Step {
         shareHistory(now, results);
       }
     }
-    return Optional.of(now.with(results));
+    return now.with(results);
   }
 
   private Rollout rollout(List<ReachedHost> to, Fleet now) {

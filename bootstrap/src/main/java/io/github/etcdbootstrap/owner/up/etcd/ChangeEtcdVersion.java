@@ -19,6 +19,7 @@ import io.github.etcdbootstrap.owner.up.ssh.NoAnswer;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.Plan;
 import io.github.etcdbootstrap.owner.up.step.Step;
+import io.github.etcdbootstrap.owner.up.step.StepRefused;
 import io.github.etcdbootstrap.owner.up.step.UpHosts;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -47,13 +48,13 @@ public record ChangeEtcdVersion(UpHosts hosts, Clock clock) implements Step {
   }
 
   @Override
-  public Optional<Fleet> run(Fleet now) {
+  public Fleet run(Fleet now) {
     UpgradePath path = path(now);
     if (!path.isDowngrade()) {
       cancelDowngrade(now.survey());
     }
     if (path.steps().isEmpty()) {
-      return Optional.of(after(path, now));
+      return after(path, now);
     }
     HostSurvey survey = now.survey().settled(clock);
     Progress view = hosts.view();
@@ -61,7 +62,7 @@ public record ChangeEtcdVersion(UpHosts hosts, Clock clock) implements Step {
     if (refusal.isPresent()) {
       view.end();
       view.say(refusal.get());
-      return Optional.empty();
+      throw new StepRefused();
     }
     view.say(path.description() + ", one host at a time");
     Fleet after = after(path, now.with(survey));
@@ -73,7 +74,7 @@ public record ChangeEtcdVersion(UpHosts hosts, Clock clock) implements Step {
     if (path.isDowngradeOfAll()) {
       convertData(survey.hosts().get(0), path.steps().get(0), path.running().size());
     }
-    return Optional.of(after);
+    return after;
   }
 
   private UpgradePath path(Fleet now) {

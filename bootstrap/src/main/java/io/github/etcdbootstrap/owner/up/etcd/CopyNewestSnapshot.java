@@ -27,10 +27,10 @@ public record CopyNewestSnapshot(SeedSnapshots here, boolean isWanted, Clock clo
   }
 
   @Override
-  public Optional<Fleet> run(Fleet now) {
+  public Fleet run(Fleet now) {
     if (isWanted) {
       here.fetchNewest(now.hosts(), clock.now(), view);
     }
-    return Optional.of(now);
+    return now;
   }
 }

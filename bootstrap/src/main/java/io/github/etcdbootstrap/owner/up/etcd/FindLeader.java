@@ -18,7 +18,7 @@ public record FindLeader(UpHosts hosts) implements Step {
   }
 
   @Override
-  public Optional<Fleet> run(Fleet now) {
+  public Fleet run(Fleet now) {
     UpOutcome outcome = hosts.outcome(now.survey(), now.results());
     Fleet after = now.withExit(outcome.exit());
     if (!outcome.succeeded()) {
@@ -27,6 +27,6 @@ public record FindLeader(UpHosts hosts) implements Step {
     boolean isAsked =
         after.isLastPass() && hosts.seed().hasBegun(now.hosts()) && !now.succeeded().isEmpty();
     boolean hasLeader = !isAsked || new LeaderCheck(outcome.members(), now.succeeded()).succeeds();
-    return Optional.of(hasLeader ? after : after.withoutLeader());
+    return hasLeader ? after : after.withoutLeader();
   }
 }

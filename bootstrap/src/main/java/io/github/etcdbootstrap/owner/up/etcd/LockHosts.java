@@ -4,7 +4,6 @@ import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.Plan;
 import io.github.etcdbootstrap.owner.up.step.Step;
-import java.util.Optional;
 
 /** Locks the hosts until this program ends, so that no other `up` works on them. */
 public record LockHosts(Progress view) implements Step {
@@ -14,7 +13,7 @@ public record LockHosts(Progress view) implements Step {
   }
 
   @Override
-  public Optional<Fleet> run(Fleet now) {
-    return Optional.of(now.isFirstPass() ? now.with(now.survey().locked(view)) : now);
+  public Fleet run(Fleet now) {
+    return now.isFirstPass() ? now.with(now.survey().locked(view)) : now;
   }
 }

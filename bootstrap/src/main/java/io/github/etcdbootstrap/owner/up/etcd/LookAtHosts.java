@@ -4,7 +4,6 @@ import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.Plan;
 import io.github.etcdbootstrap.owner.up.step.Step;
 import io.github.etcdbootstrap.owner.up.step.UpHosts;
-import java.util.Optional;
 
 /**
  * Connects to the named hosts and to all members, waits for those that are starting, and asks each
@@ -17,7 +16,7 @@ public record LookAtHosts(UpHosts hosts) implements Step {
   }
 
   @Override
-  public Optional<Fleet> run(Fleet now) {
-    return Optional.of(now.with(hosts.look()));
+  public Fleet run(Fleet now) {
+    return now.with(hosts.look());
   }
 }

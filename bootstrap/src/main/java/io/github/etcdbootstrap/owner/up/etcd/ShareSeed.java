@@ -8,7 +8,6 @@ import io.github.etcdbootstrap.owner.up.step.Rollout;
 import io.github.etcdbootstrap.owner.up.step.Step;
 import io.github.etcdbootstrap.owner.up.step.UpHosts;
 import java.util.List;
-import java.util.Optional;
 
 /** Copies what later steps have changed in the seed, such as the list of agents, to the hosts. */
 public record ShareSeed(UpHosts hosts, Clock clock) implements Step {
@@ -19,11 +18,11 @@ public record ShareSeed(UpHosts hosts, Clock clock) implements Step {
   }
 
   @Override
-  public Optional<Fleet> run(Fleet now) {
+  public Fleet run(Fleet now) {
     if (hosts.seed().sync().recordRevision()) {
       List<HostResult> healthy = now.results().stream().filter(HostResult::succeeded).toList();
       Rollout.to(Rollout.lookAgain(healthy), hosts, now.changes().newBirth(), clock).copyFiles();
     }
-    return Optional.of(now);
+    return now;
   }
 }

@@ -31,12 +31,12 @@ public record ShrinkDatabases(boolean isWanted, Progress progress) implements St
 
   /** Runs if all members are healthy. Looks again, since the leader may have changed. */
   @Override
-  public Optional<Fleet> run(Fleet now) {
+  public Fleet run(Fleet now) {
     if (!isWanted || now.succeeded().size() < now.results().size()) {
-      return Optional.of(now);
+      return now;
     }
     List<HostResult> ended = shrink(Rollout.lookAgain(now.results()));
-    return Optional.of(now.with(Stream.concat(now.results().stream(), ended.stream()).toList()));
+    return now.with(Stream.concat(now.results().stream(), ended.stream()).toList());
   }
 
   /** The leader comes last, so that leadership moves only once. */

@@ -5,7 +5,6 @@ import io.github.etcdbootstrap.owner.up.seed.SeedSync;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.Plan;
 import io.github.etcdbootstrap.owner.up.step.Step;
-import java.util.Optional;
 
 /** Takes over the seed of the hosts if another machine has changed it. */
 public record TakeNewerSeed(SeedSync seed, Progress view) implements Step {
@@ -18,12 +17,12 @@ public record TakeNewerSeed(SeedSync seed, Progress view) implements Step {
   }
 
   @Override
-  public Optional<Fleet> run(Fleet now) {
+  public Fleet run(Fleet now) {
     SeedSync.NewerSeed newer = seed.newer(now.hosts());
     if (!newer.isEmpty()) {
       view.say(newer.toString());
       newer.apply();
     }
-    return Optional.of(now);
+    return now;
   }
 }

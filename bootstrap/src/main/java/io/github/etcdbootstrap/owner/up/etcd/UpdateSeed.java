@@ -9,7 +9,6 @@ import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.Plan;
 import io.github.etcdbootstrap.owner.up.step.Step;
 import io.github.etcdbootstrap.owner.up.step.UpHosts;
-import java.util.Optional;
 
 /** Makes the seed, or adds what it lacks for these hosts, and which members have run. */
 public record UpdateSeed(UpHosts hosts, Clock clock) implements Step {
@@ -19,7 +18,7 @@ public record UpdateSeed(UpHosts hosts, Clock clock) implements Step {
   }
 
   @Override
-  public Optional<Fleet> run(Fleet now) {
+  public Fleet run(Fleet now) {
     UpSeed seed = hosts.seed();
     Progress view = hosts.view();
     UpCheck check = hosts.check(now.survey());
@@ -31,6 +30,6 @@ public record UpdateSeed(UpHosts hosts, Clock clock) implements Step {
       seed.etcd().note(spec, now.changes()).ifPresent(view::say);
     }
     seed.history().collect(now.hosts(), clock.now().toString());
-    return Optional.of(now.with(now.changes().withBirth(seed.newBirth())));
+    return now.with(now.changes().withBirth(seed.newBirth()));
   }
 }

@@ -4,7 +4,7 @@ import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.Plan;
 import io.github.etcdbootstrap.owner.up.step.Step;
-import java.util.Optional;
+import io.github.etcdbootstrap.owner.up.step.StepRefused;
 
 /** Asks before this etcd takes the place of the one that an existing K3s uses. */
 public record AskAboutExistingK3s(K3sRequest k3s, Progress view) implements Step {
@@ -14,7 +14,7 @@ public record AskAboutExistingK3s(K3sRequest k3s, Progress view) implements Step
   }
 
   @Override
-  public Optional<Fleet> run(Fleet now) {
-    return Optional.of(now).filter(any -> k3s.mayBegin(now.hosts(), view));
+  public Fleet run(Fleet now) {
+    return StepRefused.unless(k3s.mayBegin(now.hosts(), view), now);
   }
 }

@@ -1,8 +1,7 @@
 package io.github.etcdbootstrap.owner.up.k3s;
 
+import io.github.etcdbootstrap.owner.up.step.Check;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
-import io.github.etcdbootstrap.owner.up.step.Plan;
-import io.github.etcdbootstrap.owner.up.step.Step;
 import java.util.Optional;
 
 /**
@@ -10,20 +9,9 @@ import java.util.Optional;
  *
  * @param files the files, if the owner has named any
  */
-public record CheckFilesForK3s(Optional<K3sFiles> files) implements Step {
+public record CheckFilesForK3s(Optional<K3sFiles> files) implements Check {
   @Override
-  public Plan plan(Fleet now) {
-    check(now);
-    return Plan.nothing(now);
-  }
-
-  @Override
-  public Optional<Fleet> run(Fleet now) {
-    check(now);
-    return Optional.of(now);
-  }
-
-  private void check(Fleet now) {
+  public void check(Fleet now) {
     files.ifPresent(folder -> folder.check(now.hosts()));
   }
 }

@@ -4,9 +4,8 @@ import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.SharedAddress;
 import io.github.etcdbootstrap.owner.up.seed.AgentList;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
+import io.github.etcdbootstrap.owner.up.step.Check;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
-import io.github.etcdbootstrap.owner.up.step.Plan;
-import io.github.etcdbootstrap.owner.up.step.Step;
 import io.github.etcdbootstrap.owner.up.step.UpHosts;
 import java.util.Optional;
 
@@ -16,20 +15,9 @@ import java.util.Optional;
  * @param typed the address that they get; an empty text takes it off, and without one they keep the
  *     one in the seed
  */
-public record CheckK3sAddress(UpHosts hosts, Optional<Content> typed) implements Step {
+public record CheckK3sAddress(UpHosts hosts, Optional<Content> typed) implements Check {
   @Override
-  public Plan plan(Fleet now) {
-    check(now);
-    return Plan.nothing(now);
-  }
-
-  @Override
-  public Optional<Fleet> run(Fleet now) {
-    check(now);
-    return Optional.of(now);
-  }
-
-  private void check(Fleet now) {
+  public void check(Fleet now) {
     UpSeed seed = hosts.seed();
     Optional<SharedAddress> before = seed.k3sAddress();
     Optional<SharedAddress> wanted = seed.k3sAddress(typed);

@@ -11,7 +11,6 @@ import io.github.etcdbootstrap.owner.up.step.Plan;
 import io.github.etcdbootstrap.owner.up.step.Step;
 import io.github.etcdbootstrap.owner.up.step.UpHosts;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 
 /** Restarts K3s on members where its certificates end soon, which renews them. */
@@ -22,12 +21,12 @@ public record RestartExpiringK3s(UpHosts hosts, Clock clock) implements Step {
   }
 
   @Override
-  public Optional<Fleet> run(Fleet now) {
+  public Fleet run(Fleet now) {
     List<ReachedHost> members = now.usable();
     if (!now.isLastPass() || members.stream().allMatch(host -> renewal().plan(host).isEmpty())) {
-      return Optional.of(now);
+      return now;
     }
-    return Optional.of(now.withExit(renewal().onMembers(members, unknownNodes(members.get(0)))));
+    return now.withExit(renewal().onMembers(members, unknownNodes(members.get(0))));
   }
 
   private RenewK3sCertificates renewal() {

@@ -27,8 +27,8 @@ public record SaveK3sAddress(UpSeed seed, Optional<Content> typed) implements St
   }
 
   @Override
-  public Optional<Fleet> run(Fleet now) {
+  public Fleet run(Fleet now) {
     typed.ifPresent(seed::saveK3sAddress);
-    return Optional.of(now);
+    return now;
   }
 }

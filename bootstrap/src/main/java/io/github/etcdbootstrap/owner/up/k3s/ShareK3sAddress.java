@@ -23,9 +23,8 @@ public record ShareK3sAddress(UpHosts hosts, Optional<Content> typed) implements
   }
 
   @Override
-  public Optional<Fleet> run(Fleet now) {
-    return Optional.of(
-        now.isLastPass() ? now.withExit(setup().run(now.usable(), typed.isPresent())) : now);
+  public Fleet run(Fleet now) {
+    return now.isLastPass() ? now.withExit(setup().run(now.usable(), typed.isPresent())) : now;
   }
 
   private AddressSetup setup() {

@@ -18,6 +18,7 @@ import io.github.etcdbootstrap.owner.up.ssh.HostTasks;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.Plan;
 import io.github.etcdbootstrap.owner.up.step.Step;
+import io.github.etcdbootstrap.owner.up.step.StepRefused;
 import io.github.etcdbootstrap.owner.up.step.UpHosts;
 import java.util.List;
 import java.util.Optional;
@@ -44,8 +45,8 @@ public record RemoveCluster(UpHosts hosts, Clock clock) implements Step {
   }
 
   @Override
-  public Optional<Fleet> run(Fleet now) {
-    return Optional.of(now).filter(any -> remove(now.survey(), hosts.surveyAgents()));
+  public Fleet run(Fleet now) {
+    return StepRefused.unless(remove(now.survey(), hosts.surveyAgents()), now);
   }
 
   private AgentList list() {

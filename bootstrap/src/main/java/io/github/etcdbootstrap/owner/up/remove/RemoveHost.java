@@ -14,6 +14,7 @@ import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.Plan;
 import io.github.etcdbootstrap.owner.up.step.Step;
+import io.github.etcdbootstrap.owner.up.step.StepRefused;
 import io.github.etcdbootstrap.owner.up.step.UpHosts;
 import java.util.List;
 import java.util.Optional;
@@ -45,9 +46,9 @@ public record RemoveHost(UpHosts hosts, Optional<Destination> given, boolean yes
   }
 
   @Override
-  public Optional<Fleet> run(Fleet now) {
+  public Fleet run(Fleet now) {
     if (given.isEmpty()) {
-      return Optional.of(now);
+      return now;
     }
     Destination typed = given.get();
     HostSurvey others = without(typed, now.survey());
@@ -56,7 +57,7 @@ public record RemoveHost(UpHosts hosts, Optional<Destination> given, boolean yes
         member(typed, host, others.hosts())
             .map(self -> removal(self, host, others).run())
             .orElseGet(() -> removal(agent(typed, host), host, others).run());
-    return Optional.of(now.with(others)).filter(left -> isRemoved);
+    return StepRefused.unless(isRemoved, now.with(others));
   }
 
   /**

@@ -4,9 +4,9 @@ import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.Plan;
 import io.github.etcdbootstrap.owner.up.step.Step;
+import io.github.etcdbootstrap.owner.up.step.StepRefused;
 import io.github.etcdbootstrap.owner.up.step.UpHosts;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Asks the owner to confirm what a restore may lose.
@@ -25,12 +25,13 @@ public record ConfirmRestore(UpHosts hosts, RestoreDecision restore, List<String
   }
 
   @Override
-  public Optional<Fleet> run(Fleet now) {
+  public Fleet run(Fleet now) {
     return restore.isWanted(now.hosts())
         ? restore
             .confirm(now.survey(), cluster(now), now.changes(), gone, yes, hosts.terminal())
             .map(now::with)
-        : Optional.of(now);
+            .orElseThrow(StepRefused::new)
+        : now;
   }
 
   private ClusterSpec cluster(Fleet now) {

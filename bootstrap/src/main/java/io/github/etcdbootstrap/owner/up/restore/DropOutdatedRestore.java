@@ -3,7 +3,6 @@ package io.github.etcdbootstrap.owner.up.restore;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.Plan;
 import io.github.etcdbootstrap.owner.up.step.Step;
-import java.util.Optional;
 
 /** Drops a restore that was requested earlier, but no longer applies to these hosts. */
 public record DropOutdatedRestore(RestoreDecision restore) implements Step {
@@ -13,8 +12,8 @@ public record DropOutdatedRestore(RestoreDecision restore) implements Step {
   }
 
   @Override
-  public Optional<Fleet> run(Fleet now) {
+  public Fleet run(Fleet now) {
     restore.judge(now.hosts());
-    return Optional.of(now);
+    return now;
   }
 }

@@ -5,7 +5,6 @@ import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.Plan;
 import io.github.etcdbootstrap.owner.up.step.Step;
 import io.github.etcdbootstrap.owner.up.step.UpHosts;
-import java.util.Optional;
 
 /**
  * Starts K3s again where a restore has stopped it, saves a snapshot of the restored cluster, and
@@ -21,8 +20,8 @@ public record FinishRestore(UpHosts hosts, boolean snapshot, Clock clock) implem
   }
 
   @Override
-  public Optional<Fleet> run(Fleet now) {
+  public Fleet run(Fleet now) {
     RestoreEnd.of(hosts).tell(now.results(), now.survey().missing(), snapshot, clock.now());
-    return Optional.of(now);
+    return now;
   }
 }

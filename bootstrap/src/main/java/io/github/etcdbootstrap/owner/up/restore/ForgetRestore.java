@@ -4,7 +4,6 @@ import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.Plan;
 import io.github.etcdbootstrap.owner.up.step.Step;
 import io.github.etcdbootstrap.owner.up.step.UpHosts;
-import java.util.Optional;
 
 /**
  * Forgets a restore that is complete. Until then, the next `up` continues it, and {@link
@@ -17,10 +16,10 @@ public record ForgetRestore(UpHosts hosts) implements Step {
   }
 
   @Override
-  public Optional<Fleet> run(Fleet now) {
+  public Fleet run(Fleet now) {
     if (now.isLastPass()) {
       RestoreEnd.of(hosts).forget(now.results(), now.survey().missing());
     }
-    return Optional.of(now);
+    return now;
   }
 }

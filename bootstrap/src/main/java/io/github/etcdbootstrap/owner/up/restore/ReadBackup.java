@@ -3,7 +3,6 @@ package io.github.etcdbootstrap.owner.up.restore;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.Plan;
 import io.github.etcdbootstrap.owner.up.step.Step;
-import java.util.Optional;
 
 /**
  * Checks the file that the owner wants to restore, before any host is contacted. The request is
@@ -17,8 +16,8 @@ public record ReadBackup(RestoreDecision restore) implements Step {
   }
 
   @Override
-  public Optional<Fleet> run(Fleet now) {
+  public Fleet run(Fleet now) {
     restore.note();
-    return Optional.of(now);
+    return now;
   }
 }

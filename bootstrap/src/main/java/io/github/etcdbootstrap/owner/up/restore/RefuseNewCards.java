@@ -5,6 +5,7 @@ import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.Plan;
 import io.github.etcdbootstrap.owner.up.step.Step;
+import io.github.etcdbootstrap.owner.up.step.StepRefused;
 import java.util.Optional;
 
 /** Refuses to start an empty cluster in place of one that has lost all its cards. */
@@ -15,13 +16,13 @@ public record RefuseNewCards(LostClusterAdvice advice, Progress view) implements
   }
 
   @Override
-  public Optional<Fleet> run(Fleet now) {
+  public Fleet run(Fleet now) {
     Optional<Refusal> refusal = advice.forNewCards(now.survey());
     if (refusal.isPresent()) {
       view.end();
       view.say(refusal.get());
-      return Optional.empty();
+      throw new StepRefused();
     }
-    return Optional.of(now);
+    return now;
   }
 }

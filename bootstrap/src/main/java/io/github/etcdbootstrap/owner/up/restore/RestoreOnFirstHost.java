@@ -7,7 +7,6 @@ import io.github.etcdbootstrap.owner.up.step.Plan;
 import io.github.etcdbootstrap.owner.up.step.Rollout;
 import io.github.etcdbootstrap.owner.up.step.Step;
 import io.github.etcdbootstrap.owner.up.step.UpHosts;
-import java.util.Optional;
 
 /** Restores the cluster on one host if the owner has confirmed that; the others join it later. */
 public record RestoreOnFirstHost(UpHosts hosts, Clock clock) implements Step {
@@ -18,14 +17,14 @@ public record RestoreOnFirstHost(UpHosts hosts, Clock clock) implements Step {
   }
 
   @Override
-  public Optional<Fleet> run(Fleet now) {
+  public Fleet run(Fleet now) {
     Restore restore = Restore.of(hosts, clock.now());
     now.changes().restored().ifPresent(restore::confirm);
     Restore.Restored restored =
         restore.run(
             now.hosts(),
             () -> Rollout.to(now.hosts(), hosts, now.changes().newBirth(), clock).copyFiles());
-    return Optional.of(
-        now.with(new HostSurvey(restored.hosts(), now.survey().missing())).with(restored.failed()));
+    return now.with(new HostSurvey(restored.hosts(), now.survey().missing()))
+        .with(restored.failed());
   }
 }

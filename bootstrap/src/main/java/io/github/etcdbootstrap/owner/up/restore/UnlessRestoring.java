@@ -3,7 +3,6 @@ package io.github.etcdbootstrap.owner.up.restore;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.Plan;
 import io.github.etcdbootstrap.owner.up.step.Step;
-import java.util.Optional;
 
 /** Skips a step while the cluster is being restored. */
 public record UnlessRestoring(RestoreDecision restore, Step step) implements Step {
@@ -13,7 +12,7 @@ public record UnlessRestoring(RestoreDecision restore, Step step) implements Ste
   }
 
   @Override
-  public Optional<Fleet> run(Fleet now) {
-    return restore.isWanted(now.hosts()) ? Optional.of(now) : step.run(now);
+  public Fleet run(Fleet now) {
+    return restore.isWanted(now.hosts()) ? now : step.run(now);
   }
 }

@@ -75,7 +75,7 @@ public record AdoptSpareCards(
   }
 
   @Override
-  public Optional<Fleet> run(Fleet reached) {
+  public Fleet run(Fleet reached) {
     Fleet now = withoutReplacedPis(reached);
     Found found = find(now);
     // This machine has never seen the Pi of such a member, so its seed may be from the hosts.
@@ -95,7 +95,7 @@ public record AdoptSpareCards(
             .ifPresent(member -> found.adopt(pi, member));
       }
     }
-    return Optional.of(found.adopted.isEmpty() ? now : now.with(adopt(found.adopted, now)));
+    return found.adopted.isEmpty() ? now : now.with(adopt(found.adopted, now));
   }
 
   private Fleet withoutReplacedPis(Fleet now) {

@@ -30,17 +30,17 @@ public record SkipIfUnanswered(Progress view, String work, List<Step> steps) imp
   }
 
   @Override
-  public Optional<Fleet> run(Fleet before) {
-    Optional<Fleet> now = Optional.of(before);
+  public Fleet run(Fleet before) {
+    Fleet now = before;
     try {
       for (Step step : steps) {
-        now = now.flatMap(step::run);
+        now = step.run(now);
       }
       return now;
     } catch (NoAnswer e) {
       view.end();
       view.say(problem("left undone", e));
-      return now.map(fleet -> fleet.withExit(ExitCode.FAILED));
+      return now.withExit(ExitCode.FAILED);
     }
   }
 

@@ -1,7 +1,5 @@
 package io.github.etcdbootstrap.owner.up.step;
 
-import java.util.Optional;
-
 /**
  * A step of `up`, in a class that is named after what it does. It does nothing if it is not needed.
  * `UpSteps` lists all steps in their order.
@@ -16,8 +14,9 @@ public interface Step {
   Plan plan(Fleet now);
 
   /**
-   * Does it, and returns the hosts as they are after it; empty if `up` must not go on, and then the
-   * reason has been printed.
+   * Does it, and returns the hosts as they are after it.
+   *
+   * @throws StepRefused if `up` must not go on
    */
-  Optional<Fleet> run(Fleet now);
+  Fleet run(Fleet fleet);
 }

@@ -38,12 +38,12 @@ public record AdmitReturnedHosts(UpSeed seed, Progress view, NextUp next) implem
   }
 
   @Override
-  public Optional<Fleet> run(Fleet now) {
+  public Fleet run(Fleet now) {
     List<ReachedHost> hosts =
         now.hosts().stream()
             .map(host -> hasReturned(host, now.hosts()) ? admit(host) : host)
             .toList();
-    return Optional.of(now.with(new HostSurvey(hosts, now.survey().missing())));
+    return now.with(new HostSurvey(hosts, now.survey().missing()));
   }
 
   private boolean hasReturned(ReachedHost host, List<ReachedHost> hosts) {

@@ -22,35 +22,41 @@ import java.util.function.ToIntFunction;
  */
 public record FinishLockout(
     UpHosts hosts, Clock clock, ToIntFunction<List<ReachedHost>> setUpAgents) implements Step {
-  /** {@link LockOutThief} says what all parts do. */
   @Override
   public Plan plan(Fleet now) {
-    return Plan.nothing(now);
+    return Plan.changes(
+        Theft.read(hosts.seed().folder())
+            .map(
+                theft ->
+                    "finish the lockout: replace K3s' keys, and prove that the old keys are refused")
+            .stream()
+            .toList(),
+        now);
   }
 
   @Override
-  public Optional<Fleet> run(Fleet now) {
+  public Fleet run(Fleet now) {
     UpSeed seed = hosts.seed();
     Progress view = hosts.view();
     Optional<Theft> pending = Theft.read(seed.folder());
     if (pending.isEmpty()) {
-      return Optional.of(now);
+      return now;
     }
     Theft theft = pending.get();
     List<ReachedHost> members = now.hosts();
     if (now.exit() != ExitCode.OK || members.isEmpty() || Lockout.needsAuthority(seed)) {
       view.say(Lockout.notDone(hosts));
-      return Optional.of(now.withExit(ExitCode.CHANGES_PENDING));
+      return now.withExit(ExitCode.CHANGES_PENDING);
     }
     if (!theft.isK3sDone() && !replaceKeysOfK3s(theft, members) || !areOldKeysRefused(members)) {
       view.say(Lockout.notDone(hosts));
-      return Optional.of(now.withExit(ExitCode.FAILED));
+      return now.withExit(ExitCode.FAILED);
     }
     view.end();
     int ended = setUpAgents.applyAsInt(members);
     new RemainingAccess(hosts, theft, members, clock.now()).tell();
     Theft.close(seed.folder());
-    return Optional.of(now.withExit(ended));
+    return now.withExit(ended);
   }
 
   private boolean replaceKeysOfK3s(Theft noted, List<ReachedHost> members) {

@@ -18,6 +18,7 @@ import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.Plan;
 import io.github.etcdbootstrap.owner.up.step.Step;
+import io.github.etcdbootstrap.owner.up.step.StepRefused;
 import io.github.etcdbootstrap.owner.up.step.UpHosts;
 import io.github.etcdbootstrap.owner.up.volumes.VolumeCopies;
 import java.util.Comparator;
@@ -72,17 +73,17 @@ public record LockOutThief(UpHosts hosts, Optional<String> reported, boolean yes
   }
 
   @Override
-  public Optional<Fleet> run(Fleet before) {
+  public Fleet run(Fleet before) {
     UpSeed seed = hosts.seed();
     boolean isRunning = Lockout.isRunning(seed);
     if (!isRunning && reported.isEmpty()) {
       boolean isRemoved = stolenKeys().removeFrom(before.hosts());
-      return Optional.of(isRemoved ? before : before.withExit(ExitCode.CHANGES_PENDING));
+      return isRemoved ? before : before.withExit(ExitCode.CHANGES_PENDING);
     }
     // The stolen member may have been the leader.
     Fleet now = before.with(before.survey().settled(clock));
     if (!isRunning && !report(now.survey())) {
-      return Optional.empty();
+      throw new StepRefused();
     }
     Theft theft = Theft.read(seed.folder()).orElseThrow();
     Progress view = hosts.view();
@@ -95,12 +96,12 @@ public record LockOutThief(UpHosts hosts, Optional<String> reported, boolean yes
       // The cluster may need a repair before this can succeed. But while new keys are being handed
       // out, a repair would copy them to where the thief can read them.
       boolean mayRepair = isRunning && seed.maker().next().state().isEmpty();
-      return Optional.of(now.with(others).withExit(ExitCode.REFUSED)).filter(any -> mayRepair);
+      return StepRefused.unless(mayRepair, now.with(others).withExit(ExitCode.REFUSED));
     }
     if (Lockout.needsAuthority(seed)) {
       seed.maker().makeNext();
     }
-    return Optional.of(now.with(others));
+    return now.with(others);
   }
 
   /** Removes stolen ssh keys and the stolen member. Returns false if that fails, and says why. */

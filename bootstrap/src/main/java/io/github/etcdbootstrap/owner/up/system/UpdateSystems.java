@@ -58,24 +58,24 @@ public record UpdateSystems(UpHosts hosts, SystemRequest request, boolean yes, C
   }
 
   @Override
-  public Optional<Fleet> run(Fleet now) {
+  public Fleet run(Fleet now) {
     if (!now.isLastPass()) {
-      return Optional.of(now);
+      return now;
     }
     Optional<Machine> down = downMemberToRestart(now);
     if (down.isPresent()) {
-      return Optional.of(now.withExit(restartAlone(down.get())));
+      return now.withExit(restartAlone(down.get()));
     } else if (now.usable().isEmpty()) {
-      return Optional.of(now.withExit(touchNothing()));
+      return now.withExit(touchNothing());
     }
     ReachedHost member = now.usable().get(0);
     SystemNotes notes = SystemNotes.of(member).withReports(now.usable(), member);
     Optional<String> away = awaitingCard(now, notes);
     if (away.isPresent()) {
       hosts.view().say(CardReplacement.farewell(away.get(), hosts));
-      return Optional.of(now);
+      return now;
     } else if (!request.isWanted() && !notes.areUnfinished()) {
-      return Optional.of(now);
+      return now;
     }
     HostSurvey members = now.survey().again();
     HostSurvey agents = agents(notes).locked(hosts.view());
@@ -86,9 +86,9 @@ public record UpdateSystems(UpHosts hosts, SystemRequest request, boolean yes, C
             && (agents.missing().isEmpty() || request.only().isPresent() || !request.isWanted());
     // A card that is about to die is often why not all is well. The gate still decides.
     if (!isAllWell && request.work() != SystemRequest.Work.REPLACE) {
-      return Optional.of(now.withExit(touchNothing()).withExit(openClosedNodes(machines)));
+      return now.withExit(touchNothing()).withExit(openClosedNodes(machines));
     }
-    return Optional.of(work(now, machines, notes));
+    return work(now, machines, notes);
   }
 
   private Fleet work(Fleet now, Machines machines, SystemNotes notes) {

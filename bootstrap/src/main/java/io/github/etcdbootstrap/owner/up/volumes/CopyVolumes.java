@@ -8,7 +8,6 @@ import io.github.etcdbootstrap.owner.up.step.Plan;
 import io.github.etcdbootstrap.owner.up.step.Step;
 import io.github.etcdbootstrap.owner.up.step.UpHosts;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Lets K3s' nodes copy their volumes each night, and members store the copies.
@@ -31,13 +30,12 @@ public record CopyVolumes(UpHosts hosts, boolean beginsWithK3s) implements Step 
   }
 
   @Override
-  public Optional<Fleet> run(Fleet now) {
+  public Fleet run(Fleet now) {
     if (!now.isLastPass() || now.usable().isEmpty()) {
-      return Optional.of(now);
+      return now;
     }
-    return Optional.of(
-        now.withExit(copies().onNodes(now.usable(), () -> K3sNodes.ofAny(now.usable()).all()))
-            .withExit(copies().onMembers(now.usable())));
+    return now.withExit(copies().onNodes(now.usable(), () -> K3sNodes.ofAny(now.usable()).all()))
+        .withExit(copies().onMembers(now.usable()));
   }
 
   private VolumeCopies copies() {

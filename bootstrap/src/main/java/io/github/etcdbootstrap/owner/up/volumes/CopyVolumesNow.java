@@ -33,7 +33,7 @@ public record CopyVolumesNow(UpHosts hosts, Optional<String> claim) implements S
   }
 
   @Override
-  public Optional<Fleet> run(Fleet now) {
+  public Fleet run(Fleet now) {
     Progress view = hosts.view();
     List<LocalVolume> volumes = volumes(now);
     K3sNodes nodes = K3sNodes.of(member(now));
@@ -60,7 +60,7 @@ public record CopyVolumesNow(UpHosts hosts, Optional<String> claim) implements S
         view.say(name(volume) + " was copied.");
       }
     }
-    return Optional.of(now.withExit(failed.isEmpty() ? ExitCode.OK : ExitCode.FAILED));
+    return now.withExit(failed.isEmpty() ? ExitCode.OK : ExitCode.FAILED);
   }
 
   private List<LocalVolume> volumes(Fleet now) {

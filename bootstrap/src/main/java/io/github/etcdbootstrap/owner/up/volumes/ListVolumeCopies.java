@@ -24,7 +24,7 @@ public record ListVolumeCopies(UpHosts hosts, Optional<String> claim) implements
   }
 
   @Override
-  public Optional<Fleet> run(Fleet now) {
+  public Fleet run(Fleet now) {
     Progress view = hosts.view();
     List<ReachedHost> reached = now.survey().plus(hosts.surveyAgents()).hosts();
     VolumeList list =
@@ -37,6 +37,6 @@ public record ListVolumeCopies(UpHosts hosts, Optional<String> claim) implements
             + ".";
     view.say(list.table().isEmpty() ? none : list.table().stripTrailing());
     list.failures().forEach(failure -> view.say("warning: " + failure));
-    return Optional.of(now.withExit(list.failures().isEmpty() ? ExitCode.OK : ExitCode.FAILED));
+    return now.withExit(list.failures().isEmpty() ? ExitCode.OK : ExitCode.FAILED);
   }
 }

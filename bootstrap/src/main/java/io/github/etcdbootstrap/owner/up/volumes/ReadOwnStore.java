@@ -8,7 +8,6 @@ import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.Plan;
 import io.github.etcdbootstrap.owner.up.step.Step;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Fetches the files for the owner's own store that only the hosts have, and says what is wrong with
@@ -22,12 +21,12 @@ public record ReadOwnStore(Folder seed, Progress view) implements Step {
   }
 
   @Override
-  public Optional<Fleet> run(Fleet now) {
+  public Fleet run(Fleet now) {
     if (now.isFirstPass()) {
       OwnStore.fetchFiles(seed, now.hosts());
       tell(now);
     }
-    return Optional.of(now);
+    return now;
   }
 
   private void tell(Fleet now) {

@@ -32,17 +32,17 @@ public record RestoreMissingVolumes(UpHosts hosts, Clock clock) implements Step 
   }
 
   @Override
-  public Optional<Fleet> run(Fleet now) {
+  public Fleet run(Fleet now) {
     List<ReachedHost> members = now.succeeded();
     boolean isRestored =
         now.changes().restored().isPresent() && !now.usable().isEmpty()
             || members.stream().anyMatch(host -> host.report().hasStoppedK3s());
     if (!isRestored) {
-      return Optional.of(now);
+      return now;
     }
     K3sNodes nodes = K3sNodes.ofAny(members);
     if (nodes.all().isEmpty()) {
-      return Optional.of(now);
+      return now;
     }
     List<LocalVolume> listed = ListedVolumes.of(members.get(0));
     LostVolumes volumes =
@@ -59,7 +59,7 @@ public record RestoreMissingVolumes(UpHosts hosts, Clock clock) implements Step 
         volumes.tellOfUnlisted(host, K3sNode.storage(nodes.all()), listed);
       }
     }
-    return Optional.of(now);
+    return now;
   }
 
   /** Returns the agents that answer, and names the volumes of the others. */

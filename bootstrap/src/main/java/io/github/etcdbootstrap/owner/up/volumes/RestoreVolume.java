@@ -36,9 +36,9 @@ public record RestoreVolume(
   }
 
   @Override
-  public Optional<Fleet> run(Fleet now) {
+  public Fleet run(Fleet now) {
     if (wanted.isEmpty() || !now.isLastPass()) {
-      return Optional.of(now);
+      return now;
     }
     K3sNodes nodes = K3sNodes.ofAny(now.usable());
     ReachedHost server =
@@ -60,7 +60,7 @@ public record RestoreVolume(
             volume,
             hosts.view(),
             clock);
-    return Optional.of(now.withExit(earlier.restore(node, wanted.get().day(), yes)));
+    return now.withExit(earlier.restore(node, wanted.get().day(), yes));
   }
 
   /** A `hostPath` volume may name no node. Then it is on the one that reports copies of it. */

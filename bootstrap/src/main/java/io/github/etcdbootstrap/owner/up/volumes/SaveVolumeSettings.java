@@ -4,7 +4,6 @@ import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.Plan;
 import io.github.etcdbootstrap.owner.up.step.Step;
-import java.util.Optional;
 
 /** Saves where K3s' volumes are copied to from now on. */
 public record SaveVolumeSettings(OwnersFolder seed, VolumeRequest typed) implements Step {
@@ -14,8 +13,8 @@ public record SaveVolumeSettings(OwnersFolder seed, VolumeRequest typed) impleme
   }
 
   @Override
-  public Optional<Fleet> run(Fleet now) {
+  public Fleet run(Fleet now) {
     typed.save(seed);
-    return Optional.of(now);
+    return now;
   }
 }

@@ -102,8 +102,7 @@ class ReplaceAuthorityTest {
             seed, seed.snapshots().folder(), view, NEXT, Instant.EPOCH, Optional.empty());
     Fleet after =
         new ReplaceAuthority(seed, view, NEXT, none, yes)
-            .run(before.with(FakeRemote.survey(hosts, reached)))
-            .orElseThrow();
+            .run(before.with(FakeRemote.survey(hosts, reached)));
     useWhatTheSeedHas();
     return after.withExit(exit);
   }
@@ -113,7 +112,7 @@ class ReplaceAuthorityTest {
     while (fleet.needsAnotherPass()) {
       fleet = up(yes, fleet.forNextPass());
     }
-    return new TellOfOldAuthority(maker, view).run(fleet).orElseThrow().exit();
+    return new TellOfOldAuthority(maker, view).run(fleet).exit();
   }
 
   private List<String> steps() {

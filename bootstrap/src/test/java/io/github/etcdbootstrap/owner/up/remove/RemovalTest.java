@@ -26,6 +26,7 @@ import io.github.etcdbootstrap.owner.up.seed.UpLine;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
+import io.github.etcdbootstrap.owner.up.step.StepRefused;
 import io.github.etcdbootstrap.owner.up.step.UpHosts;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -95,9 +96,12 @@ class RemovalTest {
   }
 
   private Optional<HostSurvey> remove(Destination typed, HostSurvey survey) {
-    return new RemoveHost(line(typed), Optional.of(typed), false, clock)
-        .run(Fleet.unknown().with(survey))
-        .map(Fleet::survey);
+    RemoveHost step = new RemoveHost(line(typed), Optional.of(typed), false, clock);
+    try {
+      return Optional.of(step.run(Fleet.unknown().with(survey)).survey());
+    } catch (StepRefused e) {
+      return Optional.empty();
+    }
   }
 
   private String inventory() {

@@ -155,7 +155,7 @@ class AdoptSpareCardsTest {
   void aSpareCardInTheMissingPiTakesItsNameWithoutAQuestion() {
     spare(1, "02:00:03");
 
-    Fleet after = step(Optional.empty()).run(fleet(2)).orElseThrow();
+    Fleet after = step(Optional.empty()).run(fleet(2));
 
     assertThat(done).containsSubsequence("x-k3s-m-9 gets the card of pi-3", "x-k3s-m-9 reboot");
     assertThat(after.survey().missing()).isEmpty();
@@ -175,7 +175,7 @@ class AdoptSpareCardsTest {
     spare(1, "02:00:03");
     spare(2, "02:00:02");
 
-    assertThat(step(Optional.empty()).run(fleet(1)).orElseThrow().survey().missing()).isEmpty();
+    assertThat(step(Optional.empty()).run(fleet(1)).survey().missing()).isEmpty();
 
     assertThat(done).contains("x-k3s-m-9 gets the card of pi-2", "x-k3s-m-9 gets the card of pi-3");
   }
@@ -187,7 +187,7 @@ class AdoptSpareCardsTest {
     write("mac-addresses.yml", "pod-1: \"02:00:21\"\n");
     spare(1, "02:00:21");
 
-    Fleet after = step(Optional.empty()).run(fleet(3)).orElseThrow();
+    Fleet after = step(Optional.empty()).run(fleet(3));
 
     assertThat(done).containsSubsequence("x-k3s-m-9 gets the card of pod-1", "x-k3s-m-9 reboot");
     assertThat(after.hosts()).as("the members").hasSize(3);
@@ -258,7 +258,7 @@ class AdoptSpareCardsTest {
             "To replace it with this Pi, type pi-3:",
             "spare-1 (192.168.7.101) stays a spare card.");
     view.typed = "pi-3";
-    assertThat(step(Optional.empty()).run(fleet(2)).orElseThrow().survey().missing()).isEmpty();
+    assertThat(step(Optional.empty()).run(fleet(2)).survey().missing()).isEmpty();
     assertThat(done).contains("x-k3s-m-9 gets the card of pi-3");
   }
 
@@ -326,7 +326,7 @@ class AdoptSpareCardsTest {
   void aLaterPassAdoptsNothing() {
     spare(1, "02:00:99");
     Fleet later = fleet(3).forNextPass();
-    assertThat(step(Optional.of("pi-3")).run(later)).contains(later);
+    assertThat(step(Optional.of("pi-3")).run(later)).isEqualTo(later);
     assertThat(network.asked).isEmpty();
   }
 

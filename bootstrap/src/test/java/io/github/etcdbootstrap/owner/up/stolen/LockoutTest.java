@@ -22,6 +22,7 @@ import io.github.etcdbootstrap.owner.up.seed.UpLine;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
+import io.github.etcdbootstrap.owner.up.step.StepRefused;
 import io.github.etcdbootstrap.owner.up.step.UpHosts;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -111,8 +112,10 @@ class LockoutTest {
   /** Runs `up` once, and completes the change of etcd's CA as real hosts would. */
   private int up(Optional<String> stolen, int reached) {
     Fleet before = Fleet.unknown().with(FakeRemote.survey(hosts, reached));
-    Optional<Fleet> begun = new LockOutThief(hosts(), stolen, yes, clock).run(before);
-    if (begun.isEmpty()) {
+    Fleet begun;
+    try {
+      begun = new LockOutThief(hosts(), stolen, yes, clock).run(before);
+    } catch (StepRefused e) {
       return ExitCode.REFUSED;
     }
     while (maker.next().state().isPresent()) {
@@ -125,8 +128,7 @@ class LockoutTest {
               done.add("set up agents");
               return ExitCode.OK;
             })
-        .run(begun.get())
-        .orElseThrow()
+        .run(begun)
         .exit();
   }
 
@@ -204,8 +206,7 @@ class LockoutTest {
 
     Fleet after =
         new LockOutThief(hosts(), Optional.empty(), yes, clock)
-            .run(Fleet.unknown().with(FakeRemote.survey(hosts, 2)))
-            .orElseThrow();
+            .run(Fleet.unknown().with(FakeRemote.survey(hosts, 2)));
     assertThat(after.exit()).isEqualTo(ExitCode.REFUSED);
     assertThat(maker.next().state()).as("no new keys while the thief is a member").isEmpty();
   }

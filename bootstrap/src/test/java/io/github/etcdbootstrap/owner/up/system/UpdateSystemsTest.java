@@ -88,7 +88,7 @@ class UpdateSystemsTest {
             .with(survey)
             .with(survey.hosts().stream().map(host -> HostResult.of(host, ExitCode.OK)).toList())
             .withExit(survey.missing().isEmpty() ? ExitCode.OK : ExitCode.FAILED);
-    return new UpdateSystems(all(), request, false, clock).run(fleet).orElseThrow().exit();
+    return new UpdateSystems(all(), request, false, clock).run(fleet).exit();
   }
 
   private UpHosts all() {
@@ -390,7 +390,7 @@ class UpdateSystemsTest {
   }
 
   private int run(SystemRequest request, Fleet fleet) {
-    return new UpdateSystems(all(), request, false, clock).run(fleet).orElseThrow().exit();
+    return new UpdateSystems(all(), request, false, clock).run(fleet).exit();
   }
 
   /** With a host on the line, the earlier steps end well although another one is off. */
