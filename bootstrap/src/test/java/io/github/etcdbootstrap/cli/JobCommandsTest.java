@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.etcdbootstrap.member.wiring.LiveSessions;
 import io.github.etcdbootstrap.owner.command.JobCommand;
-import io.github.etcdbootstrap.owner.up.host.NextUp;
+import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,14 +40,15 @@ class JobCommandsTest {
     List<CommandLine> parsed = program.parseArgs(command.split(" ")).asCommandLineList();
     JobCommand job = parsed.get(parsed.size() - 1).getCommand();
     assertThat(job.upLine()).containsExactly(options.split(" "));
-    assertThat(new NextUp("", "").with(options)).isEqualTo("etcd-bootstrap " + command);
+    assertThat(new SuggestedCommand("", "").with(options)).isEqualTo("etcd-bootstrap " + command);
   }
 
   @ParameterizedTest
   @ValueSource(
       strings = {"--k3s", "--restore x.db --k3s", "--update --defrag", "root@pi --reboot pi"})
   void messagesKeepALineThatNoJobTakes(String options) {
-    assertThat(new NextUp("", "").with(options)).isEqualTo("etcd-bootstrap up " + options);
+    assertThat(new SuggestedCommand("", "").with(options))
+        .isEqualTo("etcd-bootstrap up " + options);
   }
 
   @ParameterizedTest

@@ -7,7 +7,7 @@ import io.github.etcdbootstrap.core.program.Program;
 import io.github.etcdbootstrap.core.seed.CardSettings;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.owner.up.step.Step;
-import io.github.etcdbootstrap.owner.up.step.UpHosts;
+import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +29,7 @@ public abstract class JobCommand extends Subcommand implements Callable<Integer>
   abstract Stream<String> words();
 
   /** Returns the steps of a job that is no part of `up`, and does not repair the cluster first. */
-  Optional<Function<UpHosts, List<Step>>> ownSteps() {
+  Optional<Function<UpContext, List<Step>>> ownSteps() {
     return Optional.empty();
   }
 

@@ -19,17 +19,17 @@ import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.owner.up.UpOptions;
 import io.github.etcdbootstrap.owner.up.UpRun;
 import io.github.etcdbootstrap.owner.up.alpine.Installation;
-import io.github.etcdbootstrap.owner.up.host.NextUp;
+import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import io.github.etcdbootstrap.owner.up.k3s.K3sRequest;
 import io.github.etcdbootstrap.owner.up.seed.AgentList;
 import io.github.etcdbootstrap.owner.up.seed.PreparedHosts;
-import io.github.etcdbootstrap.owner.up.seed.UpLine;
+import io.github.etcdbootstrap.owner.up.seed.TypedCommand;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import io.github.etcdbootstrap.owner.up.ssh.RemoteHosts;
 import io.github.etcdbootstrap.owner.up.ssh.Ssh;
 import io.github.etcdbootstrap.owner.up.step.Step;
-import io.github.etcdbootstrap.owner.up.step.UpHosts;
+import io.github.etcdbootstrap.owner.up.step.UpContext;
 import io.github.etcdbootstrap.owner.up.stolen.Lockout;
 import java.time.Duration;
 import java.util.List;
@@ -142,7 +142,7 @@ public final class UpCommand extends Subcommand implements Callable<Integer> {
   private Duration wait;
 
   /** The steps of a job that runs in place of the usual ones. */
-  Optional<Function<UpHosts, List<Step>>> ownSteps = Optional.empty();
+  Optional<Function<UpContext, List<Step>>> ownSteps = Optional.empty();
 
   @Spec private CommandSpec spec;
   @Mixin private final EtcdOption etcd = new EtcdOption();
@@ -265,8 +265,8 @@ public final class UpCommand extends Subcommand implements Callable<Integer> {
         Ssh.create(System.getenv()).withKnownHosts(new PreparedCards(seed.folder()).knownHosts())) {
       BootFiles program = Program.bootFiles(Program.runningJar());
       RemoteHosts remotes = planOnly ? ssh.readOnly() : ssh;
-      UpHosts all =
-          new UpHosts(seed, line(destinations), remotes, program, view, view.isTerminal());
+      UpContext all =
+          new UpContext(seed, line(destinations), remotes, program, view, view.isTerminal());
       UpRun run = new UpRun(all, Installation.of(all, install));
       return ownSteps
           .map(job -> run.runAlone(job.apply(all), planOnly))
@@ -276,18 +276,20 @@ public final class UpCommand extends Subcommand implements Callable<Integer> {
     }
   }
 
-  private UpLine line(List<Destination> destinations) {
+  private TypedCommand line(List<Destination> destinations) {
     List<String> notRepeated = Stream.concat(typedHosts(), Stream.of(RemoveOption.NAME)).toList();
     Duration patience = planOnly ? Duration.ZERO : wait;
-    return new UpLine(TypedOptions.without(notRepeated, spec), destinations, patience, next());
+    return new TypedCommand(
+        TypedOptions.without(notRepeated, spec), destinations, patience, next());
   }
 
   private K3sRequest k3sRequest() {
     return k3s.request(yes, !agents.isEmpty());
   }
 
-  NextUp next() {
-    return new NextUp(options.seedArgument(), TypedOptions.options(spec, this::isUnfinished));
+  SuggestedCommand next() {
+    return new SuggestedCommand(
+        options.seedArgument(), TypedOptions.options(spec, this::isUnfinished));
   }
 
   /** Returns true if a failed run may not have done yet what this option requests. */

@@ -1,7 +1,7 @@
 package io.github.etcdbootstrap.owner.command;
 
 import io.github.etcdbootstrap.owner.up.step.Step;
-import io.github.etcdbootstrap.owner.up.step.UpHosts;
+import io.github.etcdbootstrap.owner.up.step.UpContext;
 import io.github.etcdbootstrap.owner.up.volumes.CopyVolumesNow;
 import io.github.etcdbootstrap.owner.up.volumes.ListVolumeCopies;
 import java.util.List;
@@ -35,7 +35,7 @@ public final class VolumeCommands {
     private Optional<String> claim = Optional.empty();
 
     @Override
-    Optional<Function<UpHosts, List<Step>>> ownSteps() {
+    Optional<Function<UpContext, List<Step>>> ownSteps() {
       return Optional.of(hosts -> List.of(new ListVolumeCopies(hosts, claim)));
     }
 
@@ -62,7 +62,7 @@ public final class VolumeCommands {
     @Mixin private final PlanAndWait run = new PlanAndWait();
 
     @Override
-    Optional<Function<UpHosts, List<Step>>> ownSteps() {
+    Optional<Function<UpContext, List<Step>>> ownSteps() {
       return Optional.of(hosts -> List.of(new CopyVolumesNow(hosts, claim)));
     }
 

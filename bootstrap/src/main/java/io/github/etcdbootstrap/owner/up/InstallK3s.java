@@ -7,14 +7,14 @@ import io.github.etcdbootstrap.owner.up.agent.AgentRun;
 import io.github.etcdbootstrap.owner.up.alpine.Installation;
 import io.github.etcdbootstrap.owner.up.host.K3sNodes;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.k3s.K3sInstaller;
 import io.github.etcdbootstrap.owner.up.k3s.K3sRequest;
-import io.github.etcdbootstrap.owner.up.k3s.K3sRun;
-import io.github.etcdbootstrap.owner.up.restore.RestoreEnd;
+import io.github.etcdbootstrap.owner.up.restore.RestoreFinisher;
 import io.github.etcdbootstrap.owner.up.ssh.NoAnswer;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.Plan;
 import io.github.etcdbootstrap.owner.up.step.Step;
-import io.github.etcdbootstrap.owner.up.step.UpHosts;
+import io.github.etcdbootstrap.owner.up.step.UpContext;
 import io.github.etcdbootstrap.owner.up.stolen.Lockout;
 import java.util.List;
 
@@ -24,7 +24,7 @@ import java.util.List;
  *
  * @param alpine installs Alpine on agents, which are upgraded with the servers
  */
-record InstallK3s(UpHosts hosts, K3sRequest request, Installation alpine, Clock clock)
+record InstallK3s(UpContext context, K3sRequest request, Installation alpine, Clock clock)
     implements Step {
   @Override
   public Plan plan(Fleet now) {
@@ -42,10 +42,10 @@ record InstallK3s(UpHosts hosts, K3sRequest request, Installation alpine, Clock 
     }
     List<ReachedHost> members = now.usable();
     K3sNodes nodes = K3sNodes.ofAny(members);
-    K3sRun k3s = k3s(nodes, members);
+    K3sInstaller k3s = k3s(nodes, members);
     requireNoStoppedK3s(members);
     int exit =
-        Lockout.admitsTokenRepair(hosts.seed(), members)
+        Lockout.admitsTokenRepair(context.seed(), members)
             ? k3s.repairAgentToken(members)
             : ExitCode.OK;
     if (exit == ExitCode.OK && isNext(now, nodes)) {
@@ -73,19 +73,19 @@ record InstallK3s(UpHosts hosts, K3sRequest request, Installation alpine, Clock 
    */
   boolean isNext(Fleet now, K3sNodes nodes) {
     boolean hasK3s = now.hosts().stream().anyMatch(host -> nodes.server(host).isPresent());
-    return hosts.outcome(now.survey(), now.results()).succeeded()
+    return context.outcome(now.survey(), now.results()).succeeded()
         && now.hasLeader()
-        && (request.isWanted() || !hasK3s && RestoreEnd.of(hosts).isForK3s(now.hosts()));
+        && (request.isWanted() || !hasK3s && RestoreFinisher.of(context).isForK3s(now.hosts()));
   }
 
-  private K3sRun k3s(K3sNodes nodes, List<ReachedHost> members) {
-    return new K3sRun(
-        hosts.seed(),
-        hosts.seed().spec().map(ClusterSpec::members).orElse(List.of()),
+  private K3sInstaller k3s(K3sNodes nodes, List<ReachedHost> members) {
+    return new K3sInstaller(
+        context.seed(),
+        context.seed().spec().map(ClusterSpec::members).orElse(List.of()),
         request,
         nodes,
-        () -> new AgentRun(hosts, alpine, request).run(List.of(), members),
-        hosts.view(),
-        hosts.line().next());
+        () -> new AgentRun(context, alpine, request).run(List.of(), members),
+        context.view(),
+        context.line().next());
   }
 }

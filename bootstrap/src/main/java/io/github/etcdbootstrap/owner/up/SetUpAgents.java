@@ -7,7 +7,7 @@ import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.Plan;
 import io.github.etcdbootstrap.owner.up.step.Step;
-import io.github.etcdbootstrap.owner.up.step.UpHosts;
+import io.github.etcdbootstrap.owner.up.step.UpContext;
 import io.github.etcdbootstrap.owner.up.stolen.Lockout;
 import java.util.List;
 
@@ -17,7 +17,8 @@ import java.util.List;
  *
  * @param typed the hosts that become agents
  */
-record SetUpAgents(UpHosts hosts, Installation alpine, K3sRequest request, List<Destination> typed)
+record SetUpAgents(
+    UpContext context, Installation alpine, K3sRequest request, List<Destination> typed)
     implements Step {
   @Override
   public Plan plan(Fleet now) {
@@ -27,11 +28,11 @@ record SetUpAgents(UpHosts hosts, Installation alpine, K3sRequest request, List<
   @Override
   public Fleet run(Fleet now) {
     boolean isNeeded =
-        now.isLastPass() && !now.usable().isEmpty() && !Lockout.isRunning(hosts.seed());
+        now.isLastPass() && !now.usable().isEmpty() && !Lockout.isRunning(context.seed());
     return isNeeded ? now.withExit(agents().run(typed, now.usable())) : now;
   }
 
   private AgentRun agents() {
-    return new AgentRun(hosts, alpine, request);
+    return new AgentRun(context, alpine, request);
   }
 }

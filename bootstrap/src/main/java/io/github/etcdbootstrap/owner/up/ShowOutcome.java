@@ -7,16 +7,16 @@ import io.github.etcdbootstrap.core.program.SystemClock;
 import io.github.etcdbootstrap.owner.up.etcd.LeaderCheck;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.K3sNodes;
-import io.github.etcdbootstrap.owner.up.host.NextUp;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import io.github.etcdbootstrap.owner.up.host.UpOutcome;
 import io.github.etcdbootstrap.owner.up.ssh.HostTasks;
 import io.github.etcdbootstrap.owner.up.ssh.NoAnswer;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.Plan;
 import io.github.etcdbootstrap.owner.up.step.Step;
-import io.github.etcdbootstrap.owner.up.step.UpHosts;
+import io.github.etcdbootstrap.owner.up.step.UpContext;
 import io.github.etcdbootstrap.owner.up.volumes.VolumeSettings;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +27,7 @@ import java.util.concurrent.CompletableFuture;
  *
  * @param k3s the step that may install K3s after this one
  */
-record ShowOutcome(UpHosts hosts, InstallK3s k3s, SystemClock clock) implements Step {
+record ShowOutcome(UpContext context, InstallK3s k3s, SystemClock clock) implements Step {
   /** The plans of the other steps show all there is. */
   @Override
   public Plan plan(Fleet now) {
@@ -36,10 +36,10 @@ record ShowOutcome(UpHosts hosts, InstallK3s k3s, SystemClock clock) implements 
 
   @Override
   public Fleet run(Fleet now) {
-    Progress view = hosts.view();
-    NextUp next = hosts.line().next();
-    UpOutcome outcome = hosts.outcome(now.survey(), now.results());
-    boolean isShown = now.isLastPass() && hosts.seed().hasBegun(now.hosts());
+    Progress view = context.view();
+    SuggestedCommand next = context.line().next();
+    UpOutcome outcome = context.outcome(now.survey(), now.results());
+    boolean isShown = now.isLastPass() && context.seed().hasBegun(now.hosts());
     CompletableFuture<String> table = HostTasks.start(isShown ? outcome::table : () -> "");
     List<String> suggestions = isShown ? suggestions(now) : List.of();
     table.join();
@@ -47,12 +47,12 @@ record ShowOutcome(UpHosts hosts, InstallK3s k3s, SystemClock clock) implements 
     showHostsThatAreOff(now.survey().missing());
     if (now.isLastPass() && outcome.succeeded() && !now.hasLeader()) {
       view.say(
-          new LeaderCheck(outcome.members(), now.succeeded()).problem(next, hosts.cardAdvice()));
+          new LeaderCheck(outcome.members(), now.succeeded()).problem(next, context.cardAdvice()));
       return now.withExit(ExitCode.FAILED);
     } else if (now.isLastPass()) {
-      ClusterSpec spec = hosts.seed().spec().orElseThrow();
+      ClusterSpec spec = context.seed().spec().orElseThrow();
       outcome.show(
-          view, spec, table.join(), suggestions, clock.sinceStart(), next, hosts.cardAdvice());
+          view, spec, table.join(), suggestions, clock.sinceStart(), next, context.cardAdvice());
     }
     return now;
   }
@@ -64,14 +64,14 @@ record ShowOutcome(UpHosts hosts, InstallK3s k3s, SystemClock clock) implements 
     } catch (NoAnswer e) {
       // The steps that need the answer ask again, and say so if there is none.
     }
-    if (hosts.seed().alert().isEmpty()) {
-      suggestions.add("get a message if one fails:  " + hosts.line().next().with("--alert"));
+    if (context.seed().alert().isEmpty()) {
+      suggestions.add("get a message if one fails:  " + context.line().next().with("--alert"));
     }
     return suggestions;
   }
 
   private List<String> suggestionsForK3s(Fleet now) {
-    NextUp next = hosts.line().next();
+    SuggestedCommand next = context.line().next();
     K3sNodes nodes = K3sNodes.ofAny(now.usable());
     boolean hasK3s = now.hosts().stream().anyMatch(host -> nodes.server(host).isPresent());
     List<String> suggestions = new ArrayList<>();
@@ -83,7 +83,7 @@ record ShowOutcome(UpHosts hosts, InstallK3s k3s, SystemClock clock) implements 
     }
     if (hasK3s
         && VolumeSettings.isOpen(
-            hosts.seed().folder(), hosts.seed().spec().orElseThrow().members().size())) {
+            context.seed().folder(), context.seed().spec().orElseThrow().members().size())) {
       suggestions.add("copy K3s' volumes nightly:   " + next.with("--volume-copies on"));
     }
 
@@ -98,11 +98,11 @@ record ShowOutcome(UpHosts hosts, InstallK3s k3s, SystemClock clock) implements 
   /** Names the members that were not reached but are not needed for what was typed. */
   private void showHostsThatAreOff(List<HostSurvey.Missing> missing) {
     missing.stream()
-        .filter(host -> !hosts.requested(missing).contains(host))
+        .filter(host -> !context.requested(missing).contains(host))
         .map(HostSurvey.Missing::problem)
         .forEach(
             problem ->
-                hosts
+                context
                     .view()
                     .say(
                         "%s; the next `up` brings it up to date\n%s"

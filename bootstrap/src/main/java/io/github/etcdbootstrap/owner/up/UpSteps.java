@@ -24,9 +24,9 @@ import io.github.etcdbootstrap.owner.up.etcd.ShareSeed;
 import io.github.etcdbootstrap.owner.up.etcd.ShrinkDatabases;
 import io.github.etcdbootstrap.owner.up.etcd.TakeNewerSeed;
 import io.github.etcdbootstrap.owner.up.etcd.UpdateSeed;
-import io.github.etcdbootstrap.owner.up.host.NextUp;
 import io.github.etcdbootstrap.owner.up.host.OwnersTimeZone;
 import io.github.etcdbootstrap.owner.up.host.Progress;
+import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import io.github.etcdbootstrap.owner.up.k3s.AskAboutExistingK3s;
 import io.github.etcdbootstrap.owner.up.k3s.CheckFilesForK3s;
 import io.github.etcdbootstrap.owner.up.k3s.CheckK3sAddress;
@@ -49,7 +49,7 @@ import io.github.etcdbootstrap.owner.up.seed.UpSeed;
 import io.github.etcdbootstrap.owner.up.spare.AdoptSpareCards;
 import io.github.etcdbootstrap.owner.up.step.SkipIfUnanswered;
 import io.github.etcdbootstrap.owner.up.step.Step;
-import io.github.etcdbootstrap.owner.up.step.UpHosts;
+import io.github.etcdbootstrap.owner.up.step.UpContext;
 import io.github.etcdbootstrap.owner.up.stolen.AdmitReturnedHosts;
 import io.github.etcdbootstrap.owner.up.stolen.FinishLockout;
 import io.github.etcdbootstrap.owner.up.stolen.LockOutThief;
@@ -68,12 +68,12 @@ import java.util.stream.Stream;
  * @param alpine installs Alpine on hosts that run it from memory
  * @param work the folder on this machine into which a backup is unpacked
  */
-record UpSteps(UpHosts hosts, Installation alpine, OwnersFolder work, SystemClock clock) {
+record UpSteps(UpContext context, Installation alpine, OwnersFolder work, SystemClock clock) {
   /** Returns the steps of one pass. Most runs have only one; each does nothing if not needed. */
   List<Step> ofPass(UpOptions options) {
     RestoreDecision restore =
         new RestoreDecision(seed(), work, view(), next(), clock.now(), options.restore());
-    InstallK3s installK3s = new InstallK3s(hosts, options.k3s(), alpine, clock);
+    InstallK3s installK3s = new InstallK3s(context, options.k3s(), alpine, clock);
     return Stream.of(
             inspect(options, restore),
             changeHosts(options, restore),
@@ -89,8 +89,8 @@ record UpSteps(UpHosts hosts, Installation alpine, OwnersFolder work, SystemCloc
   private List<Step> inspect(UpOptions options, RestoreDecision restore) {
     return List.of(
         new ReadBackup(restore),
-        new LookAtHosts(hosts),
-        new CheckNewAgents(hosts, options.agents()),
+        new LookAtHosts(context),
+        new CheckNewAgents(context, options.agents()),
         new LockHosts(view()),
         new CheckFilesForK3s(options.k3s().files()),
         new TakeNewerSeed(seed().sync(), view()),
@@ -100,15 +100,15 @@ record UpSteps(UpHosts hosts, Installation alpine, OwnersFolder work, SystemCloc
   /** Decides which hosts belong to the cluster, and with which system, etcd and CA. */
   private List<Step> changeHosts(UpOptions options, RestoreDecision restore) {
     return List.of(
-        new RemoveHost(hosts, options.remove(), options.yes(), clock),
-        new SetAgentsApart(hosts),
-        new AdoptSpareCards(hosts, options.spare(), options.stolen(), clock),
+        new RemoveHost(context, options.remove(), options.yes(), clock),
+        new SetAgentsApart(context),
+        new AdoptSpareCards(context, options.spare(), options.stolen(), clock),
         new InstallAlpine(alpine),
         new DropOutdatedRestore(restore),
         new UnlessRestoring(
-            restore, new LockOutThief(hosts, options.stolen(), options.yes(), clock)),
+            restore, new LockOutThief(context, options.stolen(), options.yes(), clock)),
         new UnlessRestoring(restore, new AdmitReturnedHosts(seed(), view(), next())),
-        new UnlessRestoring(restore, new ChangeEtcdVersion(hosts, clock)),
+        new UnlessRestoring(restore, new ChangeEtcdVersion(context, clock)),
         new ReplaceAuthority(seed(), view(), next(), restore, options.yes()));
   }
 
@@ -116,11 +116,11 @@ record UpSteps(UpHosts hosts, Installation alpine, OwnersFolder work, SystemCloc
   private List<Step> check(UpOptions options, RestoreDecision restore) {
     LostClusterAdvice advice = new LostClusterAdvice(seed(), next(), clock.now());
     return List.of(
-        new CheckHosts(hosts),
-        new CheckK3sAddress(hosts, options.k3sAddress()),
+        new CheckHosts(context),
+        new CheckK3sAddress(context, options.k3sAddress()),
         new AskAboutExistingK3s(options.k3s(), view()),
         new CopyNewestSnapshot(seed().snapshots(), options.isBackupCopied(), clock, view()),
-        new ConfirmRestore(hosts, restore, options.gone(), options.yes()),
+        new ConfirmRestore(context, restore, options.gone(), options.yes()),
         new UnlessRestoring(restore, new RefuseNewCards(advice, view())));
   }
 
@@ -129,61 +129,61 @@ record UpSteps(UpHosts hosts, Installation alpine, OwnersFolder work, SystemCloc
         new SaveAlertAddress(seed(), options.alert()),
         new SaveK3sAddress(seed(), options.k3sAddress()),
         new SaveVolumeSettings(seed().folder(), options.volumes()),
-        new UpdateSeed(hosts, clock));
+        new UpdateSeed(context, clock));
   }
 
   private List<Step> etcd(UpOptions options, InstallK3s installK3s) {
     return List.of(
-        new RestoreOnFirstHost(hosts, clock),
-        new ApplyOnHosts(hosts, clock),
+        new RestoreOnFirstHost(context, clock),
+        new ApplyOnHosts(context, clock),
         new ShrinkDatabases(options.defrag(), view()),
-        new FindLeader(hosts),
-        new ShowOutcome(hosts, installK3s, clock),
+        new FindLeader(context),
+        new ShowOutcome(context, installK3s, clock),
         ifAnswered(
             "restoring K3s' volumes and starting K3s",
-            new RestoreMissingVolumes(hosts, clock),
-            new FinishRestore(hosts, options.snapshot(), clock)),
-        new SendFirstMessage(hosts));
+            new RestoreMissingVolumes(context, clock),
+            new FinishRestore(context, options.snapshot(), clock)),
+        new SendFirstMessage(context));
   }
 
   private List<Step> k3s(UpOptions options, InstallK3s installK3s) {
     boolean mayTurnCopiesOn = options.k3s().isWanted() && options.volumes().copies().isEmpty();
     return List.of(
-        ifAnswered("renewing K3s' certificates", new RestartExpiringK3s(hosts, clock)),
-        ifAnswered("checking K3s", installK3s, new ForgetRestore(hosts)),
-        new ShareK3sAddress(hosts, options.k3sAddress()),
+        ifAnswered("renewing K3s' certificates", new RestartExpiringK3s(context, clock)),
+        ifAnswered("checking K3s", installK3s, new ForgetRestore(context)),
+        new ShareK3sAddress(context, options.k3sAddress()),
         ifAnswered(
             "checking K3s' agents",
-            new SetUpAgents(hosts, alpine, options.k3s(), options.agents())),
+            new SetUpAgents(context, alpine, options.k3s(), options.agents())),
         new ShareTimeZone(OwnersTimeZone.ofThisMachine()),
-        ifAnswered("setting up the copies of volumes", new CopyVolumes(hosts, mayTurnCopiesOn)),
-        new RestoreVolume(hosts, options.volumes().restored(), options.yes(), clock));
+        ifAnswered("setting up the copies of volumes", new CopyVolumes(context, mayTurnCopiesOn)),
+        new RestoreVolume(context, options.volumes().restored(), options.yes(), clock));
   }
 
   private List<Step> finish(UpOptions options) {
     return List.of(
-        new ShareSeed(hosts, clock),
+        new ShareSeed(context, clock),
         new NameExpiringCertificates(seed(), view()),
         ifAnswered(
             "finishing updates and restarts",
-            new UpdateSystems(hosts, options.system(), options.yes(), clock)));
+            new UpdateSystems(context, options.system(), options.yes(), clock)));
   }
 
   /** Returns the steps after the last pass, also after one that refused to go on. */
   List<Step> atEnd(UpOptions options) {
-    AgentRun agents = new AgentRun(hosts, alpine, options.k3s());
+    AgentRun agents = new AgentRun(context, alpine, options.k3s());
     return List.of(
         new TellOfOldAuthority(seed().maker(), view()),
-        new FinishLockout(hosts, clock, members -> agents.run(options.agents(), members)));
+        new FinishLockout(context, clock, members -> agents.run(options.agents(), members)));
   }
 
   /** Returns the steps of `cluster destroy`. */
   List<Step> toRemoveCluster() {
     return List.of(
-        new LookAtHosts(hosts),
+        new LookAtHosts(context),
         new LockHosts(view()),
         new TakeNewerSeed(seed().sync(), view()),
-        new RemoveCluster(hosts, clock));
+        new RemoveCluster(context, clock));
   }
 
   private Step ifAnswered(String task, Step... steps) {
@@ -191,14 +191,14 @@ record UpSteps(UpHosts hosts, Installation alpine, OwnersFolder work, SystemCloc
   }
 
   private UpSeed seed() {
-    return hosts.seed();
+    return context.seed();
   }
 
   private Progress view() {
-    return hosts.view();
+    return context.view();
   }
 
-  private NextUp next() {
-    return hosts.line().next();
+  private SuggestedCommand next() {
+    return context.line().next();
   }
 }

@@ -6,14 +6,14 @@ import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
-import io.github.etcdbootstrap.owner.up.host.NextUp;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.host.SeedRevision;
+import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import io.github.etcdbootstrap.owner.up.seed.SshLogins;
-import io.github.etcdbootstrap.owner.up.seed.UpLine;
+import io.github.etcdbootstrap.owner.up.seed.TypedCommand;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
-import io.github.etcdbootstrap.owner.up.step.UpHosts;
+import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -65,8 +65,9 @@ class HostChoiceTest {
   private HostSurvey visit(String... named) {
     UpSeed seed = new UpSeed(OwnersFolder.at(folder.toString()), null, "", Optional.empty());
     List<Destination> hosts = Stream.of(named).map(Destination::of).toList();
-    UpLine line = new UpLine(List.of(), hosts, Duration.ZERO, new NextUp("", ""));
-    return UpHosts.surveyAll(seed, line, this::look);
+    TypedCommand line =
+        new TypedCommand(List.of(), hosts, Duration.ZERO, new SuggestedCommand("", ""));
+    return UpContext.surveyAll(seed, line, this::look);
   }
 
   @Test

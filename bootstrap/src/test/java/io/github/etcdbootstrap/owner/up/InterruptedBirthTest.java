@@ -15,8 +15,8 @@ import io.github.etcdbootstrap.owner.up.host.HostFiles;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.seed.Inventory;
+import io.github.etcdbootstrap.owner.up.seed.PreflightResult;
 import io.github.etcdbootstrap.owner.up.seed.SeedChanges;
-import io.github.etcdbootstrap.owner.up.seed.UpCheck;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -51,11 +51,12 @@ class InterruptedBirthTest {
   private String up(int given) {
     UpSeed seed = seed();
     List<ReachedHost> reached = FakeRemote.reached(hosts);
-    assertThat(UpCheck.otherClusters(reached, seed)).isEmpty();
+    assertThat(PreflightResult.otherClusters(reached, seed)).isEmpty();
     Optional<Content> inventory =
         seed.spec().isEmpty() ? Optional.of(seed.inventory(reached)) : Optional.empty();
     HostSurvey survey = new HostSurvey(reached, List.of());
-    ClusterSpec spec = seed.update(new UpCheck(survey, inventory, List.of()), SeedChanges.NONE);
+    ClusterSpec spec =
+        seed.update(new PreflightResult(survey, inventory, List.of()), SeedChanges.NONE);
     seed.history().collect(reached, "2026-01-01T00:00:00Z");
     for (int i = 0; i < given; i++) {
       ReachedHost host = reached.get(i);

@@ -19,9 +19,9 @@ import io.github.etcdbootstrap.owner.up.host.HostFiles;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.seed.Inventory;
+import io.github.etcdbootstrap.owner.up.seed.PreflightResult;
 import io.github.etcdbootstrap.owner.up.seed.SeedChanges;
 import io.github.etcdbootstrap.owner.up.seed.SeedSync;
-import io.github.etcdbootstrap.owner.up.seed.UpCheck;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -135,7 +135,8 @@ class SeveralMachinesTest {
               .toList();
       ClusterSpec spec =
           seed.update(
-              new UpCheck(new HostSurvey(reached, List.of()), made, joining), SeedChanges.NONE);
+              new PreflightResult(new HostSurvey(reached, List.of()), made, joining),
+              SeedChanges.NONE);
       var read = own().asSeed();
       for (int i = 0; i < remotes.size(); i++) {
         Member self = Inventory.memberOf(spec, reached.get(i));

@@ -21,15 +21,15 @@ import io.github.etcdbootstrap.owner.up.etcd.LookAtHosts;
 import io.github.etcdbootstrap.owner.up.etcd.ShrinkDatabases;
 import io.github.etcdbootstrap.owner.up.etcd.UpdateSeed;
 import io.github.etcdbootstrap.owner.up.host.HostResult;
-import io.github.etcdbootstrap.owner.up.host.NextUp;
+import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import io.github.etcdbootstrap.owner.up.k3s.K3sRequest;
-import io.github.etcdbootstrap.owner.up.seed.UpLine;
+import io.github.etcdbootstrap.owner.up.seed.TypedCommand;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import io.github.etcdbootstrap.owner.up.ssh.RemoteHosts;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.Step;
-import io.github.etcdbootstrap.owner.up.step.UpHosts;
+import io.github.etcdbootstrap.owner.up.step.UpContext;
 import io.github.etcdbootstrap.owner.up.system.SystemRequest;
 import io.github.etcdbootstrap.owner.up.system.SystemRequest.Work;
 import io.github.etcdbootstrap.owner.up.volumes.VolumeRequest;
@@ -133,7 +133,7 @@ class UpPlanTest {
   }
 
   /** Returns the hosts as `up --plan` gets them. */
-  private UpHosts readOnly(List<FakeRemote> reached) {
+  private UpContext readOnly(List<FakeRemote> reached) {
     OwnersFolder seed = folder().readOnly();
     RemoteHosts ssh =
         (to, mayAsk) ->
@@ -142,9 +142,9 @@ class UpPlanTest {
                 .findFirst()
                 .orElseThrow(() -> new HostFailure("off", "on"));
     Content none = Content.of("");
-    return new UpHosts(
+    return new UpContext(
         new UpSeed(seed, maker(seed), "k3s", etcd),
-        new UpLine(List.of(), named, Duration.ZERO, new NextUp("", "")),
+        new TypedCommand(List.of(), named, Duration.ZERO, new SuggestedCommand("", "")),
         ssh.readOnly(),
         new BootFiles(none, none, none, none, none),
         view,
@@ -192,7 +192,7 @@ class UpPlanTest {
   }
 
   private int plan(UpOptions options, List<FakeRemote> reached) {
-    UpHosts readOnly = readOnly(reached);
+    UpContext readOnly = readOnly(reached);
     return new UpRun(readOnly, Installation.of(readOnly, false)).plan(options);
   }
 
@@ -265,7 +265,7 @@ class UpPlanTest {
   /** This is what ensures that the plan of a new step cannot change anything either. */
   @Test
   void hostsAndSeedCannotBeChanged() {
-    UpHosts readOnly = readOnly(hosts);
+    UpContext readOnly = readOnly(hosts);
     Fleet now = new LookAtHosts(readOnly).plan(Fleet.unknown()).after().orElseThrow();
     for (UnaryOperator<Fleet> change :
         List.<UnaryOperator<Fleet>>of(

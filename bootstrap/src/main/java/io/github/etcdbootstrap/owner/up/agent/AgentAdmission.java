@@ -5,12 +5,12 @@ import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
-import io.github.etcdbootstrap.owner.up.host.NextUp;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import io.github.etcdbootstrap.owner.up.seed.AgentList;
 import io.github.etcdbootstrap.owner.up.seed.Inventory;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
-import io.github.etcdbootstrap.owner.up.step.UpHosts;
+import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * Keeps K3s agents and members apart before any host is changed, so that none becomes the other one
  * by accident. An agent is repaired as one, however it was named.
  */
-public record AgentAdmission(UpHosts hosts) {
+public record AgentAdmission(UpContext context) {
   /**
    * Checks the hosts that the owner wants as agents. Those that do not answer are checked later.
    *
@@ -33,7 +33,7 @@ public record AgentAdmission(UpHosts hosts) {
 
   private Optional<Problem> problem(ReachedHost agent, HostSurvey members) {
     if (isMember(agent)) {
-      return Optional.of(isMember(agent, hosts.line().next()));
+      return Optional.of(isMember(agent, context.line().next()));
     }
     return members.hosts().stream()
         .filter(host -> !isAgent(host) && host.report().isOfSameMachine(agent.report()))
@@ -43,7 +43,7 @@ public record AgentAdmission(UpHosts hosts) {
         .findFirst();
   }
 
-  static Problem isMember(ReachedHost host, NextUp next) {
+  static Problem isMember(ReachedHost host, SuggestedCommand next) {
     return host.problem(
         "this is a member of the cluster, and runs pods as a K3s server",
         "leave it out, or remove it first: " + next.with("--remove " + host.name()));
@@ -55,13 +55,13 @@ public record AgentAdmission(UpHosts hosts) {
         .filter(this::isAgent)
         .forEach(
             agent ->
-                hosts
+                context
                     .view()
                     .say(
                         "%s is a K3s agent, and is repaired as one. To make it a member, first run: %s"
                             .formatted(
                                 agent.login(),
-                                hosts.line().next().with("--remove " + agent.name()))));
+                                context.line().next().with("--remove " + agent.name()))));
     return new HostSurvey(
         named.hosts().stream().filter(host -> !isAgent(host)).toList(),
         named.missing().stream().filter(host -> !isAgent(host.destination())).toList());
@@ -80,14 +80,14 @@ public record AgentAdmission(UpHosts hosts) {
       Optional<Destination> login = list().remove(member);
       login.ifPresent(
           agent ->
-              hosts
+              context
                   .view()
                   .say(
                       "%s is a member, so it is no longer in the list of agents. To make it an agent:\n  %s\n  %s"
                           .formatted(
                               member.name(),
-                              hosts.line().next().with("--remove " + member.name()),
-                              hosts.line().next().with("--agent " + agent.login()))));
+                              context.line().next().with("--remove " + member.name()),
+                              context.line().next().with("--agent " + agent.login()))));
     }
   }
 
@@ -100,14 +100,14 @@ public record AgentAdmission(UpHosts hosts) {
   }
 
   private boolean isMember(ReachedHost host) {
-    return hosts.seed().spec().filter(spec -> !Inventory.isNew(spec, host)).isPresent();
+    return context.seed().spec().filter(spec -> !Inventory.isNew(spec, host)).isPresent();
   }
 
   private Stream<Member> members() {
-    return hosts.seed().spec().map(ClusterSpec::members).stream().flatMap(List::stream);
+    return context.seed().spec().map(ClusterSpec::members).stream().flatMap(List::stream);
   }
 
   private AgentList list() {
-    return new AgentList(hosts.seed().folder());
+    return new AgentList(context.seed().folder());
   }
 }

@@ -5,8 +5,8 @@ import io.github.etcdbootstrap.core.seed.MemberIdentity;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.owner.up.host.HostProblems;
-import io.github.etcdbootstrap.owner.up.host.NextUp;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import io.github.etcdbootstrap.owner.up.k3s.NetworkCheck;
 import io.github.etcdbootstrap.owner.up.seed.Inventory;
 import java.util.List;
@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  *
  * @param spec the inventory of the members; empty before there is a cluster
  */
-record AgentCheck(Optional<ClusterSpec> spec, NetworkCheck networks, NextUp next) {
+record AgentCheck(Optional<ClusterSpec> spec, NetworkCheck networks, SuggestedCommand next) {
   /**
    * Checks these hosts.
    *

@@ -13,9 +13,9 @@ import io.github.etcdbootstrap.owner.up.alpine.Installation;
 import io.github.etcdbootstrap.owner.up.host.HostResult;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.K3sNodes;
+import io.github.etcdbootstrap.owner.up.host.MaintenanceRecords;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
-import io.github.etcdbootstrap.owner.up.host.SystemNotes;
 import io.github.etcdbootstrap.owner.up.host.UpOutcome;
 import io.github.etcdbootstrap.owner.up.k3s.AgentToken;
 import io.github.etcdbootstrap.owner.up.k3s.K3sRequest;
@@ -29,7 +29,7 @@ import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import io.github.etcdbootstrap.owner.up.ssh.HostTasks;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.Plan;
-import io.github.etcdbootstrap.owner.up.step.UpHosts;
+import io.github.etcdbootstrap.owner.up.step.UpContext;
 import io.github.etcdbootstrap.owner.up.volumes.LostVolumes;
 import io.github.etcdbootstrap.owner.up.volumes.VolumeCopies;
 import java.util.List;
@@ -38,7 +38,7 @@ import java.util.stream.Stream;
 
 /** Adds K3s agents to the cluster, and repairs those that it has. */
 public final class AgentRun {
-  private final UpHosts hosts;
+  private final UpContext context;
   private final UpSeed seed;
   private final Progress view;
   private final AgentList list;
@@ -49,10 +49,10 @@ public final class AgentRun {
    * @param alpine installs Alpine on agents that run it from memory
    * @param k3sRequest how K3s is installed
    */
-  public AgentRun(UpHosts hosts, Installation alpine, K3sRequest k3sRequest) {
-    this.hosts = hosts;
-    this.seed = hosts.seed();
-    this.view = hosts.view();
+  public AgentRun(UpContext context, Installation alpine, K3sRequest k3sRequest) {
+    this.context = context;
+    this.seed = context.seed();
+    this.view = context.view();
     this.list = new AgentList(seed.folder());
     this.alpine = alpine;
     this.k3sRequest = k3sRequest;
@@ -69,12 +69,12 @@ public final class AgentRun {
     }
     // Without a server, K3s is installed first, and then on those that were typed.
     HostSurvey survey =
-        HostSurvey.of(hosts.ssh(), setup.isPresent() ? agents : added, hosts.terminal(), view);
+        HostSurvey.of(context.ssh(), setup.isPresent() ? agents : added, context.terminal(), view);
     check(k3sRequest.line().options(), K3sNodes.ofAny(members))
         .requireGood(survey.hosts().stream().filter(h -> !h.report().isInMemory()).toList());
     List<HostResult> planned =
         HostTasks.map(survey.hosts(), host -> pending(host, change(host, setup, members)));
-    MissingAgents missing = new MissingAgents(hosts, survey.missing(), added);
+    MissingAgents missing = new MissingAgents(context, survey.missing(), added);
     Plan installed = Plan.changes(alpine.plan(survey), now);
     return installed.and(
         Plan.of(new UpOutcome(missing.wanted(), List.of(), planned, seed.place()), now));
@@ -86,7 +86,7 @@ public final class AgentRun {
    * @param typed the options of the first K3s servers, if they are installed in the same run
    */
   private AgentCheck check(List<String> typed, K3sNodes nodes) {
-    return new AgentCheck(seed.spec(), new NetworkCheck(typed, nodes), hosts.line().next());
+    return new AgentCheck(seed.spec(), new NetworkCheck(typed, nodes), context.line().next());
   }
 
   /** Returns what would change on an agent; empty if nothing. */
@@ -151,34 +151,35 @@ public final class AgentRun {
     AgentSetup setup = prepared.get();
     view.begin(agents);
     HostSurvey survey =
-        hosts.closeProgressOnError(
+        context.closeProgressOnError(
             () -> {
               HostSurvey found =
-                  alpine.on(HostSurvey.of(hosts.ssh(), agents, hosts.terminal(), view));
+                  alpine.on(HostSurvey.of(context.ssh(), agents, context.terminal(), view));
               check(List.of(), setup.nodes()).requireGood(found.hosts());
               return found;
             });
     boolean letsInStolenKeys =
-        !new StolenKeys(seed.folder(), view, hosts.terminal()).removeFrom(survey.hosts());
+        !new StolenKeys(seed.folder(), view, context.terminal()).removeFrom(survey.hosts());
     survey.hosts().forEach(host -> list.add(host.name(), host.destination()));
     new MacAddresses(seed.folder()).saveAgents(survey.hosts());
-    SystemNotes.of(members.get(0)).withReports(survey.hosts(), members.get(0));
+    MaintenanceRecords.of(members.get(0)).withReports(survey.hosts(), members.get(0));
     int renewed =
         new RenewK3sCertificates(seed, view, new SystemClock().now())
             .onAgents(survey.hosts(), setup::hasSettings, members);
     List<HostResult> results = HostTasks.map(survey.hosts(), setup::run);
     int copied =
-        new VolumeCopies(seed, allMembers(), view, hosts.line().next())
+        new VolumeCopies(seed, allMembers(), view, context.line().next())
             .onNodes(
                 results.stream().filter(HostResult::succeeded).map(HostResult::host).toList(),
                 () -> K3sNodes.of(members.get(0)).all());
     view.end();
-    MissingAgents missing = new MissingAgents(hosts, survey.missing(), added);
+    MissingAgents missing = new MissingAgents(context, survey.missing(), added);
     UpOutcome outcome = new UpOutcome(missing.wanted(), List.of(), results, seed.place());
     outcome.showProblems(view);
     missing.showAdvice();
     if (!results.stream().allMatch(HostResult::succeeded)) {
-      view.say("Some agents of K3s need attention. Once that is fixed:\n  " + hosts.line().next());
+      view.say(
+          "Some agents of K3s need attention. Once that is fixed:\n  " + context.line().next());
     }
     int exit = letsInStolenKeys && outcome.succeeded() ? ExitCode.CHANGES_PENDING : outcome.exit();
     return Math.max(exit, Math.max(renewed, copied));
@@ -208,6 +209,6 @@ public final class AgentRun {
   private Problem noServer() {
     return new Problem(
         "no K3s server runs yet that an agent could join",
-        "install K3s first: " + hosts.line().next().with("--k3s"));
+        "install K3s first: " + context.line().next().with("--k3s"));
   }
 }

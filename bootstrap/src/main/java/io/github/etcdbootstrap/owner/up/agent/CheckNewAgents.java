@@ -5,7 +5,7 @@ import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.Plan;
 import io.github.etcdbootstrap.owner.up.step.Step;
-import io.github.etcdbootstrap.owner.up.step.UpHosts;
+import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.util.List;
 
 /**
@@ -13,7 +13,7 @@ import java.util.List;
  *
  * @param typed the hosts that become agents
  */
-public record CheckNewAgents(UpHosts hosts, List<Destination> typed) implements Step {
+public record CheckNewAgents(UpContext context, List<Destination> typed) implements Step {
   @Override
   public Plan plan(Fleet now) {
     checked(now);
@@ -22,7 +22,7 @@ public record CheckNewAgents(UpHosts hosts, List<Destination> typed) implements 
 
   @Override
   public Fleet run(Fleet now) {
-    new AgentAdmission(hosts).saveLogins(checked(now));
+    new AgentAdmission(context).saveLogins(checked(now));
     return now;
   }
 
@@ -30,8 +30,8 @@ public record CheckNewAgents(UpHosts hosts, List<Destination> typed) implements 
     if (typed.isEmpty()) {
       return new HostSurvey(List.of(), List.of());
     }
-    HostSurvey agents = HostSurvey.of(hosts.ssh(), typed, hosts.terminal(), hosts.view());
-    new AgentAdmission(hosts).check(agents, now.survey());
+    HostSurvey agents = HostSurvey.of(context.ssh(), typed, context.terminal(), context.view());
+    new AgentAdmission(context).check(agents, now.survey());
     return agents;
   }
 }

@@ -3,10 +3,10 @@ package io.github.etcdbootstrap.owner.up.agent;
 import io.github.etcdbootstrap.core.message.CardAdvice;
 import io.github.etcdbootstrap.core.message.SilentMembers;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
-import io.github.etcdbootstrap.owner.up.host.NextUp;
+import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import io.github.etcdbootstrap.owner.up.seed.AgentList;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
-import io.github.etcdbootstrap.owner.up.step.UpHosts;
+import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.util.List;
 import java.util.Map;
 
@@ -15,7 +15,7 @@ import java.util.Map;
  *
  * @param named the agents that the owner has named; if there are any, the others are not needed
  */
-record MissingAgents(UpHosts hosts, List<HostSurvey.Missing> all, List<Destination> named) {
+record MissingAgents(UpContext context, List<HostSurvey.Missing> all, List<Destination> named) {
   /** Returns those that this command is about. */
   List<HostSurvey.Missing> wanted() {
     return all.stream()
@@ -29,17 +29,17 @@ record MissingAgents(UpHosts hosts, List<HostSurvey.Missing> all, List<Destinati
    */
   void showAdvice() {
     List<String> names =
-        new AgentList(hosts.seed().folder())
+        new AgentList(context.seed().folder())
             .all().entrySet().stream()
                 .filter(agent -> isMissing(agent.getValue()))
                 .map(Map.Entry::getKey)
                 .toList();
     if (!names.isEmpty()) {
-      NextUp up = hosts.line().next();
-      CardAdvice cards = hosts.cardAdvice();
+      SuggestedCommand up = context.line().next();
+      CardAdvice cards = context.cardAdvice();
       String onNewCards =
           cards.hasSpares(names) ? up.with("--spare " + names.get(0)) : up.toString();
-      hosts
+      context
           .view()
           .say(
               "%s: a K3s agent that does not answer. K3s works without it.\n%s"

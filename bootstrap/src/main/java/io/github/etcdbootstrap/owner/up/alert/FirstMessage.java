@@ -3,8 +3,8 @@ package io.github.etcdbootstrap.owner.up.alert;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.Folder;
-import io.github.etcdbootstrap.owner.up.host.NextUp;
 import io.github.etcdbootstrap.owner.up.host.Progress;
+import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import io.github.etcdbootstrap.owner.up.host.UpOutcome;
 
 /**
@@ -20,7 +20,7 @@ public record FirstMessage(Folder seed) {
   }
 
   /** Sends the message if it has not been sent yet; returns the exit code. */
-  public int send(UpOutcome outcome, Progress view, NextUp next) {
+  public int send(UpOutcome outcome, Progress view, SuggestedCommand next) {
     if (seed.read(FILE).isEmpty() || !outcome.canSend()) {
       return ExitCode.OK;
     }

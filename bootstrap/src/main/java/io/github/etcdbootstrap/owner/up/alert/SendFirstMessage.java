@@ -3,10 +3,10 @@ package io.github.etcdbootstrap.owner.up.alert;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.Plan;
 import io.github.etcdbootstrap.owner.up.step.Step;
-import io.github.etcdbootstrap.owner.up.step.UpHosts;
+import io.github.etcdbootstrap.owner.up.step.UpContext;
 
 /** Sends a first message to a new address, so that the owner sees it arrive. */
-public record SendFirstMessage(UpHosts hosts) implements Step {
+public record SendFirstMessage(UpContext context) implements Step {
   /** {@link SaveAlertAddress} says so. */
   @Override
   public Plan plan(Fleet now) {
@@ -16,7 +16,10 @@ public record SendFirstMessage(UpHosts hosts) implements Step {
   @Override
   public Fleet run(Fleet now) {
     return now.withExit(
-        new FirstMessage(hosts.seed().folder())
-            .send(hosts.outcome(now.survey(), now.results()), hosts.view(), hosts.line().next()));
+        new FirstMessage(context.seed().folder())
+            .send(
+                context.outcome(now.survey(), now.results()),
+                context.view(),
+                context.line().next()));
   }
 }

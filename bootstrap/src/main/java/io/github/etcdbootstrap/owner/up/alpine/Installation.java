@@ -20,7 +20,7 @@ import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import io.github.etcdbootstrap.owner.up.ssh.HostTasks;
 import io.github.etcdbootstrap.owner.up.ssh.RemoteHost;
 import io.github.etcdbootstrap.owner.up.ssh.SshException;
-import io.github.etcdbootstrap.owner.up.step.UpHosts;
+import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -56,7 +56,7 @@ public record Installation(
 
   private static final Duration PAUSE = Duration.ofSeconds(2);
 
-  public static Installation of(UpHosts hosts, boolean onWord) {
+  public static Installation of(UpContext hosts, boolean onWord) {
     return new Installation(
         hosts.seed().folder(),
         to -> hosts.ssh().connect(to, false),
@@ -72,7 +72,7 @@ public record Installation(
    * Checks the hosts, unless they have a newer seed than this machine: a plan cannot judge them
    * then.
    */
-  private static List<Problem> wrongs(UpHosts hosts, HostSurvey survey) {
+  private static List<Problem> wrongs(UpContext hosts, HostSurvey survey) {
     try {
       if (hosts.seed().sync().newer(survey.hosts()).isEmpty()) {
         hosts.check(survey);

@@ -7,9 +7,9 @@ import io.github.etcdbootstrap.core.seed.NextAuthority.State;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.ListedMembers;
-import io.github.etcdbootstrap.owner.up.host.NextUp;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import io.github.etcdbootstrap.owner.up.k3s.K3sTrust;
 import io.github.etcdbootstrap.owner.up.restore.RestoreDecision;
 import io.github.etcdbootstrap.owner.up.seed.TrustUpdate;
@@ -34,7 +34,7 @@ import java.util.stream.Stream;
  * @param yes whether K3s may be restarted without a question
  */
 public record ReplaceAuthority(
-    UpSeed seed, Progress view, NextUp nextUp, RestoreDecision restore, boolean yes)
+    UpSeed seed, Progress view, SuggestedCommand nextUp, RestoreDecision restore, boolean yes)
     implements Step {
   private static final String ALSO_STOLEN =
       "If somebody has the old keys, they may also have the token and kubeconfig of K3s, which give"

@@ -15,12 +15,12 @@ import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.Plan;
 import io.github.etcdbootstrap.owner.up.step.Rollout;
 import io.github.etcdbootstrap.owner.up.step.Step;
-import io.github.etcdbootstrap.owner.up.step.UpHosts;
+import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Gives each host its files, and runs this program there, which sets up or repairs its etcd. */
-public record ApplyOnHosts(UpHosts hosts, Clock clock) implements Step {
+public record ApplyOnHosts(UpContext context, Clock clock) implements Step {
   private static final String FIRST_RUN = "copy this program and its files there, then set up etcd";
   private static final String NEXT_RUN = "copy what has changed there, then update etcd";
 
@@ -30,13 +30,13 @@ public record ApplyOnHosts(UpHosts hosts, Clock clock) implements Step {
     boolean isChanged = now.exit() != ExitCode.OK;
     List<HostResult> planned =
         HostTasks.map(now.hosts(), host -> isChanged ? withNewFiles(host) : plan(host));
-    return Plan.of(hosts.outcome(now.survey(), planned), now);
+    return Plan.of(context.outcome(now.survey(), planned), now);
   }
 
   /** Asks the program on the host for its plan, if the host has all files that this needs. */
   private HostResult plan(ReachedHost host) {
-    ClusterSpec spec = hosts.seed().spec().orElseThrow();
-    return host.report().hasRelease(spec.version()) && hosts.files(host, spec).isEmpty()
+    ClusterSpec spec = context.seed().spec().orElseThrow();
+    return host.report().hasRelease(spec.version()) && context.files(host, spec).isEmpty()
         ? HostResult.of(host, () -> host.program().ask("plan"))
         : withNewFiles(host);
   }
@@ -53,7 +53,7 @@ public record ApplyOnHosts(UpHosts hosts, Clock clock) implements Step {
     List<HostResult> results = new ArrayList<>(now.results());
     if (results.isEmpty() || now.hosts().stream().anyMatch(RestoreChoice::hasData)) {
       Rollout rollout = rollout(now.hosts(), now);
-      results.addAll(rollout.run(Restore.of(hosts, clock.now()).isToBeJoined()));
+      results.addAll(rollout.run(Restore.of(context, clock.now()).isToBeJoined()));
       if (rollout.hasApplied()) {
         shareHistory(now, results);
       }
@@ -62,7 +62,7 @@ public record ApplyOnHosts(UpHosts hosts, Clock clock) implements Step {
   }
 
   private Rollout rollout(List<ReachedHost> to, Fleet now) {
-    return Rollout.to(to, hosts, now.changes().newBirth(), clock);
+    return Rollout.to(to, context, now.changes().newBirth(), clock);
   }
 
   /**
@@ -70,7 +70,7 @@ public record ApplyOnHosts(UpHosts hosts, Clock clock) implements Step {
    * forget them.
    */
   private void shareHistory(Fleet now, List<HostResult> results) {
-    UpSeed seed = hosts.seed();
+    UpSeed seed = context.seed();
     MembershipHistory history = seed.history();
     List<ReachedHost> current =
         Rollout.lookAgain(results.stream().filter(r -> r.failure().isEmpty()).toList());

@@ -11,16 +11,16 @@ import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.text.Json;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.ListedMembers;
-import io.github.etcdbootstrap.owner.up.host.NextUp;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import io.github.etcdbootstrap.owner.up.seed.UpgradePath;
 import io.github.etcdbootstrap.owner.up.ssh.NoAnswer;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.Plan;
 import io.github.etcdbootstrap.owner.up.step.Step;
 import io.github.etcdbootstrap.owner.up.step.StepRefused;
-import io.github.etcdbootstrap.owner.up.step.UpHosts;
+import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -32,7 +32,7 @@ import java.util.Optional;
  * one minor version in each pass of `up`. The versions that its members run tell the next one, so
  * an interrupted upgrade continues where it stopped.
  */
-public record ChangeEtcdVersion(UpHosts hosts, Clock clock) implements Step {
+public record ChangeEtcdVersion(UpContext context, Clock clock) implements Step {
   private static final Duration PAUSE = Duration.ofSeconds(2);
   private static final Duration CONVERSION_TIMEOUT = Duration.ofMinutes(2);
 
@@ -57,7 +57,7 @@ public record ChangeEtcdVersion(UpHosts hosts, Clock clock) implements Step {
       return after(path, now);
     }
     HostSurvey survey = now.survey().settled(clock);
-    Progress view = hosts.view();
+    Progress view = context.view();
     Optional<Refusal> refusal = refusal(path, survey);
     if (refusal.isPresent()) {
       view.end();
@@ -78,7 +78,7 @@ public record ChangeEtcdVersion(UpHosts hosts, Clock clock) implements Step {
   }
 
   private UpgradePath path(Fleet now) {
-    return hosts.seed().etcd().path(now.hosts(), now.changes());
+    return context.seed().etcd().path(now.hosts(), now.changes());
   }
 
   /**
@@ -102,7 +102,7 @@ public record ChangeEtcdVersion(UpHosts hosts, Clock clock) implements Step {
     members.all().stream()
         .filter(ListedMember::learner)
         .forEach(listed -> seen.add("a member that is still joining: " + listed.label()));
-    NextUp next = hosts.line().next();
+    SuggestedCommand next = context.line().next();
     return seen.isEmpty()
         ? Optional.empty()
         : Optional.of(
@@ -116,7 +116,7 @@ public record ChangeEtcdVersion(UpHosts hosts, Clock clock) implements Step {
 
   /** Leaves the first version to this pass, and the second one to the next. */
   private Fleet after(UpgradePath path, Fleet now) {
-    return now.with(hosts.seed().etcd().changesFor(path, now.changes()))
+    return now.with(context.seed().etcd().changesFor(path, now.changes()))
         .withNext(path.steps().stream().skip(1).findFirst().map(version -> "etcd " + version));
   }
 
@@ -138,7 +138,7 @@ public record ChangeEtcdVersion(UpHosts hosts, Clock clock) implements Step {
    * @throws HostFailure if a member keeps the newer format
    */
   private void convertData(ReachedHost host, EtcdVersion reader, int members) {
-    hosts.view().say("converting the data to the format of etcd %s".formatted(reader.series()));
+    context.view().say("converting the data to the format of etcd %s".formatted(reader.series()));
     String enable = "downgrade enable " + reader.series();
     Deadline deadline = Deadline.in(clock, CONVERSION_TIMEOUT);
     Commands.Outcome enabled = host.etcdctl(enable);
@@ -149,7 +149,7 @@ public record ChangeEtcdVersion(UpHosts hosts, Clock clock) implements Step {
                 .formatted(reader.series(), enabled.reason()),
             "stay with the version that runs, or restore a snapshot from before the upgrade, which"
                 + " `snapshot list` shows: "
-                + hosts.line().next().with("--etcd %s --restore FILE".formatted(reader)));
+                + context.line().next().with("--etcd %s --restore FILE".formatted(reader)));
       }
       clock.sleep(PAUSE);
       // After an upgrade or downgrade, etcd refuses another one for some seconds.

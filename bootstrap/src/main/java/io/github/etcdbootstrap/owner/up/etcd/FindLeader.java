@@ -4,14 +4,14 @@ import io.github.etcdbootstrap.owner.up.host.UpOutcome;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.Plan;
 import io.github.etcdbootstrap.owner.up.step.Step;
-import io.github.etcdbootstrap.owner.up.step.UpHosts;
+import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.util.Optional;
 
 /**
  * Finds out how the run ended: whether all hosts are healthy, and whether their etcd has a leader.
  * After a failure no further pass follows.
  */
-public record FindLeader(UpHosts hosts) implements Step {
+public record FindLeader(UpContext context) implements Step {
   @Override
   public Plan plan(Fleet now) {
     return Plan.nothing(now);
@@ -19,13 +19,13 @@ public record FindLeader(UpHosts hosts) implements Step {
 
   @Override
   public Fleet run(Fleet now) {
-    UpOutcome outcome = hosts.outcome(now.survey(), now.results());
+    UpOutcome outcome = context.outcome(now.survey(), now.results());
     Fleet after = now.withExit(outcome.exit());
     if (!outcome.succeeded()) {
       after = after.withNext(Optional.empty());
     }
     boolean isAsked =
-        after.isLastPass() && hosts.seed().hasBegun(now.hosts()) && !now.succeeded().isEmpty();
+        after.isLastPass() && context.seed().hasBegun(now.hosts()) && !now.succeeded().isEmpty();
     boolean hasLeader = !isAsked || new LeaderCheck(outcome.members(), now.succeeded()).succeeds();
     return hasLeader ? after : after.withoutLeader();
   }

@@ -3,8 +3,8 @@ package io.github.etcdbootstrap.owner.up.etcd;
 import io.github.etcdbootstrap.core.message.CardAdvice;
 import io.github.etcdbootstrap.core.message.SilentMembers;
 import io.github.etcdbootstrap.core.model.Member;
-import io.github.etcdbootstrap.owner.up.host.NextUp;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -24,7 +24,7 @@ public record LeaderCheck(List<Member> members, List<ReachedHost> healthy) {
   }
 
   /** Says what it means that there is none, and what to do. */
-  public String problem(NextUp next, CardAdvice cards) {
+  public String problem(SuggestedCommand next, CardAdvice cards) {
     List<String> silent =
         members.stream()
             .map(member -> member.name())

@@ -6,11 +6,11 @@ import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.Plan;
 import io.github.etcdbootstrap.owner.up.step.Rollout;
 import io.github.etcdbootstrap.owner.up.step.Step;
-import io.github.etcdbootstrap.owner.up.step.UpHosts;
+import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.util.List;
 
 /** Copies what later steps have changed in the seed, such as the list of agents, to the hosts. */
-public record ShareSeed(UpHosts hosts, Clock clock) implements Step {
+public record ShareSeed(UpContext context, Clock clock) implements Step {
   /** The steps that change the seed say so. */
   @Override
   public Plan plan(Fleet now) {
@@ -19,9 +19,9 @@ public record ShareSeed(UpHosts hosts, Clock clock) implements Step {
 
   @Override
   public Fleet run(Fleet now) {
-    if (hosts.seed().sync().recordRevision()) {
+    if (context.seed().sync().recordRevision()) {
       List<HostResult> healthy = now.results().stream().filter(HostResult::succeeded).toList();
-      Rollout.to(Rollout.lookAgain(healthy), hosts, now.changes().newBirth(), clock).copyFiles();
+      Rollout.to(Rollout.lookAgain(healthy), context, now.changes().newBirth(), clock).copyFiles();
     }
     return now;
   }

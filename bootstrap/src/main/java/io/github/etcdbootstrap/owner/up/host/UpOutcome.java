@@ -83,7 +83,7 @@ public record UpOutcome(
       String table,
       List<String> suggestions,
       Duration took,
-      NextUp next,
+      SuggestedCommand next,
       CardAdvice cards) {
     showProblems(view);
     if (!table.isBlank()) {
@@ -148,7 +148,7 @@ public record UpOutcome(
   }
 
   /** Sends the first alert, so that the owner sees it arrive; returns the exit code. */
-  public int sendFirstMessage(Progress view, NextUp next) {
+  public int sendFirstMessage(Progress view, SuggestedCommand next) {
     ReachedHost from =
         results.stream().filter(HostResult::succeeded).findFirst().orElseThrow().host();
     Commands.Outcome sent = from.remote().run(ALERT_TIMEOUT, AlertState.TRY);

@@ -6,7 +6,7 @@ import io.github.etcdbootstrap.owner.up.seed.AgentList;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
 import io.github.etcdbootstrap.owner.up.step.Check;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
-import io.github.etcdbootstrap.owner.up.step.UpHosts;
+import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.util.Optional;
 
 /**
@@ -15,17 +15,17 @@ import java.util.Optional;
  * @param typed the address that they get; an empty text takes it off, and without one they keep the
  *     one in the seed
  */
-public record CheckK3sAddress(UpHosts hosts, Optional<Content> typed) implements Check {
+public record CheckK3sAddress(UpContext context, Optional<Content> typed) implements Check {
   @Override
   public void check(Fleet now) {
-    UpSeed seed = hosts.seed();
+    UpSeed seed = context.seed();
     Optional<SharedAddress> before = seed.k3sAddress();
     Optional<SharedAddress> wanted = seed.k3sAddress(typed);
     if (wanted.isPresent()) {
       AddressCheck address =
           new AddressCheck(
               wanted.get(),
-              seed.plannedSpec(hosts.check(now.survey()), now.changes()),
+              seed.plannedSpec(context.check(now.survey()), now.changes()),
               now.hosts());
       address.requireNoMachine(new AgentList(seed.folder()).all().values());
       if (!wanted.equals(before)) {

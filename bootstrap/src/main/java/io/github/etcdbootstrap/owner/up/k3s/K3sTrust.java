@@ -4,9 +4,9 @@ import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.model.IpAddress;
 import io.github.etcdbootstrap.core.text.ShellWord;
 import io.github.etcdbootstrap.owner.up.host.HostResult;
-import io.github.etcdbootstrap.owner.up.host.NextUp;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import io.github.etcdbootstrap.owner.up.host.UpOutcome;
 import io.github.etcdbootstrap.owner.up.seed.TrustUpdate;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
@@ -22,7 +22,8 @@ import java.util.stream.Collectors;
  * @param isLockout true if the CA is replaced because of a theft. Then an unknown client may be the
  *     thief, and loses its access
  */
-public record K3sTrust(UpSeed seed, Progress view, NextUp next, boolean agreed, boolean isLockout) {
+public record K3sTrust(
+    UpSeed seed, Progress view, SuggestedCommand next, boolean agreed, boolean isLockout) {
   private static final String RESTART = "rc-service k3s restart";
 
   /** Also waits up to a minute for the old process, since OpenRC gives up after 5 s. */

@@ -15,9 +15,9 @@ import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.core.text.ShellWord;
 import io.github.etcdbootstrap.owner.up.host.HostResult;
 import io.github.etcdbootstrap.owner.up.host.K3sNodes;
-import io.github.etcdbootstrap.owner.up.host.NextUp;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import io.github.etcdbootstrap.owner.up.host.UpOutcome;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
 import java.time.Duration;
@@ -42,7 +42,7 @@ record K3sUpgrade(
     K3sRequest order,
     IntSupplier agents,
     Progress view,
-    NextUp nextUp) {
+    SuggestedCommand nextUp) {
   private static final Duration QUERY_TIMEOUT = Duration.ofMinutes(5);
 
   /** Prints the address of the release to which a channel leads, as K3s' installer finds it. */

@@ -9,12 +9,12 @@ import io.github.etcdbootstrap.owner.up.seed.AgentList;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.Plan;
 import io.github.etcdbootstrap.owner.up.step.Step;
-import io.github.etcdbootstrap.owner.up.step.UpHosts;
+import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.util.List;
 import java.util.Set;
 
 /** Restarts K3s on members where its certificates end soon, which renews them. */
-public record RestartExpiringK3s(UpHosts hosts, Clock clock) implements Step {
+public record RestartExpiringK3s(UpContext context, Clock clock) implements Step {
   @Override
   public Plan plan(Fleet now) {
     return Plan.ofHosts(renewal()::plan, now);
@@ -30,13 +30,13 @@ public record RestartExpiringK3s(UpHosts hosts, Clock clock) implements Step {
   }
 
   private RenewK3sCertificates renewal() {
-    return new RenewK3sCertificates(hosts.seed(), hosts.view(), clock.now());
+    return new RenewK3sCertificates(context.seed(), context.view(), clock.now());
   }
 
   /** Returns the nodes of K3s that are neither members nor agents that `up` has set up. */
   private List<String> unknownNodes(ReachedHost member) {
-    List<Member> members = hosts.seed().spec().orElseThrow().members();
-    Set<String> agents = new AgentList(hosts.seed().folder()).all().keySet();
+    List<Member> members = context.seed().spec().orElseThrow().members();
+    Set<String> agents = new AgentList(context.seed().folder()).all().keySet();
     return K3sNodes.of(member).all().stream()
         .filter(
             node ->

@@ -5,7 +5,7 @@ import io.github.etcdbootstrap.core.model.SharedAddress;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.Plan;
 import io.github.etcdbootstrap.owner.up.step.Step;
-import io.github.etcdbootstrap.owner.up.step.UpHosts;
+import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.util.Optional;
 
 /**
@@ -13,11 +13,11 @@ import java.util.Optional;
  *
  * @param typed the address that {@link SaveK3sAddress} saves, if there is a new one
  */
-public record ShareK3sAddress(UpHosts hosts, Optional<Content> typed) implements Step {
+public record ShareK3sAddress(UpContext context, Optional<Content> typed) implements Step {
   @Override
   public Plan plan(Fleet now) {
-    Optional<SharedAddress> address = hosts.seed().k3sAddress(typed);
-    return hosts.seed().spec().isEmpty()
+    Optional<SharedAddress> address = context.seed().k3sAddress(typed);
+    return context.seed().spec().isEmpty()
         ? Plan.nothing(now)
         : Plan.changes(setup().plan(now.hosts(), address), now);
   }
@@ -29,9 +29,9 @@ public record ShareK3sAddress(UpHosts hosts, Optional<Content> typed) implements
 
   private AddressSetup setup() {
     return new AddressSetup(
-        hosts.seed(),
-        hosts.seed().spec().orElseThrow(),
-        hosts.view(),
-        hosts.line().next().with("--k3s"));
+        context.seed(),
+        context.seed().spec().orElseThrow(),
+        context.view(),
+        context.line().next().with("--k3s"));
   }
 }

@@ -5,7 +5,7 @@ import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.seed.AgentList;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
-import io.github.etcdbootstrap.owner.up.step.UpHosts;
+import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * @param yes remove it without a question
  */
 record AgentRemoval(
-    UpHosts hosts,
+    UpContext context,
     Destination login,
     Optional<ReachedHost> agent,
     List<ReachedHost> members,
@@ -35,12 +35,12 @@ record AgentRemoval(
   private Stream<String> description(ReachedHost host) {
     return Stream.concat(
         Stream.of("K3s and its data are deleted on the agent %s.".formatted(host.name())),
-        new HostCleanup(hosts.view()).describeVolumes(List.of(host)));
+        new HostCleanup(context.view()).describeVolumes(List.of(host)));
   }
 
   /** Returns false if the owner does not agree. */
   boolean run() {
-    Progress view = hosts.view();
+    Progress view = context.view();
     if (agent.isPresent()) {
       HostCleanup cleanup = new HostCleanup(view);
       // A member is refused before the question is asked.
@@ -57,7 +57,7 @@ record AgentRemoval(
       cleanup.deleteNode(agent.get(), members);
       HostCleanup.deleteNotes(agent.get().name(), members);
     }
-    new AgentList(hosts.seed().folder()).remove(login);
+    new AgentList(context.seed().folder()).remove(login);
     view.say(login.login() + " is no longer an agent");
     return true;
   }

@@ -17,7 +17,7 @@ import io.github.etcdbootstrap.owner.up.host.UpOutcome;
 import io.github.etcdbootstrap.owner.up.seed.AgentList;
 import io.github.etcdbootstrap.owner.up.seed.SshLogins;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
-import io.github.etcdbootstrap.owner.up.step.UpHosts;
+import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * deleted from the inventory. After an interruption, the next run does what is left.
  */
 final class MemberRemoval {
-  private final UpHosts hosts;
+  private final UpContext context;
   private final UpSeed seed;
   private final Progress view;
   private final HostCleanup cleanup;
@@ -45,15 +45,15 @@ final class MemberRemoval {
    * @param yes remove it without a question
    */
   MemberRemoval(
-      UpHosts hosts,
+      UpContext context,
       Member member,
       Optional<ReachedHost> host,
       List<ReachedHost> others,
       boolean yes,
       Instant now) {
-    this.hosts = hosts;
-    this.seed = hosts.seed();
-    this.view = hosts.view();
+    this.context = context;
+    this.seed = context.seed();
+    this.view = context.view();
     this.cleanup = new HostCleanup(view);
     this.snapshot = new LastSnapshot(seed.snapshots(), view, now);
     this.member = member;
@@ -75,7 +75,7 @@ final class MemberRemoval {
     if (spec.members().equals(List.of(member))) {
       throw new BadInput(
           member.name() + " is the only member",
-          "to remove the whole cluster: " + hosts.line().next().with("--remove"));
+          "to remove the whole cluster: " + context.line().next().with("--remove"));
     }
   }
 
@@ -110,7 +110,7 @@ final class MemberRemoval {
     if (confirmed) {
       view.resume(Stream.concat(host.stream(), others.stream()).toList());
     } else {
-      view.say("Nothing was removed." + (hosts.terminal() ? "" : " To remove it, add --yes."));
+      view.say("Nothing was removed." + (context.terminal() ? "" : " To remove it, add --yes."));
     }
     return confirmed;
   }
@@ -162,7 +162,7 @@ final class MemberRemoval {
                 () ->
                     new HostFailure(
                         "no other member answers, so %s cannot leave".formatted(member.name()),
-                        "repair the cluster first: " + hosts.line().next())),
+                        "repair the cluster first: " + context.line().next())),
         "leave",
         member.name().value());
   }

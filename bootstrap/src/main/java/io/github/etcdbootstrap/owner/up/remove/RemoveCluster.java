@@ -12,14 +12,14 @@ import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.seed.AgentList;
-import io.github.etcdbootstrap.owner.up.seed.UpCheck;
+import io.github.etcdbootstrap.owner.up.seed.PreflightResult;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
 import io.github.etcdbootstrap.owner.up.ssh.HostTasks;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.Plan;
 import io.github.etcdbootstrap.owner.up.step.Step;
 import io.github.etcdbootstrap.owner.up.step.StepRefused;
-import io.github.etcdbootstrap.owner.up.step.UpHosts;
+import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  * a new one, in which no member has an earlier ID. Before that, an interrupted removal counts as
  * the loss of some cards.
  */
-public record RemoveCluster(UpHosts hosts, Clock clock) implements Step {
+public record RemoveCluster(UpContext hosts, Clock clock) implements Step {
   @Override
   public Plan plan(Fleet now) {
     HostSurvey ofAgents = hosts.surveyAgents();
@@ -56,7 +56,7 @@ public record RemoveCluster(UpHosts hosts, Clock clock) implements Step {
   /** Returns members and agents, all of which belong to this cluster. */
   private HostSurvey checked(HostSurvey members, HostSurvey ofAgents) {
     HostSurvey survey = members.plus(ofAgents).distinct(true);
-    BadInput.throwIfAny(UpCheck.otherClusters(survey.hosts(), hosts.seed()));
+    BadInput.throwIfAny(PreflightResult.otherClusters(survey.hosts(), hosts.seed()));
     return survey;
   }
 

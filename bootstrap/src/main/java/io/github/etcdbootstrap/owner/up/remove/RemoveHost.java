@@ -9,13 +9,13 @@ import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.ListedMembers;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.seed.AgentList;
-import io.github.etcdbootstrap.owner.up.seed.UpCheck;
+import io.github.etcdbootstrap.owner.up.seed.PreflightResult;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.Plan;
 import io.github.etcdbootstrap.owner.up.step.Step;
 import io.github.etcdbootstrap.owner.up.step.StepRefused;
-import io.github.etcdbootstrap.owner.up.step.UpHosts;
+import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * @param given the host to remove, if there is one
  * @param yes remove it without a question
  */
-public record RemoveHost(UpHosts hosts, Optional<Destination> given, boolean yes, Clock clock)
+public record RemoveHost(UpContext context, Optional<Destination> given, boolean yes, Clock clock)
     implements Step {
   @Override
   public Plan plan(Fleet now) {
@@ -68,7 +68,7 @@ public record RemoveHost(UpHosts hosts, Optional<Destination> given, boolean yes
   private Optional<ReachedHost> host(Destination typed, Fleet now) {
     Optional<ReachedHost> host =
         now.hosts().stream().filter(h -> h.destination().equals(typed)).findFirst();
-    BadInput.throwIfAny(UpCheck.otherClusters(host.stream().toList(), hosts.seed()));
+    BadInput.throwIfAny(PreflightResult.otherClusters(host.stream().toList(), context.seed()));
     return host;
   }
 
@@ -79,17 +79,17 @@ public record RemoveHost(UpHosts hosts, Optional<Destination> given, boolean yes
   }
 
   private MemberRemoval removal(Member self, Optional<ReachedHost> host, HostSurvey others) {
-    return new MemberRemoval(hosts, self, host, others.hosts(), yes, clock.now());
+    return new MemberRemoval(context, self, host, others.hosts(), yes, clock.now());
   }
 
   private AgentRemoval removal(Destination agent, Optional<ReachedHost> host, HostSurvey others) {
-    return new AgentRemoval(hosts, agent, host, others.hosts(), yes);
+    return new AgentRemoval(context, agent, host, others.hosts(), yes);
   }
 
   /** Returns the member that runs on this host, or should run there. */
   private Optional<Member> member(
       Destination typed, Optional<ReachedHost> host, List<ReachedHost> others) {
-    ClusterSpec spec = hosts.seed().spec().orElseThrow();
+    ClusterSpec spec = context.seed().spec().orElseThrow();
     return host.flatMap(reached -> MemberIdentity.likeliest(spec, reached.identity()))
         .or(() -> spec.members().stream().filter(typed::leadsTo).findFirst())
         .or(() -> ListedMembers.of(others).find(typed, host));
@@ -101,7 +101,7 @@ public record RemoveHost(UpHosts hosts, Optional<Destination> given, boolean yes
    * @throws BadInput if there is none
    */
   private Destination agent(Destination typed, Optional<ReachedHost> host) {
-    AgentList agents = new AgentList(hosts.seed().folder());
+    AgentList agents = new AgentList(context.seed().folder());
     return agents
         .find(typed)
         .or(() -> host.flatMap(agents::find))
@@ -110,11 +110,11 @@ public record RemoveHost(UpHosts hosts, Optional<Destination> given, boolean yes
 
   private BadInput unknown(Destination typed) {
     Stream<String> members =
-        hosts.seed().spec().orElseThrow().members().stream().map(member -> member.name().value());
-    Stream<String> agents = new AgentList(hosts.seed().folder()).all().keySet().stream();
+        context.seed().spec().orElseThrow().members().stream().map(member -> member.name().value());
+    Stream<String> agents = new AgentList(context.seed().folder()).all().keySet().stream();
     return new BadInput(
         "%s is neither a member in %s nor an agent"
-            .formatted(typed.login(), hosts.seed().inventoryFile()),
+            .formatted(typed.login(), context.seed().inventoryFile()),
         "name one of these: "
             + Stream.concat(members, agents).distinct().collect(Collectors.joining(", ")));
   }

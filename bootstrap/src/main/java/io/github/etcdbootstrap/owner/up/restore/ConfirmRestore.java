@@ -5,7 +5,7 @@ import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.Plan;
 import io.github.etcdbootstrap.owner.up.step.Step;
 import io.github.etcdbootstrap.owner.up.step.StepRefused;
-import io.github.etcdbootstrap.owner.up.step.UpHosts;
+import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.util.List;
 
 /**
@@ -15,8 +15,8 @@ import java.util.List;
  * @param yes true to restore without a question, unless the cluster may be running or a silent
  *     member may have newer data
  */
-public record ConfirmRestore(UpHosts hosts, RestoreDecision restore, List<String> gone, boolean yes)
-    implements Step {
+public record ConfirmRestore(
+    UpContext context, RestoreDecision restore, List<String> gone, boolean yes) implements Step {
   @Override
   public Plan plan(Fleet now) {
     return now.hosts().isEmpty() || !restore.isWanted(now.hosts())
@@ -28,13 +28,13 @@ public record ConfirmRestore(UpHosts hosts, RestoreDecision restore, List<String
   public Fleet run(Fleet now) {
     return restore.isWanted(now.hosts())
         ? restore
-            .confirm(now.survey(), cluster(now), now.changes(), gone, yes, hosts.terminal())
+            .confirm(now.survey(), cluster(now), now.changes(), gone, yes, context.terminal())
             .map(now::with)
             .orElseThrow(StepRefused::new)
         : now;
   }
 
   private ClusterSpec cluster(Fleet now) {
-    return hosts.seed().plannedSpec(hosts.check(now.survey()), now.changes());
+    return context.seed().plannedSpec(context.check(now.survey()), now.changes());
   }
 }

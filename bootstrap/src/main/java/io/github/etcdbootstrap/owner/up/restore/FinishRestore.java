@@ -4,7 +4,7 @@ import io.github.etcdbootstrap.core.port.Clock;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.Plan;
 import io.github.etcdbootstrap.owner.up.step.Step;
-import io.github.etcdbootstrap.owner.up.step.UpHosts;
+import io.github.etcdbootstrap.owner.up.step.UpContext;
 
 /**
  * Starts K3s again where a restore has stopped it, saves a snapshot of the restored cluster, and
@@ -12,7 +12,7 @@ import io.github.etcdbootstrap.owner.up.step.UpHosts;
  *
  * @param snapshot false if the owner wants no snapshot on this machine
  */
-public record FinishRestore(UpHosts hosts, boolean snapshot, Clock clock) implements Step {
+public record FinishRestore(UpContext context, boolean snapshot, Clock clock) implements Step {
   /** {@link ConfirmRestore} says what is restored. */
   @Override
   public Plan plan(Fleet now) {
@@ -21,7 +21,7 @@ public record FinishRestore(UpHosts hosts, boolean snapshot, Clock clock) implem
 
   @Override
   public Fleet run(Fleet now) {
-    RestoreEnd.of(hosts).tell(now.results(), now.survey().missing(), snapshot, clock.now());
+    RestoreFinisher.of(context).tell(now.results(), now.survey().missing(), snapshot, clock.now());
     return now;
   }
 }

@@ -3,13 +3,13 @@ package io.github.etcdbootstrap.owner.up.restore;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.Plan;
 import io.github.etcdbootstrap.owner.up.step.Step;
-import io.github.etcdbootstrap.owner.up.step.UpHosts;
+import io.github.etcdbootstrap.owner.up.step.UpContext;
 
 /**
  * Forgets a restore that is complete. Until then, the next `up` continues it, and {@link
  * InstallK3s} knows that K3s belongs to it.
  */
-public record ForgetRestore(UpHosts hosts) implements Step {
+public record ForgetRestore(UpContext context) implements Step {
   @Override
   public Plan plan(Fleet now) {
     return Plan.nothing(now);
@@ -18,7 +18,7 @@ public record ForgetRestore(UpHosts hosts) implements Step {
   @Override
   public Fleet run(Fleet now) {
     if (now.isLastPass()) {
-      RestoreEnd.of(hosts).forget(now.results(), now.survey().missing());
+      RestoreFinisher.of(context).forget(now.results(), now.survey().missing());
     }
     return now;
   }

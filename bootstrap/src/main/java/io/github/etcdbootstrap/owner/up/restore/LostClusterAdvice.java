@@ -6,10 +6,10 @@ import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.text.ShellWord;
 import io.github.etcdbootstrap.owner.up.host.HostSnapshot;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
-import io.github.etcdbootstrap.owner.up.host.NextUp;
 import io.github.etcdbootstrap.owner.up.host.PastTime;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,7 +20,7 @@ import java.util.Optional;
  * Tells the owner how to restore a cluster that has lost too many cards ever to have a majority
  * again.
  */
-public record LostClusterAdvice(UpSeed seed, NextUp next, Instant now) {
+public record LostClusterAdvice(UpSeed seed, SuggestedCommand next, Instant now) {
 
   /**
    * Refuses to start on new cards only, and names the snapshot to restore: no run on a host could

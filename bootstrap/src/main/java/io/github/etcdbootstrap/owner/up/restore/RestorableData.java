@@ -10,8 +10,8 @@ import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.release.PinnedReleases;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.core.text.ShellWord;
-import io.github.etcdbootstrap.owner.up.host.NextUp;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import io.github.etcdbootstrap.owner.up.seed.SeedChanges;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
 import java.util.ArrayList;
@@ -43,7 +43,7 @@ record RestorableData(
       ClusterSpec spec,
       List<ReachedHost> hosts,
       SeedChanges before,
-      NextUp next) {
+      SuggestedCommand next) {
     SeedChanges changes = before;
     List<String> notes = new ArrayList<>();
     Optional<DatabaseState> state = from.database().map(ImportedDatabase::state);
@@ -82,7 +82,10 @@ record RestorableData(
 
   /** Returns what the owner has to do before a newer etcd can be used; empty if nothing. */
   private static Optional<String> remedy(
-      RestoreChoice.Source from, EtcdVersion newer, List<ReachedHost> hosts, NextUp next) {
+      RestoreChoice.Source from,
+      EtcdVersion newer,
+      List<ReachedHost> hosts,
+      SuggestedCommand next) {
     if (!MinorStep.isKnown(newer)) {
       return Optional.of("use a newer etcd-bootstrap that knows this etcd version");
     }

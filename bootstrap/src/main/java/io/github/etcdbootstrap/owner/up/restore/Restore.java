@@ -14,7 +14,7 @@ import io.github.etcdbootstrap.owner.up.seed.SeedSnapshots;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
 import io.github.etcdbootstrap.owner.up.ssh.HostTasks;
 import io.github.etcdbootstrap.owner.up.ssh.SshException;
-import io.github.etcdbootstrap.owner.up.step.UpHosts;
+import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -30,7 +30,7 @@ public final class Restore {
   private final MembershipHistory records;
   private final RestoreSteps steps;
 
-  public static Restore of(UpHosts hosts, Instant now) {
+  public static Restore of(UpContext hosts, Instant now) {
     UpSeed seed = hosts.seed();
     return new Restore(
         seed.snapshots(), seed.history(), seed.spec().orElseThrow(), hosts.view(), now);

@@ -8,9 +8,9 @@ import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.owner.up.host.HostSnapshot;
-import io.github.etcdbootstrap.owner.up.host.NextUp;
 import io.github.etcdbootstrap.owner.up.host.PastTime;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import io.github.etcdbootstrap.owner.up.seed.SeedSnapshots;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,7 +25,8 @@ import java.util.stream.Stream;
  *
  * @param work the folder on this machine into which a file is unpacked
  */
-public record RestoreChoice(SeedSnapshots here, OwnersFolder work, NextUp next, Instant now) {
+public record RestoreChoice(
+    SeedSnapshots here, OwnersFolder work, SuggestedCommand next, Instant now) {
   /**
    * The data to restore.
    *

@@ -7,10 +7,10 @@ import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
-import io.github.etcdbootstrap.owner.up.host.NextUp;
 import io.github.etcdbootstrap.owner.up.host.PastTime;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import io.github.etcdbootstrap.owner.up.restore.PendingRestore.Stage;
 import io.github.etcdbootstrap.owner.up.seed.SeedChanges;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
@@ -31,7 +31,7 @@ public final class RestoreDecision {
   private final Folder snapshots;
   private final RestoreChoice choice;
   private final Progress view;
-  private final NextUp next;
+  private final SuggestedCommand next;
   private final Instant now;
   private final Optional<String> typed;
 
@@ -44,7 +44,7 @@ public final class RestoreDecision {
       UpSeed seed,
       OwnersFolder work,
       Progress view,
-      NextUp next,
+      SuggestedCommand next,
       Instant now,
       Optional<String> typed) {
     this.seed = seed;
@@ -125,7 +125,7 @@ public final class RestoreDecision {
     } else if (outdated.isPresent() && typed.isEmpty()) {
       PendingRestore.remove(snapshots);
       hosts.forEach(RestoreSteps::forget);
-      view.say(RestoreEnd.notRestored(seed.spec().orElseThrow(), outdated.get(), next));
+      view.say(RestoreFinisher.notRestored(seed.spec().orElseThrow(), outdated.get(), next));
     }
   }
 

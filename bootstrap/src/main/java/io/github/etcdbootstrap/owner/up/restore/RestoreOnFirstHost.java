@@ -6,10 +6,10 @@ import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.Plan;
 import io.github.etcdbootstrap.owner.up.step.Rollout;
 import io.github.etcdbootstrap.owner.up.step.Step;
-import io.github.etcdbootstrap.owner.up.step.UpHosts;
+import io.github.etcdbootstrap.owner.up.step.UpContext;
 
 /** Restores the cluster on one host if the owner has confirmed that; the others join it later. */
-public record RestoreOnFirstHost(UpHosts hosts, Clock clock) implements Step {
+public record RestoreOnFirstHost(UpContext context, Clock clock) implements Step {
   /** {@link ConfirmRestore} says what is restored. */
   @Override
   public Plan plan(Fleet now) {
@@ -18,12 +18,12 @@ public record RestoreOnFirstHost(UpHosts hosts, Clock clock) implements Step {
 
   @Override
   public Fleet run(Fleet now) {
-    Restore restore = Restore.of(hosts, clock.now());
+    Restore restore = Restore.of(context, clock.now());
     now.changes().restored().ifPresent(restore::confirm);
     Restore.Restored restored =
         restore.run(
             now.hosts(),
-            () -> Rollout.to(now.hosts(), hosts, now.changes().newBirth(), clock).copyFiles());
+            () -> Rollout.to(now.hosts(), context, now.changes().newBirth(), clock).copyFiles());
     return now.with(new HostSurvey(restored.hosts(), now.survey().missing()))
         .with(restored.failed());
   }

@@ -3,8 +3,8 @@ package io.github.etcdbootstrap.owner.up.restore;
 import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
-import io.github.etcdbootstrap.owner.up.host.NextUp;
 import io.github.etcdbootstrap.owner.up.host.Progress;
+import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +25,7 @@ record RestoreQuestion(
     String file,
     RestoreChoice.Source source,
     boolean isFirst,
-    NextUp next,
+    SuggestedCommand next,
     Instant now) {
   boolean runs() {
     return RestoreChoice.runs(survey.hosts());

@@ -8,7 +8,7 @@ import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.core.text.ShellWord;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
-import io.github.etcdbootstrap.owner.up.host.NextUp;
+import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -87,7 +87,7 @@ record SilentMembers(List<Member> all, List<Member> gone, List<HostSurvey.Missin
   }
 
   /** Refuses a restore for which only the silent members can have any data. */
-  Refusal withoutOtherData(String snapshots, NextUp next) {
+  Refusal withoutOtherData(String snapshots, SuggestedCommand next) {
     return Refusal.stands(
         "only %s can have the data: the other cards are new, and there is no snapshot in %s"
             .formatted(expectedNames(), snapshots),
@@ -105,7 +105,7 @@ record SilentMembers(List<Member> all, List<Member> gone, List<HostSurvey.Missin
    *
    * @param file the value of `--restore`; empty for the newest data
    */
-  String declareGone(String file, NextUp next) {
+  String declareGone(String file, SuggestedCommand next) {
     String options =
         Stream.concat(
                 Stream.of(file).filter(named -> !named.isEmpty()).map(ShellWord::of),
@@ -116,7 +116,7 @@ record SilentMembers(List<Member> all, List<Member> gone, List<HostSurvey.Missin
   }
 
   /** Returns the restore command that needs no terminal, with the other options of this run. */
-  static String command(NextUp next, String options) {
+  static String command(SuggestedCommand next, String options) {
     String again = next.again(Stream.of()) + " " + options;
     return List.of(next.unfinished().split(" ")).contains("--yes") ? again : again + " --yes";
   }

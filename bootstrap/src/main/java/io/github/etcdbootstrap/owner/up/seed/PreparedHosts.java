@@ -3,7 +3,7 @@ package io.github.etcdbootstrap.owner.up.seed;
 import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.seed.PreparedCards;
-import io.github.etcdbootstrap.owner.up.host.NextUp;
+import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import java.util.List;
 import java.util.function.Predicate;
@@ -31,7 +31,7 @@ public record PreparedHosts(UpSeed seed) {
    *
    * @param isAgent recognizes agents
    */
-  public String toAdd(ClusterSpec spec, Predicate<Destination> isAgent, NextUp next) {
+  public String toAdd(ClusterSpec spec, Predicate<Destination> isAgent, SuggestedCommand next) {
     return all(host -> spec.members().stream().noneMatch(host::clashesWith)).stream()
         .filter(isAgent.negate())
         .map(Destination::login)

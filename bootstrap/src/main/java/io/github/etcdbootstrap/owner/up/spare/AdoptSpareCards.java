@@ -15,7 +15,7 @@ import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.Plan;
 import io.github.etcdbootstrap.owner.up.step.Step;
-import io.github.etcdbootstrap.owner.up.step.UpHosts;
+import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -32,7 +32,8 @@ import java.util.stream.Stream;
  * @param stolen the member whose Pi was stolen, which is removed and not replaced
  */
 public record AdoptSpareCards(
-    UpHosts hosts, Optional<String> named, Optional<String> stolen, Clock clock) implements Step {
+    UpContext context, Optional<String> named, Optional<String> stolen, Clock clock)
+    implements Step {
   /**
    * A search takes some seconds. So an agent that has been silent for longer is taken for switched
    * off, and only `--spare` looks for its new card.
@@ -80,18 +81,18 @@ public record AdoptSpareCards(
     Found found = find(now);
     // This machine has never seen the Pi of such a member, so its seed may be from the hosts.
     if (found.silent.stream().anyMatch(member -> !macAddresses().isKnown(member))
-        && hosts.seed().hasRun(now.hosts())
+        && context.seed().hasRun(now.hosts())
         && hasNoCards()) {
-      hosts.view().say("If you have put in a spare card, " + NO_CARDS);
+      context.view().say("If you have put in a spare card, " + NO_CARDS);
     }
     SpareQuestion question =
-        new SpareQuestion(macAddresses(), now.hosts(), hosts.line().next(), clock.now());
+        new SpareQuestion(macAddresses(), now.hosts(), context.line().next(), clock.now());
     for (SparePi pi : found.others) {
       if (found.silent.isEmpty()) {
-        hosts.view().say(pi + " stays a spare card: no other host is silent.");
+        context.view().say(pi + " stays a spare card: no other host is silent.");
       } else {
         question
-            .ask(pi, found.silent, hosts.view(), hosts.terminal())
+            .ask(pi, found.silent, context.view(), context.terminal())
             .ifPresent(member -> found.adopt(pi, member));
       }
     }
@@ -99,7 +100,7 @@ public record AdoptSpareCards(
   }
 
   private Fleet withoutReplacedPis(Fleet now) {
-    return hosts
+    return context
         .seed()
         .spec()
         .map(spec -> now.with(new ReplacedPis(spec, macAddresses()).leaveOut(now.survey())))
@@ -107,20 +108,20 @@ public record AdoptSpareCards(
   }
 
   private boolean hasNoCards() {
-    return new SpareCards(hosts.seed().folder()).all().isEmpty();
+    return new SpareCards(context.seed().folder()).all().isEmpty();
   }
 
   /** Writes the cards, and returns all hosts once the Pis have started again. */
   private HostSurvey adopt(Map<SparePi, Member> adopted, Fleet now) {
-    CardExchange exchange = new CardExchange(hosts.seed().folder(), System.getenv());
-    AgentList agents = new AgentList(hosts.seed().folder());
+    CardExchange exchange = new CardExchange(context.seed().folder(), System.getenv());
+    AgentList agents = new AgentList(context.seed().folder());
     adopted.forEach(
         (pi, member) -> {
           exchange.give(pi, member);
           if (agents.all().containsKey(member.name().value())) {
             agents.add(member.name().value(), loginOnNewCard(member));
           }
-          hosts.view().say("%s is the new card of %s.".formatted(pi, member.name()));
+          context.view().say("%s is the new card of %s.".formatted(pi, member.name()));
         });
     List<HostSurvey.Missing> others =
         now.survey().missing().stream()
@@ -128,7 +129,7 @@ public record AdoptSpareCards(
             .toList();
     List<Destination> restarting =
         adopted.values().stream().map(AdoptSpareCards::loginOnNewCard).toList();
-    HostSurvey restarted = members(hosts.awaitRestart(restarting));
+    HostSurvey restarted = members(context.awaitRestart(restarting));
     // The reports of the other hosts are minutes old by now, above all their clocks.
     return new HostSurvey(now.hosts(), others).again().plus(restarted);
   }
@@ -139,7 +140,7 @@ public record AdoptSpareCards(
 
   /** Leaves K3s agents to a later step, which repairs them. */
   private HostSurvey members(HostSurvey restarted) {
-    List<Member> members = hosts.seed().spec().orElseThrow().members();
+    List<Member> members = context.seed().spec().orElseThrow().members();
     return new HostSurvey(
         restarted.hosts().stream()
             .filter(host -> members.stream().anyMatch(host.destination()::leadsTo))
@@ -151,9 +152,9 @@ public record AdoptSpareCards(
 
   /** Looks for Pis with spare cards if a host is silent, in the first pass only. */
   private Found find(Fleet now) {
-    SpareCards cards = new SpareCards(hosts.seed().folder());
+    SpareCards cards = new SpareCards(context.seed().folder());
     List<Member> silent =
-        hosts.seed().spec().filter(any -> now.isFirstPass()).stream()
+        context.seed().spec().filter(any -> now.isFirstPass()).stream()
             .flatMap(
                 cluster ->
                     Stream.concat(
@@ -167,7 +168,7 @@ public record AdoptSpareCards(
     if (silent.isEmpty()) {
       return found;
     }
-    for (SparePi pi : new SparePiSearch(hosts, cards).near(silent, now.hosts())) {
+    for (SparePi pi : new SparePiSearch(context, cards).near(silent, now.hosts())) {
       macAddresses()
           .hostOn(pi.host().report().macAddresses(), found.silent)
           .ifPresentOrElse(member -> found.adopt(pi, member), () -> found.others.add(pi));
@@ -189,15 +190,16 @@ public record AdoptSpareCards(
   }
 
   private Stream<Member> silentAgents(List<ReachedHost> members) {
-    AgentList list = new AgentList(hosts.seed().folder());
+    AgentList list = new AgentList(context.seed().folder());
     Map<String, Destination> logins = list.all();
     List<Member> agents =
         list.hosts().stream().filter(agent -> isWorthASearch(agent, members)).toList();
     List<Destination> asked =
         agents.stream().map(agent -> logins.get(agent.name().value())).toList();
     List<Destination> missing =
-        hosts
-            .requested(HostSurvey.of(hosts.ssh(), asked, hosts.terminal(), hosts.view()).missing())
+        context
+            .requested(
+                HostSurvey.of(context.ssh(), asked, context.terminal(), context.view()).missing())
             .stream()
             .filter(HostSurvey.Missing::mayBeStarting)
             .map(HostSurvey.Missing::destination)
@@ -225,15 +227,15 @@ public record AdoptSpareCards(
   }
 
   private MacAddresses macAddresses() {
-    return new MacAddresses(hosts.seed().folder());
+    return new MacAddresses(context.seed().folder());
   }
 
   private boolean isSilent(Member member, HostSurvey survey) {
-    return hosts.requested(survey.missing()).stream()
+    return context.requested(survey.missing()).stream()
         .anyMatch(host -> host.mayBeStarting() && leadsTo(host, member));
   }
 
   private boolean leadsTo(HostSurvey.Missing host, Member member) {
-    return host.destination().leadsTo(member) || host.destination().equals(hosts.loginOf(member));
+    return host.destination().leadsTo(member) || host.destination().equals(context.loginOf(member));
   }
 }

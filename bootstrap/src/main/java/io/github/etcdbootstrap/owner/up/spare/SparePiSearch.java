@@ -9,7 +9,7 @@ import io.github.etcdbootstrap.owner.up.host.HostAddress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import io.github.etcdbootstrap.owner.up.ssh.KnownHost;
-import io.github.etcdbootstrap.owner.up.step.UpHosts;
+import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
  * Looks for Pis with spare cards. The router gave them their addresses, so all addresses in the
  * network of a silent member are asked for their ssh host key.
  */
-record SparePiSearch(UpHosts hosts, SpareCards cards) {
+record SparePiSearch(UpContext context, SpareCards cards) {
   private static final int USUAL_PREFIX = 24;
 
   /** In a larger network, only the thousand addresses around the member are asked. */
@@ -48,7 +48,7 @@ record SparePiSearch(UpHosts hosts, SpareCards cards) {
             .map(IpAddress::value)
             .distinct()
             .toList();
-    return hosts.ssh().hostKeys(addresses).entrySet().stream()
+    return context.ssh().hostKeys(addresses).entrySet().stream()
         .filter(shown -> byKey.containsKey(shown.getValue()))
         .sorted(Map.Entry.comparingByKey())
         .flatMap(shown -> connect(shown.getKey(), byKey.get(shown.getValue())).stream())
@@ -77,9 +77,9 @@ record SparePiSearch(UpHosts hosts, SpareCards cards) {
     Destination to = Destination.of("root@" + address);
     KnownHost known = new KnownHost(card.name().value(), cards.folder().nameOf(SpareCards.FILE));
     try {
-      return Optional.of(new SparePi(card, ReachedHost.of(to, hosts.ssh().connect(to, known))));
+      return Optional.of(new SparePi(card, ReachedHost.of(to, context.ssh().connect(to, known))));
     } catch (HostFailure e) {
-      hosts.view().say(e.problem());
+      context.view().say(e.problem());
       return Optional.empty();
     }
   }

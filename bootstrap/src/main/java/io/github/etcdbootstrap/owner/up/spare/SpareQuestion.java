@@ -2,10 +2,10 @@ package io.github.etcdbootstrap.owner.up.spare;
 
 import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.owner.up.host.K3sNodes;
-import io.github.etcdbootstrap.owner.up.host.NextUp;
 import io.github.etcdbootstrap.owner.up.host.PastTime;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import io.github.etcdbootstrap.owner.up.seed.MacAddresses;
 import java.time.Duration;
 import java.time.Instant;
@@ -19,7 +19,8 @@ import java.util.stream.Collectors;
  *
  * @param reached the hosts that answer, which may know since when a member has been silent
  */
-record SpareQuestion(MacAddresses known, List<ReachedHost> reached, NextUp next, Instant now) {
+record SpareQuestion(
+    MacAddresses known, List<ReachedHost> reached, SuggestedCommand next, Instant now) {
   /**
    * Returns the member that the owner has named, if any.
    *

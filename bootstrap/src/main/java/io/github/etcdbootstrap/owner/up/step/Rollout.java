@@ -68,13 +68,13 @@ public final class Rollout {
    * @param newBirth the token of the cluster's birth if this run has created it
    */
   public static Rollout to(
-      List<ReachedHost> to, UpHosts hosts, Optional<String> newBirth, Clock clock) {
-    UpSeed seed = hosts.seed();
+      List<ReachedHost> to, UpContext context, Optional<String> newBirth, Clock clock) {
+    UpSeed seed = context.seed();
     ClusterSpec spec = seed.spec().orElseThrow();
     Map<ReachedHost, HostFiles> files = new LinkedHashMap<>();
-    to.forEach(host -> files.put(host, hosts.files(host, spec)));
+    to.forEach(host -> files.put(host, context.files(host, spec)));
     return new Rollout(
-        files, seed.hasRun(to), newBirth, seed.history()::recordStart, clock, hosts.view());
+        files, seed.hasRun(to), newBirth, seed.history()::recordStart, clock, context.view());
   }
 
   /** Returns true if the etcd of this host is healthy and needs no new files. */

@@ -4,11 +4,11 @@ import io.github.etcdbootstrap.core.model.CertificateFiles;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.ListedMembers;
-import io.github.etcdbootstrap.owner.up.host.NextUp;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import io.github.etcdbootstrap.owner.up.k3s.K3sFiles;
-import io.github.etcdbootstrap.owner.up.seed.UpCheck;
+import io.github.etcdbootstrap.owner.up.seed.PreflightResult;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
 import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
@@ -24,7 +24,8 @@ import java.util.Optional;
  * host does not replace those of a member by itself, since the other members would no longer trust
  * it.
  */
-public record AdmitReturnedHosts(UpSeed seed, Progress view, NextUp next) implements Step {
+public record AdmitReturnedHosts(UpSeed seed, Progress view, SuggestedCommand next)
+    implements Step {
   /** K3s has to end its containers. */
   private static final Duration DELETION_TIMEOUT = Duration.ofMinutes(10);
 
@@ -50,7 +51,7 @@ public record AdmitReturnedHosts(UpSeed seed, Progress view, NextUp next) implem
     return host.report().hasData()
         && !host.report().isHealthy()
         && !host.report().tokens().isEmpty()
-        && UpCheck.otherClusters(List.of(host), seed).isEmpty()
+        && PreflightResult.otherClusters(List.of(host), seed).isEmpty()
         && hasOtherAuthority(host)
         && hasLeft(host, hosts);
   }

@@ -8,7 +8,7 @@ import io.github.etcdbootstrap.owner.up.seed.UpSeed;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.Plan;
 import io.github.etcdbootstrap.owner.up.step.Step;
-import io.github.etcdbootstrap.owner.up.step.UpHosts;
+import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.ToIntFunction;
@@ -21,11 +21,11 @@ import java.util.function.ToIntFunction;
  *     code
  */
 public record FinishLockout(
-    UpHosts hosts, Clock clock, ToIntFunction<List<ReachedHost>> setUpAgents) implements Step {
+    UpContext context, Clock clock, ToIntFunction<List<ReachedHost>> setUpAgents) implements Step {
   @Override
   public Plan plan(Fleet now) {
     return Plan.changes(
-        Theft.read(hosts.seed().folder())
+        Theft.read(context.seed().folder())
             .map(
                 theft ->
                     "finish the lockout: replace K3s' keys, and prove that the old keys are refused")
@@ -36,8 +36,8 @@ public record FinishLockout(
 
   @Override
   public Fleet run(Fleet now) {
-    UpSeed seed = hosts.seed();
-    Progress view = hosts.view();
+    UpSeed seed = context.seed();
+    Progress view = context.view();
     Optional<Theft> pending = Theft.read(seed.folder());
     if (pending.isEmpty()) {
       return now;
@@ -45,27 +45,27 @@ public record FinishLockout(
     Theft theft = pending.get();
     List<ReachedHost> members = now.hosts();
     if (now.exit() != ExitCode.OK || members.isEmpty() || Lockout.needsAuthority(seed)) {
-      view.say(Lockout.notDone(hosts));
+      view.say(Lockout.notDone(context));
       return now.withExit(ExitCode.CHANGES_PENDING);
     }
     if (!theft.isK3sDone() && !replaceKeysOfK3s(theft, members) || !areOldKeysRefused(members)) {
-      view.say(Lockout.notDone(hosts));
+      view.say(Lockout.notDone(context));
       return now.withExit(ExitCode.FAILED);
     }
     view.end();
     int ended = setUpAgents.applyAsInt(members);
-    new RemainingAccess(hosts, theft, members, clock.now()).tell();
+    new RemainingAccess(context, theft, members, clock.now()).tell();
     Theft.close(seed.folder());
     return now.withExit(ended);
   }
 
   private boolean replaceKeysOfK3s(Theft noted, List<ReachedHost> members) {
-    UpSeed seed = hosts.seed();
+    UpSeed seed = context.seed();
     Theft theft =
         noted.k3sKeys().equals(Theft.CHANGING_KEYS)
             ? noted.withK3sKeys(K3sKeys.keysOf(members.get(0)), seed.folder())
             : noted;
-    boolean isReplaced = new K3sKeys(seed, theft, hosts.view(), clock.now()).replace(members);
+    boolean isReplaced = new K3sKeys(seed, theft, context.view(), clock.now()).replace(members);
     if (isReplaced) {
       theft.withK3sDone(seed.folder());
     }
@@ -73,9 +73,9 @@ public record FinishLockout(
   }
 
   private boolean areOldKeysRefused(List<ReachedHost> members) {
-    UpSeed seed = hosts.seed();
-    hosts.view().resume(members);
-    return new OldKeys(Theft.folder(seed.folder()), seed.spec().orElseThrow(), hosts.view())
+    UpSeed seed = context.seed();
+    context.view().resume(members);
+    return new OldKeys(Theft.folder(seed.folder()), seed.spec().orElseThrow(), context.view())
         .areRefused(members.get(0));
   }
 }

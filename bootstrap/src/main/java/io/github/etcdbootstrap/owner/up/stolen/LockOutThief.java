@@ -19,7 +19,7 @@ import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.Plan;
 import io.github.etcdbootstrap.owner.up.step.Step;
 import io.github.etcdbootstrap.owner.up.step.StepRefused;
-import io.github.etcdbootstrap.owner.up.step.UpHosts;
+import io.github.etcdbootstrap.owner.up.step.UpContext;
 import io.github.etcdbootstrap.owner.up.volumes.VolumeCopies;
 import java.util.Comparator;
 import java.util.List;
@@ -34,7 +34,7 @@ import java.util.stream.Stream;
  * @param reported the value of `--stolen`: the stolen member, or an empty text for anything else
  * @param yes true if the owner is not asked
  */
-public record LockOutThief(UpHosts hosts, Optional<String> reported, boolean yes, Clock clock)
+public record LockOutThief(UpContext context, Optional<String> reported, boolean yes, Clock clock)
     implements Step {
   /**
    * The theft that the owner has reported.
@@ -48,13 +48,13 @@ public record LockOutThief(UpHosts hosts, Optional<String> reported, boolean yes
 
   @Override
   public Plan plan(Fleet now) {
-    Optional<Theft> running = Theft.read(hosts.seed().folder());
+    Optional<Theft> running = Theft.read(context.seed().folder());
     if (running.isPresent()) {
       HostSurvey others =
           running
               .get()
               .member()
-              .map(member -> new StolenMember(hosts, member).without(now.survey()))
+              .map(member -> new StolenMember(context, member).without(now.survey()))
               .orElse(now.survey());
       return Plan.changes(
           List.of("continue to lock out " + running.get().words()), now.with(others));
@@ -74,7 +74,7 @@ public record LockOutThief(UpHosts hosts, Optional<String> reported, boolean yes
 
   @Override
   public Fleet run(Fleet before) {
-    UpSeed seed = hosts.seed();
+    UpSeed seed = context.seed();
     boolean isRunning = Lockout.isRunning(seed);
     if (!isRunning && reported.isEmpty()) {
       boolean isRemoved = stolenKeys().removeFrom(before.hosts());
@@ -86,11 +86,11 @@ public record LockOutThief(UpHosts hosts, Optional<String> reported, boolean yes
       throw new StepRefused();
     }
     Theft theft = Theft.read(seed.folder()).orElseThrow();
-    Progress view = hosts.view();
+    Progress view = context.view();
     if (now.isFirstPass()) {
       view.say("locking out " + theft.words());
     }
-    Optional<StolenMember> stolen = theft.member().map(member -> new StolenMember(hosts, member));
+    Optional<StolenMember> stolen = theft.member().map(member -> new StolenMember(context, member));
     HostSurvey others = stolen.map(member -> member.without(now.survey())).orElse(now.survey());
     if (!removeThief(stolen, others.hosts())) {
       // The cluster may need a repair before this can succeed. But while new keys are being handed
@@ -115,26 +115,26 @@ public record LockOutThief(UpHosts hosts, Optional<String> reported, boolean yes
               .map(member -> member.remove(others))
               .orElse(true);
     } catch (HostFailure e) {
-      hosts.view().end();
-      hosts.view().say(e.problem());
+      context.view().end();
+      context.view().say(e.problem());
       return false;
     }
   }
 
   private StolenKeys stolenKeys() {
-    return new StolenKeys(hosts.seed().folder(), hosts.view(), hosts.terminal());
+    return new StolenKeys(context.seed().folder(), context.view(), context.terminal());
   }
 
   /** Adds the agents that answer: a thief who can log in there could fetch the new keys of K3s. */
   private List<ReachedHost> withAgents(List<ReachedHost> members) {
-    List<Destination> logins = List.copyOf(new AgentList(hosts.seed().folder()).all().values());
-    HostSurvey agents = HostSurvey.of(hosts.ssh(), logins, hosts.terminal(), hosts.view());
+    List<Destination> logins = List.copyOf(new AgentList(context.seed().folder()).all().values());
+    HostSurvey agents = HostSurvey.of(context.ssh(), logins, context.terminal(), context.view());
     return Stream.concat(members.stream(), agents.hosts().stream()).toList();
   }
 
   /** Asks the owner, removes stolen ssh keys, and notes what the other old keys are. */
   private boolean report(HostSurvey survey) {
-    Progress view = hosts.view();
+    Progress view = context.view();
     Report report = read(survey);
     List<ReachedHost> agents = withAgents(List.of());
     Optional<Refusal> refusal = refusal(report, survey, agents);
@@ -145,24 +145,24 @@ public record LockOutThief(UpHosts hosts, Optional<String> reported, boolean yes
     }
     List<ReachedHost> members = report.left.hosts();
     Theft theft = theft(report);
-    if (!new LockoutQuestion(theft, members).isConfirmed(view, yes, hosts.terminal())
+    if (!new LockoutQuestion(theft, members).isConfirmed(view, yes, context.terminal())
         || theft.isSshDone()
             && !stolenKeys().ask(Stream.concat(members.stream(), agents.stream()).toList())) {
       return false;
     }
     List<String> tokens = K3sKeys.tokensOf(members);
     report.agent.ifPresent(StolenAgent::remove);
-    VolumeCopies.replacePasswords(hosts.seed().folder(), theft.node());
-    theft.report(hosts.seed().folder(), tokens);
+    VolumeCopies.replacePasswords(context.seed().folder(), theft.node());
+    theft.report(context.seed().folder(), tokens);
     view.resume(members);
     return true;
   }
 
   private Report read(HostSurvey survey) {
     Optional<String> typed = reported.filter(name -> !name.isEmpty());
-    Optional<StolenAgent> agent = typed.flatMap(name -> StolenAgent.of(hosts, name));
+    Optional<StolenAgent> agent = typed.flatMap(name -> StolenAgent.of(context, name));
     Optional<StolenMember> member =
-        typed.filter(name -> agent.isEmpty()).map(name -> StolenMember.of(hosts, name));
+        typed.filter(name -> agent.isEmpty()).map(name -> StolenMember.of(context, name));
     return new Report(member, agent, member.map(m -> m.without(survey)).orElse(survey));
   }
 
@@ -212,7 +212,7 @@ public record LockOutThief(UpHosts hosts, Optional<String> reported, boolean yes
    * yet.
    */
   private void refuseNextAuthority(boolean isMember) {
-    UpSeed seed = hosts.seed();
+    UpSeed seed = context.seed();
     if (!isMember && seed.maker().next().state().filter(State.WAITING::equals).isPresent()) {
       String next = seed.folder().nameOf("next");
       throw new BadInput(

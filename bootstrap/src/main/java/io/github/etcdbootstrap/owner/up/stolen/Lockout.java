@@ -12,7 +12,7 @@ import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.seed.AgentList;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
-import io.github.etcdbootstrap.owner.up.step.UpHosts;
+import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.util.List;
 import java.util.Optional;
 
@@ -93,7 +93,7 @@ public final class Lockout {
                 new PemFile(seed.folder().nameOf(CertificateFiles.CA), seed.trustedAuthorities()));
   }
 
-  static String notDone(UpHosts hosts) {
-    return "The old keys can still be used. Once the above is fixed: " + hosts.line().next();
+  static String notDone(UpContext context) {
+    return "The old keys can still be used. Once the above is fixed: " + context.line().next();
   }
 }

@@ -9,7 +9,7 @@ import io.github.etcdbootstrap.core.text.ShellWord;
 import io.github.etcdbootstrap.owner.up.host.K3sNodes;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
-import io.github.etcdbootstrap.owner.up.step.UpHosts;
+import io.github.etcdbootstrap.owner.up.step.UpContext;
 import io.github.etcdbootstrap.owner.up.volumes.OwnStore;
 import java.time.Instant;
 import java.util.List;
@@ -23,11 +23,11 @@ import java.util.stream.Stream;
  *
  * @param members the members that have refused the old keys
  */
-record RemainingAccess(UpHosts hosts, Theft theft, List<ReachedHost> members, Instant now) {
+record RemainingAccess(UpContext context, Theft theft, List<ReachedHost> members, Instant now) {
   private static final String AGENT_TOKEN = "--agent-token";
 
   void tell() {
-    Progress view = hosts.view();
+    Progress view = context.view();
     // This asks etcd, and may fail.
     String rest =
         Stream.of(Access.values())
@@ -43,10 +43,10 @@ record RemainingAccess(UpHosts hosts, Theft theft, List<ReachedHost> members, In
   /** Saves a snapshot, so that the old ones can be deleted at once. */
   private void saveSnapshot() {
     try {
-      String made = hosts.seed().snapshots().create("saved", members.get(0), now);
-      hosts.view().say("New snapshot: " + made);
+      String made = context.seed().snapshots().create("saved", members.get(0), now);
+      context.view().say("New snapshot: " + made);
     } catch (HostFailure e) {
-      hosts.view().say("warning: no new snapshot could be saved here: " + e.problem().cause());
+      context.view().say("warning: no new snapshot could be saved here: " + e.problem().cause());
     }
   }
 
@@ -60,11 +60,11 @@ record RemainingAccess(UpHosts hosts, Theft theft, List<ReachedHost> members, In
         : Optional.of(
             "no ssh key was removed. If one was stolen, the new keys may be stolen too. Run this"
                 + " again on a terminal, without --yes: "
-                + hosts.line().next().with("--stolen"));
+                + context.line().next().with("--stolen"));
   }
 
   Optional<String> spareCards() {
-    List<String> names = new SpareCards(Theft.folder(hosts.seed().folder())).names();
+    List<String> names = new SpareCards(Theft.folder(context.seed().folder())).names();
     return names.isEmpty()
         ? Optional.empty()
         : Optional.of(
@@ -76,7 +76,7 @@ record RemainingAccess(UpHosts hosts, Theft theft, List<ReachedHost> members, In
     return theft.isK3sHere()
         ? Optional.of(
             "if K3s agents run that `up` does not know, give them the new token, from "
-                + ShellWord.of(hosts.seed().folder().nameOf(Seed.K3S_TOKEN)))
+                + ShellWord.of(context.seed().folder().nameOf(Seed.K3S_TOKEN)))
         : Optional.empty();
   }
 
@@ -85,7 +85,7 @@ record RemainingAccess(UpHosts hosts, Theft theft, List<ReachedHost> members, In
         ? Optional.of(
             "K3s runs on other machines, and cannot reach etcd any more. On those that you know,"
                 + " replace ca.pem, client.pem and client-key.pem in /etc/etcd by those in %s, and"
-                    .formatted(ShellWord.of(hosts.seed().place()))
+                    .formatted(ShellWord.of(context.seed().place()))
                 + " restart K3s. Then replace its own keys: https://docs.k3s.io/cli/certificate")
         : Optional.empty();
   }
@@ -106,23 +106,23 @@ record RemainingAccess(UpHosts hosts, Theft theft, List<ReachedHost> members, In
   }
 
   Optional<String> alertAddress() {
-    return hosts
+    return context
         .seed()
         .alert()
-        .map(any -> "choose a new address for messages: " + hosts.line().next().with("--alert"));
+        .map(any -> "choose a new address for messages: " + context.line().next().with("--alert"));
   }
 
   Optional<String> volumeStore() {
-    List<String> files = OwnStore.namedFiles(hosts.seed().folder());
+    List<String> files = OwnStore.namedFiles(context.seed().folder());
     String keys = ". The Pis also had these files for it, so replace any key among them: ";
-    return hosts
+    return context
         .seed()
         .folder()
         .read(Seed.VOLUME_STORE)
         .map(
             any ->
                 "change the login for the place where K3s' volumes are copied, and write it into "
-                    + ShellWord.of(hosts.seed().folder().nameOf(Seed.VOLUME_STORE))
+                    + ShellWord.of(context.seed().folder().nameOf(Seed.VOLUME_STORE))
                     + (files.isEmpty() ? "" : keys + String.join(", ", files)));
   }
 
@@ -130,7 +130,7 @@ record RemainingAccess(UpHosts hosts, Theft theft, List<ReachedHost> members, In
     return Optional.of(
         "delete the old snapshots, here in %s and on each Pi in %s%s"
             .formatted(
-                ShellWord.of(hosts.seed().folder().nameOf(Seed.SNAPSHOTS)),
+                ShellWord.of(context.seed().folder().nameOf(Seed.SNAPSHOTS)),
                 Layout.SNAPSHOTS,
                 theft.isK3sHere() ? ": restoring one would bring back K3s' old keys" : ""));
   }

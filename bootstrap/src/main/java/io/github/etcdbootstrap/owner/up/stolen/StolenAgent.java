@@ -5,16 +5,16 @@ import io.github.etcdbootstrap.owner.up.host.K3sNodes;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.seed.AgentList;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
-import io.github.etcdbootstrap.owner.up.step.UpHosts;
+import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /** A stolen K3s agent. Its card has K3s' token. */
-record StolenAgent(UpHosts hosts, String name, Destination login) {
+record StolenAgent(UpContext context, String name, Destination login) {
   /** Finds the agent that the owner means; empty if there is none with this name or address. */
-  static Optional<StolenAgent> of(UpHosts hosts, String typed) {
-    AgentList agents = new AgentList(hosts.seed().folder());
+  static Optional<StolenAgent> of(UpContext context, String typed) {
+    AgentList agents = new AgentList(context.seed().folder());
     return agents
         .find(Destination.of(typed))
         .map(
@@ -22,7 +22,7 @@ record StolenAgent(UpHosts hosts, String name, Destination login) {
                 agents.all().entrySet().stream()
                     .filter(agent -> agent.getValue().equals(login))
                     .map(Map.Entry::getKey)
-                    .map(name -> new StolenAgent(hosts, name, login))
+                    .map(name -> new StolenAgent(context, name, login))
                     .findFirst()
                     .orElseThrow());
   }
@@ -30,7 +30,7 @@ record StolenAgent(UpHosts hosts, String name, Destination login) {
   /** Returns why it does not count as stolen; empty if it does not answer. */
   Optional<Refusal> refusal(List<ReachedHost> reached) {
     return reached.stream().anyMatch(host -> host.destination().equals(login))
-        ? Optional.of(StolenMember.answers(hosts, name, login.host()))
+        ? Optional.of(StolenMember.answers(context, name, login.host()))
         : Optional.empty();
   }
 
@@ -41,6 +41,6 @@ record StolenAgent(UpHosts hosts, String name, Destination login) {
 
   /** Removes it from the list of agents, so that no run waits for it. */
   void remove() {
-    new AgentList(hosts.seed().folder()).remove(login);
+    new AgentList(context.seed().folder()).remove(login);
   }
 }

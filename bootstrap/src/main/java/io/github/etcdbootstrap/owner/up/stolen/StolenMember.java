@@ -16,70 +16,70 @@ import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.host.UpOutcome;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
-import io.github.etcdbootstrap.owner.up.step.UpHosts;
+import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Removes a stolen member from the cluster and from the seed, so that nothing waits for it. */
-record StolenMember(UpHosts hosts, Member member) {
+record StolenMember(UpContext context, Member member) {
   /**
    * Finds the member that the owner means.
    *
    * @param typed its name or address, or how ssh reaches it
    * @throws BadInput if there is no such member, or if it is the only one
    */
-  static StolenMember of(UpHosts hosts, String typed) {
-    ClusterSpec spec = hosts.seed().spec().orElseThrow();
+  static StolenMember of(UpContext context, String typed) {
+    ClusterSpec spec = context.seed().spec().orElseThrow();
     Destination destination = Destination.of(typed);
     Member member =
         spec.members().stream()
             .filter(destination::leadsTo)
             .findFirst()
-            .orElseThrow(() -> unknown(hosts, spec, typed));
+            .orElseThrow(() -> unknown(context, spec, typed));
     if (spec.members().size() == 1) {
       throw new BadInput(
           member.name() + " is the only member, so the cluster was stolen with it",
           "restore a backup on another Pi: %s; then lock out anybody who has the old keys: %s"
               .formatted(
-                  hosts.line().next().with("--restore"), hosts.line().next().with("--stolen")));
+                  context.line().next().with("--restore"), context.line().next().with("--stolen")));
     }
-    return new StolenMember(hosts, member);
+    return new StolenMember(context, member);
   }
 
-  private static BadInput unknown(UpHosts hosts, ClusterSpec spec, String typed) {
+  private static BadInput unknown(UpContext context, ClusterSpec spec, String typed) {
     return new BadInput(
         "%s is not a member in %s, which has %s, and no agent"
             .formatted(
                 typed,
-                hosts.seed().inventoryFile(),
+                context.seed().inventoryFile(),
                 spec.members().stream()
                     .map(member -> member.name().value())
                     .collect(Collectors.joining(", "))),
         "name one of them; or none, if it was a laptop, a stick or a replaced card: "
-            + hosts.line().next().with("--stolen"));
+            + context.line().next().with("--stolen"));
   }
 
   /** Refuses to lock out a Pi that answers. */
-  static Refusal answers(UpHosts hosts, String name, String address) {
+  static Refusal answers(UpContext context, String name, String address) {
     return Refusal.stands(
         "%s answers at %s, so it is not stolen".formatted(name, address),
         "if another Pi has its address, or somebody else uses it, take it off your network,"
             + " then run this again",
-        "if only its old card is gone: " + hosts.line().next().with("--stolen"));
+        "if only its old card is gone: " + context.line().next().with("--stolen"));
   }
 
   /** Returns why the member cannot be removed; empty if the others can do without it. */
   Optional<Refusal> refusal(HostSurvey survey) {
     List<ReachedHost> others = without(survey).hosts();
     if (others.size() < survey.hosts().size()) {
-      return Optional.of(answers(hosts, member.name().value(), member.address().value()));
+      return Optional.of(answers(context, member.name().value(), member.address().value()));
     }
     List<ReachedHost> healthyHosts =
         others.stream().filter(host -> host.report().isHealthy()).toList();
     int healthy = healthyHosts.size();
-    int members = hosts.seed().spec().orElseThrow().members().size();
+    int members = context.seed().spec().orElseThrow().members().size();
     return healthy > members / 2 || healthyHosts.stream().limit(1).anyMatch(this::isGoneFor)
         ? Optional.empty()
         : Optional.of(
@@ -88,7 +88,7 @@ record StolenMember(UpHosts hosts, Member member) {
                     .formatted(member.name(), healthy, members),
                 "switch on the others, then run this again",
                 "if they are gone too, first start the cluster again without them: "
-                    + hosts.line().next().with("--restore")));
+                    + context.line().next().with("--restore")));
   }
 
   /** Returns whether the cluster does not list it any more, as after a restore without it. */
@@ -108,7 +108,7 @@ record StolenMember(UpHosts hosts, Member member) {
   }
 
   boolean isInSeed() {
-    return hosts.seed().spec().orElseThrow().members().contains(member);
+    return context.seed().spec().orElseThrow().members().contains(member);
   }
 
   /**
@@ -125,10 +125,10 @@ record StolenMember(UpHosts hosts, Member member) {
                     new HostFailure(
                         "no healthy member is left that could remove " + member.name(),
                         "switch the others on, then run `up` again: it continues from here"));
-    Progress view = hosts.view();
+    Progress view = context.view();
     view.step(host.destination(), "removing %s from the cluster".formatted(member.name()));
     // An older program there does not know yet how to remove another member.
-    host.receive(hosts.files(host, hosts.seed().spec().orElseThrow()));
+    host.receive(context.files(host, context.seed().spec().orElseThrow()));
     HostResult ended =
         HostResult.of(
             host, () -> host.program().run(view.detail(host), "leave", member.name().value()));
@@ -136,15 +136,16 @@ record StolenMember(UpHosts hosts, Member member) {
       removeFromSeed();
     } else {
       view.end();
-      new UpOutcome(List.of(), List.of(), List.of(ended), hosts.seed().place()).showProblems(view);
+      new UpOutcome(List.of(), List.of(), List.of(ended), context.seed().place())
+          .showProblems(view);
     }
     return ended.succeeded();
   }
 
   /** Removes its certificates first: without them an interrupted run finds the member again. */
   private void removeFromSeed() {
-    OwnersFolder folder = hosts.seed().folder();
-    ClusterSpec spec = hosts.seed().spec().orElseThrow();
+    OwnersFolder folder = context.seed().folder();
+    ClusterSpec spec = context.seed().spec().orElseThrow();
     List<String> own = new ArrayList<>(certificates(spec, member));
     spec.members().stream()
         .filter(other -> !other.equals(member))
@@ -153,12 +154,12 @@ record StolenMember(UpHosts hosts, Member member) {
     folder.replace(
         ClusterSpec.FILE,
         new EditedClusterFile(
-                hosts.seed().inventoryFile(), folder.read(ClusterSpec.FILE).orElseThrow())
+                context.seed().inventoryFile(), folder.read(ClusterSpec.FILE).orElseThrow())
             .without(member.name()),
         Folder.Access.ALL);
   }
 
   private List<String> certificates(ClusterSpec spec, Member of) {
-    return SeedCertificates.toCreate(hosts.seed().folder().asSeed(), spec, of.name()).all();
+    return SeedCertificates.toCreate(context.seed().folder().asSeed(), spec, of.name()).all();
   }
 }

@@ -6,10 +6,10 @@ import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.core.text.ShellWord;
 import io.github.etcdbootstrap.owner.up.gate.MemberGate;
 import io.github.etcdbootstrap.owner.up.host.K3sNodes;
-import io.github.etcdbootstrap.owner.up.host.NextUp;
+import io.github.etcdbootstrap.owner.up.host.MaintenanceRecords;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
-import io.github.etcdbootstrap.owner.up.host.SystemNotes;
-import io.github.etcdbootstrap.owner.up.step.UpHosts;
+import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
+import io.github.etcdbootstrap.owner.up.step.UpContext;
 import io.github.etcdbootstrap.owner.up.volumes.LastCopy;
 import java.util.List;
 import java.util.Optional;
@@ -21,9 +21,9 @@ import java.util.stream.Stream;
  *
  * @param member another member if there is one
  */
-record CardReplacement(Machine machine, ReachedHost member, NextUp next) {
+record CardReplacement(Machine machine, ReachedHost member, SuggestedCommand next) {
   /** Returns why its card cannot be taken out now. */
-  List<Problem> problems(SystemNotes notes) {
+  List<Problem> problems(MaintenanceRecords notes) {
     return Stream.of(
             Optional.of(
                     new Problem(
@@ -62,12 +62,12 @@ record CardReplacement(Machine machine, ReachedHost member, NextUp next) {
   }
 
   /** Says what the owner does next. */
-  static String farewell(String name, UpHosts hosts) {
+  static String farewell(String name, UpContext context) {
     return """
     %s is off. Once its green light stays dark, take out the card, and keep it until all is back.
     To replace it, %s, and run:
       %s\
     """
-        .formatted(name, hosts.cardAdvice().untilOn(List.of(name)), hosts.line().next());
+        .formatted(name, context.cardAdvice().untilOn(List.of(name)), context.line().next());
   }
 }

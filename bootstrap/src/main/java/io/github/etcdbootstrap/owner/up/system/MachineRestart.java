@@ -13,7 +13,7 @@ import io.github.etcdbootstrap.owner.up.host.K3sService;
 import io.github.etcdbootstrap.owner.up.host.ListedMembers;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.k3s.K3sInstallation;
-import io.github.etcdbootstrap.owner.up.step.UpHosts;
+import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  * @param announced the interruptions of the cluster that the owner has agreed to
  */
 record MachineRestart(
-    UpHosts hosts,
+    UpContext context,
     Machine machine,
     List<ReachedHost> others,
     Set<MemberGate.Interruption> announced,
@@ -49,7 +49,7 @@ record MachineRestart(
     Optional<ReachedHost> last = Optional.empty();
     boolean isPrepared = false;
     boolean isWarned = !isOff || !machine.isMember();
-    Duration longest = isOff ? LONGEST_OFF : hosts.line().timeout();
+    Duration longest = isOff ? LONGEST_OFF : context.line().timeout();
     for (Deadline end = Deadline.in(clock, longest); !end.isOver(); clock.sleep(PAUSE)) {
       last = reach(message);
       if (!isPrepared && last.filter(host -> hasRestarted(host.report())).isPresent()) {
@@ -83,7 +83,7 @@ record MachineRestart(
             && announced.isEmpty()
             && Stream.of(others, others).noneMatch(round -> ListedMembers.of(round).areKnown());
     if (isOut) {
-      hosts
+      context
           .view()
           .say(
               "warning: another member has failed, so etcd and K3s stand still. Switch %s on now"
@@ -100,7 +100,7 @@ record MachineRestart(
   void switchOff() {
     String message = "switching off";
     order(true, message);
-    Deadline end = Deadline.in(clock, hosts.line().timeout());
+    Deadline end = Deadline.in(clock, context.line().timeout());
     while (reach(message).isPresent()) {
       if (end.isOver()) {
         throw new HostFailure(
@@ -112,7 +112,7 @@ record MachineRestart(
 
   private void order(boolean isOff, String message) {
     StopPermit permit = MemberGate.toStop(machine.host(), announced);
-    hosts.view().step(machine.destination(), message);
+    context.view().step(machine.destination(), message);
     if (isOff) {
       permit.switchOff();
     } else {
@@ -122,7 +122,11 @@ record MachineRestart(
 
   private Optional<ReachedHost> reach(String message) {
     return HostSurvey.of(
-            hosts.ssh(), List.of(machine.destination()), hosts.terminal(), hosts.view(), message)
+            context.ssh(),
+            List.of(machine.destination()),
+            context.terminal(),
+            context.view(),
+            message)
         .hosts()
         .stream()
         .findFirst();
@@ -142,7 +146,7 @@ record MachineRestart(
         .problem(
             "it has not come back after the restart. The others work on",
             "switch it off and on. If its card is dead, put in a new one; then run: "
-                + hosts.line().next());
+                + context.line().next());
   }
 
   private Problem unhealthy(HostReport report) {
@@ -151,11 +155,11 @@ record MachineRestart(
             .host()
             .problem(
                 "it has restarted, but its etcd is not healthy",
-                "repair it: " + hosts.line().next())
+                "repair it: " + context.line().next())
         : machine
             .host()
             .problem(
-                "it has not restarted", "switch it off and on, then run: " + hosts.line().next());
+                "it has not restarted", "switch it off and on, then run: " + context.line().next());
   }
 
   /**
@@ -168,12 +172,13 @@ record MachineRestart(
     if (k3s.isEmpty()) {
       return;
     }
-    hosts.view().step(machine.destination(), "waiting for its node of K3s");
+    context.view().step(machine.destination(), "waiting for its node of K3s");
     // K3s may still be starting, so the earlier report tells where its files are.
     ReachedHost host =
         new ReachedHost(after.destination(), after.host().remote(), machine.host().report());
     HostResult ready =
-        new K3sInstallation(hosts.view(), "waiting for K3s", "", k3s.get().name()).awaitNode(host);
+        new K3sInstallation(context.view(), "waiting for K3s", "", k3s.get().name())
+            .awaitNode(host);
     if (!ready.succeeded()) {
       throw new HostFailure(ready.failure().orElseGet(() -> notReady(k3s.get())));
     }

@@ -7,7 +7,7 @@ import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.owner.up.gate.MemberGate;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
-import io.github.etcdbootstrap.owner.up.step.UpHosts;
+import io.github.etcdbootstrap.owner.up.step.UpContext;
 import io.github.etcdbootstrap.owner.up.system.NodePods.Pod;
 import io.github.etcdbootstrap.owner.up.system.SystemRequest.Work;
 import java.util.ArrayList;
@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 
 /** Works on one machine after the other, and stops at the first trouble. */
 final class MachineRound {
-  private final UpHosts hosts;
+  private final UpContext context;
   private final List<MachineTask> tasks;
   private final Optional<RequestedRestarts> restarts;
   private final boolean isAgreed;
@@ -37,19 +37,19 @@ final class MachineRound {
    * @param isAgreed true to ask nothing
    */
   MachineRound(
-      UpHosts hosts,
+      UpContext context,
       Machines machines,
       List<MachineTask> tasks,
       Optional<RequestedRestarts> restarts,
       boolean isAgreed,
       Clock clock) {
-    this.hosts = hosts;
+    this.context = context;
     this.machines = machines;
     this.tasks = tasks;
     this.restarts = restarts;
     this.isAgreed = isAgreed;
     this.clock = clock;
-    this.view = hosts.view();
+    this.view = context.view();
   }
 
   /** Returns the machines as they were reached last. */
@@ -73,13 +73,13 @@ final class MachineRound {
     boolean mayRestart = tasks.stream().anyMatch(MachineTask::mayRestart);
     announcePause();
     if (mayRestart && !isAgreed && !isConfirmed()) {
-      view.say("No machine was touched." + (hosts.terminal() ? "" : " To do it, add --yes."));
+      view.say("No machine was touched." + (context.terminal() ? "" : " To do it, add --yes."));
       return ExitCode.REFUSED;
     }
     if (mayRestart) {
       view.say(
           "Saved a snapshot before that: "
-              + hosts.seed().snapshots().create("saved", member(), clock.now()));
+              + context.seed().snapshots().create("saved", member(), clock.now()));
     }
     restarts.ifPresent(wanted -> wanted.save(member()));
     view.resume(machines.all().stream().map(Machine::host).toList());
@@ -89,13 +89,14 @@ final class MachineRound {
       restarts.ifPresent(done -> RequestedRestarts.forget(member()));
       tasks.stream()
           .filter(task -> task.work() == Work.REPLACE)
-          .map(task -> CardReplacement.farewell(task.machine().name(), hosts))
+          .map(task -> CardReplacement.farewell(task.machine().name(), context))
           .forEach(view::say);
       return ExitCode.OK;
     } catch (HostFailure e) {
       view.end();
       view.say(e.problem());
-      view.say("Nothing else was touched. To continue: " + hosts.line().next().again(Stream.of()));
+      view.say(
+          "Nothing else was touched. To continue: " + context.line().next().again(Stream.of()));
       return ExitCode.FAILED;
     }
   }
@@ -113,7 +114,7 @@ final class MachineRound {
                 throw new HostFailure(why);
               });
     }
-    machines = new MachineWork(hosts, task, machines, announced, clock).run();
+    machines = new MachineWork(context, task, machines, announced, clock).run();
   }
 
   /** Says so if the cluster is too small to do without a member that restarts. */

@@ -3,7 +3,7 @@ package io.github.etcdbootstrap.owner.up.system;
 import io.github.etcdbootstrap.core.model.SystemNote;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Problem;
-import io.github.etcdbootstrap.owner.up.host.SystemNotes;
+import io.github.etcdbootstrap.owner.up.host.MaintenanceRecords;
 import io.github.etcdbootstrap.owner.up.system.SystemRequest.Work;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +22,7 @@ record MachineTask(
   }
 
   /** Returns the task to take a machine out of service, or to end that once it has its new card. */
-  static MachineTask of(CardReplacement card, SystemNotes notes) {
+  static MachineTask of(CardReplacement card, MaintenanceRecords notes) {
     Machine machine = card.machine();
     return notes.about(machine.name()).hasNewCard(machine.cardId())
         ? of(machine, Work.NONE)

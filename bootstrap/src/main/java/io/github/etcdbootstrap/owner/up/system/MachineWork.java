@@ -8,12 +8,12 @@ import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.owner.up.gate.MemberGate;
 import io.github.etcdbootstrap.owner.up.host.ListedVolumes;
+import io.github.etcdbootstrap.owner.up.host.MaintenanceRecords;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
-import io.github.etcdbootstrap.owner.up.host.SystemNotes;
 import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import io.github.etcdbootstrap.owner.up.ssh.SshException;
-import io.github.etcdbootstrap.owner.up.step.UpHosts;
+import io.github.etcdbootstrap.owner.up.step.UpContext;
 import io.github.etcdbootstrap.owner.up.volumes.LastCopy;
 import io.github.etcdbootstrap.owner.up.volumes.VolumeSettings;
 import java.time.Duration;
@@ -30,7 +30,7 @@ import java.util.Set;
  * @param announced the interruptions of the cluster that the owner has agreed to
  */
 record MachineWork(
-    UpHosts hosts,
+    UpContext context,
     MachineTask task,
     Machines machines,
     Set<MemberGate.Interruption> announced,
@@ -44,7 +44,7 @@ record MachineWork(
    */
   Machines run() {
     ReachedHost member = machines.memberBeside(machine());
-    SystemNotes notes = SystemNotes.of(member);
+    MaintenanceRecords notes = MaintenanceRecords.of(member);
     SystemNote before = notes.about(machine().name());
     task.update().map(this::installer).ifPresent(PackageInstaller::download);
     // The K3s of a member that is down cannot end its pods.
@@ -54,13 +54,14 @@ record MachineWork(
       machines.podsOf(machine()).ifPresent(pods -> pods.leave(view(), machine()));
     }
     MachineRestart restart =
-        new MachineRestart(hosts, machine(), machines.healthyWithout(machine()), announced, clock);
+        new MachineRestart(
+            context, machine(), machines.healthyWithout(machine()), announced, clock);
     if (task.work() == SystemRequest.Work.REPLACE) {
       new LastCopy(machine().host())
-          .make(view(), listedVolumes(member), VolumeSettings.orDefault(hosts.seed().folder()));
+          .make(view(), listedVolumes(member), VolumeSettings.orDefault(context.seed().folder()));
       notes.save(before.awaitingCard(machine().cardId()), member);
       restart.switchOff();
-      new CardReplacement(machine(), member, hosts.line().next()).forgetWarning();
+      new CardReplacement(machine(), member, context.line().next()).forgetWarning();
       return machines.without(machine());
     }
     boolean isUpdate = task.work() == SystemRequest.Work.UPDATE;
@@ -92,7 +93,7 @@ record MachineWork(
   }
 
   private Progress view() {
-    return hosts.view();
+    return context.view();
   }
 
   private LocalDate today() {

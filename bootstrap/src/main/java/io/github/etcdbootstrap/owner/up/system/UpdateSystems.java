@@ -7,15 +7,15 @@ import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.MessageText;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
+import io.github.etcdbootstrap.owner.up.host.MaintenanceRecords;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
-import io.github.etcdbootstrap.owner.up.host.SystemNotes;
 import io.github.etcdbootstrap.owner.up.seed.AgentList;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import io.github.etcdbootstrap.owner.up.ssh.HostTasks;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.Plan;
 import io.github.etcdbootstrap.owner.up.step.Step;
-import io.github.etcdbootstrap.owner.up.step.UpHosts;
+import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,14 +28,14 @@ import java.util.stream.Stream;
  * healthy. Without a request it finishes what an interrupted run has left. It comes last, since the
  * connections of earlier steps end with a restart.
  */
-public record UpdateSystems(UpHosts hosts, SystemRequest request, boolean yes, Clock clock)
+public record UpdateSystems(UpContext context, SystemRequest request, boolean yes, Clock clock)
     implements Step {
   @Override
   public Plan plan(Fleet now) {
     if (now.healthy().isEmpty()) {
       return Plan.nothing(now);
     }
-    SystemNotes notes = SystemNotes.of(now.healthy().get(0));
+    MaintenanceRecords notes = MaintenanceRecords.of(now.healthy().get(0));
     if (awaitingCard(now, notes).isPresent()) {
       return Plan.nothing(now);
     }
@@ -69,16 +69,16 @@ public record UpdateSystems(UpHosts hosts, SystemRequest request, boolean yes, C
       return now.withExit(touchNothing());
     }
     ReachedHost member = now.usable().get(0);
-    SystemNotes notes = SystemNotes.of(member).withReports(now.usable(), member);
+    MaintenanceRecords notes = MaintenanceRecords.of(member).withReports(now.usable(), member);
     Optional<String> away = awaitingCard(now, notes);
     if (away.isPresent()) {
-      hosts.view().say(CardReplacement.farewell(away.get(), hosts));
+      context.view().say(CardReplacement.farewell(away.get(), context));
       return now;
     } else if (!request.isWanted() && !notes.areUnfinished()) {
       return now;
     }
     HostSurvey members = now.survey().again();
-    HostSurvey agents = agents(notes).locked(hosts.view());
+    HostSurvey agents = agents(notes).locked(context.view());
     Machines machines = Machines.of(members.hosts(), agents.hosts());
     boolean isAllWell =
         now.exit() == ExitCode.OK
@@ -91,20 +91,20 @@ public record UpdateSystems(UpHosts hosts, SystemRequest request, boolean yes, C
     return work(now, machines, notes);
   }
 
-  private Fleet work(Fleet now, Machines machines, SystemNotes notes) {
+  private Fleet work(Fleet now, Machines machines, MaintenanceRecords notes) {
     Optional<RequestedRestarts> restarts = restarts(machines);
     List<MachineTask> tasks = tasks(machines, notes, restarts);
     if (tasks.isEmpty()) {
       if (restarts.isPresent()) {
         RequestedRestarts.forget(now.usable().get(0));
-        hosts.view().say("All have restarted since the same command was interrupted.");
+        context.view().say("All have restarted since the same command was interrupted.");
       } else if (request.isWanted()) {
-        hosts.view().say("The system of all machines is up to date.");
+        context.view().say("The system of all machines is up to date.");
       }
       return now;
     }
     MachineRound round =
-        new MachineRound(hosts, machines, tasks, restarts, yes || !request.isWanted(), clock);
+        new MachineRound(context, machines, tasks, restarts, yes || !request.isWanted(), clock);
     int exit = round.run();
     if (exit != ExitCode.OK) {
       openClosedNodes(round.machines().again());
@@ -118,11 +118,11 @@ public record UpdateSystems(UpHosts hosts, SystemRequest request, boolean yes, C
     if (!request.isWanted()) {
       return ExitCode.OK;
     }
-    hosts
+    context
         .view()
         .say(
             "No machine was touched, since not all are healthy. Once they are:\n  "
-                + hosts.line().next().again(Stream.of()));
+                + context.line().next().again(Stream.of()));
     return ExitCode.FAILED;
   }
 
@@ -134,14 +134,14 @@ public record UpdateSystems(UpHosts hosts, SystemRequest request, boolean yes, C
     for (Machine machine : machines.all()) {
       try {
         ReachedHost member = machines.memberBeside(machine);
-        SystemNotes notes = SystemNotes.of(member);
+        MaintenanceRecords notes = MaintenanceRecords.of(member);
         SystemNote note = notes.about(machine.name());
         if (note.isUnfinished()) {
           machines.open(machine);
           notes.save(note.opened(), member);
         }
       } catch (HostFailure e) {
-        hosts.view().say(e.problem());
+        context.view().say(e.problem());
         return ExitCode.FAILED;
       }
     }
@@ -161,23 +161,25 @@ public record UpdateSystems(UpHosts hosts, SystemRequest request, boolean yes, C
 
   /** Restarts a member that is down. That may repair it, so it needs neither etcd nor K3s. */
   private int restartAlone(Machine down) {
-    if (!yes && !hosts.view().confirm("%s is down. Restart it?".formatted(down.name()))) {
+    if (!yes && !context.view().confirm("%s is down. Restart it?".formatted(down.name()))) {
       return ExitCode.REFUSED;
     }
-    hosts.view().resume(List.of(down.host()));
-    new MachineRestart(hosts, down, List.of(), Set.of(), clock)
+    context.view().resume(List.of(down.host()));
+    new MachineRestart(context, down, List.of(), Set.of(), clock)
         .run(request.work() == SystemRequest.Work.OFF);
-    hosts.view().end();
-    hosts
+    context.view().end();
+    context
         .view()
-        .say("%s is healthy again. Check the rest: %s".formatted(down.name(), hosts.line().next()));
+        .say(
+            "%s is healthy again. Check the rest: %s"
+                .formatted(down.name(), context.line().next()));
     return ExitCode.OK;
   }
 
   /**
    * Returns the machine that is meant if an earlier run has already switched it off for a new card.
    */
-  private Optional<String> awaitingCard(Fleet now, SystemNotes notes) {
+  private Optional<String> awaitingCard(Fleet now, MaintenanceRecords notes) {
     return request.work() != SystemRequest.Work.REPLACE
         ? Optional.empty()
         : notes.all().values().stream()
@@ -189,14 +191,14 @@ public record UpdateSystems(UpHosts hosts, SystemRequest request, boolean yes, C
   }
 
   /** Agents are only asked if it may be about them. */
-  private HostSurvey agents(SystemNotes notes) {
+  private HostSurvey agents(MaintenanceRecords notes) {
     List<Destination> agents =
-        new AgentList(hosts.seed().folder())
+        new AgentList(context.seed().folder())
             .all().entrySet().stream()
                 .filter(agent -> request.isWanted() || notes.about(agent.getKey()).isUnfinished())
                 .map(Map.Entry::getValue)
                 .toList();
-    return HostSurvey.of(hosts.ssh(), agents, hosts.terminal(), hosts.view());
+    return HostSurvey.of(context.ssh(), agents, context.terminal(), context.view());
   }
 
   /** Returns the machines that the request is about. */
@@ -224,14 +226,15 @@ public record UpdateSystems(UpHosts hosts, SystemRequest request, boolean yes, C
   }
 
   private List<MachineTask> tasks(
-      Machines machines, SystemNotes notes, Optional<RequestedRestarts> restarts) {
+      Machines machines, MaintenanceRecords notes, Optional<RequestedRestarts> restarts) {
     List<Machine> meant = meant(machines);
     MachineTask.requireCurrentRelease(meant, request);
     if (request.work() == SystemRequest.Work.REPLACE) {
       return meant.stream()
           .map(
               machine ->
-                  new CardReplacement(machine, machines.memberBeside(machine), hosts.line().next()))
+                  new CardReplacement(
+                      machine, machines.memberBeside(machine), context.line().next()))
           .map(card -> MachineTask.of(card, notes))
           .toList();
     }

@@ -6,7 +6,7 @@ import io.github.etcdbootstrap.owner.up.host.K3sNodes;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.Plan;
 import io.github.etcdbootstrap.owner.up.step.Step;
-import io.github.etcdbootstrap.owner.up.step.UpHosts;
+import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.util.List;
 
 /**
@@ -14,7 +14,7 @@ import java.util.List;
  *
  * @param beginsWithK3s true if {@link InstallK3s} turns the copies on with the first K3s
  */
-public record CopyVolumes(UpHosts hosts, boolean beginsWithK3s) implements Step {
+public record CopyVolumes(UpContext context, boolean beginsWithK3s) implements Step {
   private static final String BEGIN =
       "copy K3s' volumes to other Pis every night. To do without, add: --volume-copies off";
 
@@ -24,7 +24,7 @@ public record CopyVolumes(UpHosts hosts, boolean beginsWithK3s) implements Step 
     boolean begins =
         beginsWithK3s
             && nodes.isEmpty()
-            && VolumeSettings.isOpen(hosts.seed().folder(), now.hosts().size());
+            && VolumeSettings.isOpen(context.seed().folder(), now.hosts().size());
     return Plan.changes(begins ? List.of(BEGIN) : List.of(), now)
         .and(Plan.ofHosts(host -> copies().plan(host, nodes), now));
   }
@@ -40,9 +40,9 @@ public record CopyVolumes(UpHosts hosts, boolean beginsWithK3s) implements Step 
 
   private VolumeCopies copies() {
     return new VolumeCopies(
-        hosts.seed(),
-        hosts.seed().spec().map(ClusterSpec::members).orElse(List.of()),
-        hosts.view(),
-        hosts.line().next());
+        context.seed(),
+        context.seed().spec().map(ClusterSpec::members).orElse(List.of()),
+        context.view(),
+        context.line().next());
   }
 }

@@ -14,7 +14,7 @@ import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.Plan;
 import io.github.etcdbootstrap.owner.up.step.Step;
-import io.github.etcdbootstrap.owner.up.step.UpHosts;
+import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +25,7 @@ import java.util.Optional;
  *
  * @param claim such as `home/photos`; empty for all volumes that are copied at night
  */
-public record CopyVolumesNow(UpHosts hosts, Optional<String> claim) implements Step {
+public record CopyVolumesNow(UpContext context, Optional<String> claim) implements Step {
   @Override
   public Plan plan(Fleet now) {
     return Plan.changes(
@@ -34,12 +34,12 @@ public record CopyVolumesNow(UpHosts hosts, Optional<String> claim) implements S
 
   @Override
   public Fleet run(Fleet now) {
-    Progress view = hosts.view();
+    Progress view = context.view();
     List<LocalVolume> volumes = volumes(now);
     K3sNodes nodes = K3sNodes.of(member(now));
     Map<LocalVolume, String> failed = new LinkedHashMap<>();
     volumes.forEach(volume -> failed.put(volume, "its Pi does not answer, or K3s names none"));
-    for (ReachedHost host : now.survey().plus(hosts.surveyAgents()).hosts()) {
+    for (ReachedHost host : now.survey().plus(context.surveyAgents()).hosts()) {
       Optional<String> node = nodes.node(host).map(K3sNode::name);
       List<LocalVolume> own =
           volumes.stream().filter(volume -> node.equals(Optional.of(volume.node()))).toList();
@@ -64,7 +64,7 @@ public record CopyVolumesNow(UpHosts hosts, Optional<String> claim) implements S
   }
 
   private List<LocalVolume> volumes(Fleet now) {
-    VolumeSettings settings = VolumeSettings.orDefault(hosts.seed().folder());
+    VolumeSettings settings = VolumeSettings.orDefault(context.seed().folder());
     List<LocalVolume> copied =
         ListedVolumes.of(member(now)).stream()
             .filter(volume -> !volume.claim().isEmpty() && settings.covers(volume))
@@ -86,7 +86,7 @@ public record CopyVolumesNow(UpHosts hosts, Optional<String> claim) implements S
             () ->
                 new HostFailure(
                     "no member of etcd is healthy, so K3s' volumes are unknown",
-                    "repair the cluster: " + hosts.line().next()));
+                    "repair the cluster: " + context.line().next()));
   }
 
   private static String name(LocalVolume volume) {

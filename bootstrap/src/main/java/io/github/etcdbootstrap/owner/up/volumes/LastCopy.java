@@ -4,9 +4,9 @@ import io.github.etcdbootstrap.core.k3s.LocalVolume;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.core.text.SafeText;
-import io.github.etcdbootstrap.owner.up.host.NextUp;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +23,7 @@ public record LastCopy(ReachedHost host) {
    *
    * @param volumes the volumes on this card
    */
-  public Optional<Problem> problem(List<LocalVolume> volumes, NextUp next) {
+  public Optional<Problem> problem(List<LocalVolume> volumes, SuggestedCommand next) {
     return volumes.isEmpty() || VolumeScript.K3S_VOLUMES.isSetUpOn(host)
         ? Optional.empty()
         : Optional.of(

@@ -7,7 +7,7 @@ import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.Plan;
 import io.github.etcdbootstrap.owner.up.step.Step;
-import io.github.etcdbootstrap.owner.up.step.UpHosts;
+import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.util.List;
 import java.util.Optional;
 
@@ -17,7 +17,7 @@ import java.util.Optional;
  *
  * @param claim such as `home/photos`; empty for all volumes
  */
-public record ListVolumeCopies(UpHosts hosts, Optional<String> claim) implements Step {
+public record ListVolumeCopies(UpContext context, Optional<String> claim) implements Step {
   @Override
   public Plan plan(Fleet now) {
     return Plan.nothing(now);
@@ -25,11 +25,11 @@ public record ListVolumeCopies(UpHosts hosts, Optional<String> claim) implements
 
   @Override
   public Fleet run(Fleet now) {
-    Progress view = hosts.view();
-    List<ReachedHost> reached = now.survey().plus(hosts.surveyAgents()).hosts();
+    Progress view = context.view();
+    List<ReachedHost> reached = now.survey().plus(context.surveyAgents()).hosts();
     VolumeList list =
         VolumeList.of(
-            hosts.seed(), hosts.seed().spec().orElseThrow().members(), reached, claim, view);
+            context.seed(), context.seed().spec().orElseThrow().members(), reached, claim, view);
     view.end();
     String none =
         "The stores that answer have no copy"

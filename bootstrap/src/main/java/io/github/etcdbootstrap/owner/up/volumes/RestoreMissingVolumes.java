@@ -13,7 +13,7 @@ import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.Plan;
 import io.github.etcdbootstrap.owner.up.step.Step;
-import io.github.etcdbootstrap.owner.up.step.UpHosts;
+import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * deleted since, on servers and agents. {@link FinishRestore} starts K3s afterwards. New cards get
  * their volumes when K3s is installed there.
  */
-public record RestoreMissingVolumes(UpHosts hosts, Clock clock) implements Step {
+public record RestoreMissingVolumes(UpContext context, Clock clock) implements Step {
   /** {@link ConfirmRestore} says what is restored. */
   @Override
   public Plan plan(Fleet now) {
@@ -47,9 +47,9 @@ public record RestoreMissingVolumes(UpHosts hosts, Clock clock) implements Step 
     List<LocalVolume> listed = ListedVolumes.of(members.get(0));
     LostVolumes volumes =
         new LostVolumes(
-            hosts.seed(),
-            hosts.seed().spec().orElseThrow().members(),
-            hosts.view(),
+            context.seed(),
+            context.seed().spec().orElseThrow().members(),
+            context.view(),
             clock,
             members);
     for (ReachedHost host : Stream.concat(members.stream(), agents(listed).stream()).toList()) {
@@ -64,9 +64,10 @@ public record RestoreMissingVolumes(UpHosts hosts, Clock clock) implements Step 
 
   /** Returns the agents that answer, and names the volumes of the others. */
   private List<ReachedHost> agents(List<LocalVolume> listed) {
-    Map<String, Destination> agents = new AgentList(hosts.seed().folder()).all();
+    Map<String, Destination> agents = new AgentList(context.seed().folder()).all();
     HostSurvey survey =
-        HostSurvey.of(hosts.ssh(), List.copyOf(agents.values()), hosts.terminal(), hosts.view());
+        HostSurvey.of(
+            context.ssh(), List.copyOf(agents.values()), context.terminal(), context.view());
     for (HostSurvey.Missing off : survey.missing()) {
       List<String> claims =
           listed.stream()
@@ -74,14 +75,14 @@ public record RestoreMissingVolumes(UpHosts hosts, Clock clock) implements Step 
               .map(LocalVolume::claim)
               .toList();
       if (!claims.isEmpty()) {
-        hosts
+        context
             .view()
             .say(
                 "warning: %s does not answer, so its volumes were not checked: %s. If one was deleted since the backup: %s"
                     .formatted(
                         off.destination().login(),
                         String.join(", ", claims),
-                        hosts.line().next().with("--restore-volume NAMESPACE/CLAIM")));
+                        context.line().next().with("--restore-volume NAMESPACE/CLAIM")));
       }
     }
     return survey.hosts();

@@ -16,7 +16,7 @@ import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.Plan;
 import io.github.etcdbootstrap.owner.up.step.Step;
-import io.github.etcdbootstrap.owner.up.step.UpHosts;
+import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
  * @param wanted the volume that was typed; empty for most runs
  */
 public record RestoreVolume(
-    UpHosts hosts, Optional<VolumeRequest.Restored> wanted, boolean yes, Clock clock)
+    UpContext context, Optional<VolumeRequest.Restored> wanted, boolean yes, Clock clock)
     implements Step {
   @Override
   public Plan plan(Fleet now) {
@@ -53,12 +53,12 @@ public record RestoreVolume(
     K3sNode node = nodeOf(volume, nodes);
     EarlierVolume earlier =
         new EarlierVolume(
-            hosts.seed(),
-            hosts.seed().spec().orElseThrow().members(),
+            context.seed(),
+            context.seed().spec().orElseThrow().members(),
             host(now.usable(), nodes, node.name()),
             server,
             volume,
-            hosts.view(),
+            context.view(),
             clock);
     return now.withExit(earlier.restore(node, wanted.get().day(), yes));
   }
@@ -108,13 +108,14 @@ public record RestoreVolume(
             .filter(host -> nodes.node(host).filter(on -> on.name().equals(node)).isPresent())
             .findFirst();
     Optional<Destination> agent =
-        Optional.ofNullable(new AgentList(hosts.seed().folder()).all().get(node));
+        Optional.ofNullable(new AgentList(context.seed().folder()).all().get(node));
     return member
         .or(
             () ->
                 agent.flatMap(
                     login ->
-                        HostSurvey.of(hosts.ssh(), List.of(login), hosts.terminal(), hosts.view())
+                        HostSurvey.of(
+                                context.ssh(), List.of(login), context.terminal(), context.view())
                             .hosts()
                             .stream()
                             .findFirst()))

@@ -13,10 +13,10 @@ import io.github.etcdbootstrap.core.port.MessageText;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.owner.up.host.HostFiles;
 import io.github.etcdbootstrap.owner.up.host.HostResult;
-import io.github.etcdbootstrap.owner.up.host.NextUp;
 import io.github.etcdbootstrap.owner.up.host.OwnersTimeZone;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
 import io.github.etcdbootstrap.owner.up.ssh.HostTasks;
 import java.time.Duration;
@@ -32,7 +32,8 @@ import java.util.stream.Stream;
  *
  * @param members all members, in the order of the inventory
  */
-public record VolumeCopies(UpSeed seed, List<Member> members, Progress view, NextUp next) {
+public record VolumeCopies(
+    UpSeed seed, List<Member> members, Progress view, SuggestedCommand next) {
   static final Duration INSTALL_TIMEOUT = Duration.ofMinutes(15);
 
   /** The script notes there when it made the last copies. */

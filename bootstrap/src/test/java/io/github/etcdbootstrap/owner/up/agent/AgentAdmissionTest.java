@@ -13,13 +13,13 @@ import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.owner.up.FakeRemote;
 import io.github.etcdbootstrap.owner.up.RecordedProgress;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
-import io.github.etcdbootstrap.owner.up.host.NextUp;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import io.github.etcdbootstrap.owner.up.seed.AgentList;
-import io.github.etcdbootstrap.owner.up.seed.UpLine;
+import io.github.etcdbootstrap.owner.up.seed.TypedCommand;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
-import io.github.etcdbootstrap.owner.up.step.UpHosts;
+import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -45,10 +45,11 @@ class AgentAdmissionTest {
         ClusterSpec.FILE,
         Content.of("cluster: k3s\nmembers:\n  x-k3s-m-1: 192.168.7.11\n"),
         Folder.Access.ALL);
-    UpLine line = new UpLine(List.of(), List.of(), Duration.ZERO, new NextUp("", ""));
+    TypedCommand line =
+        new TypedCommand(List.of(), List.of(), Duration.ZERO, new SuggestedCommand("", ""));
     admission =
         new AgentAdmission(
-            new UpHosts(
+            new UpContext(
                 new UpSeed(seed, null, "k3s", Optional.empty()), line, null, null, view, true));
   }
 
@@ -122,10 +123,11 @@ class AgentAdmissionTest {
     agents("x-k3s-m-4: \"root@x-k3s-m-4\"\n");
     List<HostSurvey.Missing> off = FakeRemote.survey(List.of(new FakeRemote(4)), 0).missing();
 
-    MissingAgents all = new MissingAgents(admission.hosts(), off, List.of());
+    MissingAgents all = new MissingAgents(admission.context(), off, List.of());
     assertThat(all.wanted()).isEqualTo(off);
     assertThat(
-            new MissingAgents(admission.hosts(), off, List.of(Destination.of("root@new"))).wanted())
+            new MissingAgents(admission.context(), off, List.of(Destination.of("root@new")))
+                .wanted())
         .isEmpty();
     all.showAdvice();
     assertThat(view.said).last().asString().contains("etcd-bootstrap card x-k3s-m-4\n");

@@ -7,7 +7,7 @@ import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.owner.up.FakeRemote;
 import io.github.etcdbootstrap.owner.up.host.K3sNodes;
-import io.github.etcdbootstrap.owner.up.host.NextUp;
+import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import io.github.etcdbootstrap.owner.up.k3s.NetworkCheck;
 import java.util.List;
 import java.util.Optional;
@@ -19,7 +19,9 @@ class AgentCheckTest {
   private List<String> causes() {
     AgentCheck check =
         new AgentCheck(
-            Optional.empty(), new NetworkCheck(List.of(), K3sNodes.NONE), new NextUp("", ""));
+            Optional.empty(),
+            new NetworkCheck(List.of(), K3sNodes.NONE),
+            new SuggestedCommand("", ""));
     BadInput found =
         catchThrowableOfType(BadInput.class, () -> check.requireGood(List.of(host.reached())));
     return found == null ? List.of() : found.problems().stream().map(Problem::cause).toList();

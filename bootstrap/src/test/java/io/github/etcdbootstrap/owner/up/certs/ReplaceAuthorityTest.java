@@ -12,7 +12,7 @@ import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.seed.SeedMaker;
 import io.github.etcdbootstrap.owner.up.FakeRemote;
 import io.github.etcdbootstrap.owner.up.RecordedProgress;
-import io.github.etcdbootstrap.owner.up.host.NextUp;
+import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import io.github.etcdbootstrap.owner.up.restore.RestoreDecision;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
@@ -39,7 +39,7 @@ class ReplaceAuthorityTest {
       {"changes": [], "refusal": null, "healthy": true, "certificates": {"served": true}}
       """;
 
-  private static final NextUp NEXT = new NextUp(" --seed /x", "");
+  private static final SuggestedCommand NEXT = new SuggestedCommand(" --seed /x", "");
 
   @TempDir private Path top;
   private final List<String> done = new ArrayList<>();

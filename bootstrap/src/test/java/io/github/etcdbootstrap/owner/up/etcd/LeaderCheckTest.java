@@ -7,7 +7,7 @@ import io.github.etcdbootstrap.core.model.IpAddress;
 import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.model.MemberName;
 import io.github.etcdbootstrap.owner.up.FakeRemote;
-import io.github.etcdbootstrap.owner.up.host.NextUp;
+import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -36,7 +36,7 @@ class LeaderCheckTest {
 
   @Test
   void saysWhoIsMissingForAMajority() {
-    NextUp next = new NextUp("", "");
+    SuggestedCommand next = new SuggestedCommand("", "");
     assertThat(check(2).problem(next, new CardAdvice(List.of(), "")))
         .startsWith("error: etcd has no leader. x-k3s-m-3, x-k3s-m-4 and x-k3s-m-5 do not answer")
         .contains("2 of 5 members are up, and 3 are needed");

@@ -9,7 +9,7 @@ import io.github.etcdbootstrap.core.k3s.InstallLine;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.owner.up.FakeRemote;
 import io.github.etcdbootstrap.owner.up.RecordedProgress;
-import io.github.etcdbootstrap.owner.up.host.NextUp;
+import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -82,7 +82,12 @@ class K3sUpgradeTest {
     InstallLine line = InstallLine.of(Optional.of(version), "stable", "");
     K3sRequest request = new K3sRequest(true, false, line, true, Optional.empty(), true);
     return new K3sUpgrade(
-            there, List.of(), request, () -> upgradeAgents(), view, new NextUp("", " --k3s"))
+            there,
+            List.of(),
+            request,
+            () -> upgradeAgents(),
+            view,
+            new SuggestedCommand("", " --k3s"))
         .run(FakeRemote.reached(hosts), Instant.EPOCH);
   }
 

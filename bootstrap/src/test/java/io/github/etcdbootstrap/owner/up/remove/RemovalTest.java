@@ -19,15 +19,15 @@ import io.github.etcdbootstrap.owner.up.FakeRemote;
 import io.github.etcdbootstrap.owner.up.RecordedProgress;
 import io.github.etcdbootstrap.owner.up.gate.MemberGate;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
-import io.github.etcdbootstrap.owner.up.host.NextUp;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import io.github.etcdbootstrap.owner.up.seed.AgentList;
-import io.github.etcdbootstrap.owner.up.seed.UpLine;
+import io.github.etcdbootstrap.owner.up.seed.TypedCommand;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.StepRefused;
-import io.github.etcdbootstrap.owner.up.step.UpHosts;
+import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -81,10 +81,11 @@ class RemovalTest {
     hosts.forEach(host -> host.says.put("members", lines.toString()));
   }
 
-  private UpHosts line(Destination... named) {
+  private UpContext line(Destination... named) {
     UpSeed whole = new UpSeed(seed, null, "k3s", Optional.empty());
-    UpLine typed = new UpLine(List.of(), List.of(named), Duration.ZERO, new NextUp("", ""));
-    return new UpHosts(whole, typed, null, null, view, true);
+    TypedCommand typed =
+        new TypedCommand(List.of(), List.of(named), Duration.ZERO, new SuggestedCommand("", ""));
+    return new UpContext(whole, typed, null, null, view, true);
   }
 
   private static Destination login(int host) {

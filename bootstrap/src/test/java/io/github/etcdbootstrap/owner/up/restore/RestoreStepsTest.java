@@ -17,8 +17,8 @@ import io.github.etcdbootstrap.owner.up.host.HostFiles;
 import io.github.etcdbootstrap.owner.up.host.HostResult;
 import io.github.etcdbootstrap.owner.up.host.HostSnapshot;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
-import io.github.etcdbootstrap.owner.up.host.NextUp;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import io.github.etcdbootstrap.owner.up.restore.PendingRestore.Stage;
 import io.github.etcdbootstrap.owner.up.seed.SeedChanges;
 import io.github.etcdbootstrap.owner.up.seed.SeedSnapshots;
@@ -45,7 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class RestoreStepsTest {
   private static final Instant NOW = Instant.parse("2026-12-22T01:00:00Z");
-  private static final NextUp NEXT = new NextUp("", "");
+  private static final SuggestedCommand NEXT = new SuggestedCommand("", "");
   private static final ClusterSpec SPEC = ExampleCluster.spec(2);
   private static final String DATA = "data /var/lib/etcd/member/wal/0.wal";
   private static final Birth OLD = Birth.of(SPEC, "old", "2026-12-01T00:00:00Z", "x-k3s-m-1");
@@ -133,7 +133,7 @@ class RestoreStepsTest {
     if (ended.isEmpty() || begun.stream().anyMatch(RestoreChoice::hasData)) {
       ended.addAll(rollout.run(restore.isToBeJoined()));
     }
-    RestoreEnd end = new RestoreEnd(whole, SPEC, view, NEXT);
+    RestoreFinisher end = new RestoreFinisher(whole, SPEC, view, NEXT);
     end.tell(ended, survey.missing(), true, NOW);
     end.forget(ended, survey.missing());
     return ended;
@@ -267,7 +267,7 @@ class RestoreStepsTest {
     UpSeed whole = new UpSeed(seed, null, "k3s", Optional.empty());
     List<HostResult> ended = survey.hosts().stream().map(host -> HostResult.of(host, 0)).toList();
 
-    new RestoreEnd(whole, ExampleCluster.spec(3), view, NEXT)
+    new RestoreFinisher(whole, ExampleCluster.spec(3), view, NEXT)
         .tell(ended, survey.missing(), false, NOW);
 
     assertThat(view.said)

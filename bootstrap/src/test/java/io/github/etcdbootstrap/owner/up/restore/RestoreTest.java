@@ -20,11 +20,11 @@ import io.github.etcdbootstrap.member.plan.ExampleCluster;
 import io.github.etcdbootstrap.owner.up.FakeRemote;
 import io.github.etcdbootstrap.owner.up.RecordedProgress;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
-import io.github.etcdbootstrap.owner.up.host.NextUp;
+import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import io.github.etcdbootstrap.owner.up.restore.PendingRestore.Stage;
+import io.github.etcdbootstrap.owner.up.seed.PreflightResult;
 import io.github.etcdbootstrap.owner.up.seed.SeedChanges;
 import io.github.etcdbootstrap.owner.up.seed.SeedSnapshots;
-import io.github.etcdbootstrap.owner.up.seed.UpCheck;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.Plan;
@@ -45,7 +45,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests which restores need a confirmation, and which data is chosen. */
 class RestoreTest {
   private static final Instant NOW = Instant.parse("2026-12-22T01:00:00Z");
-  private static final NextUp NEXT = new NextUp("", "");
+  private static final SuggestedCommand NEXT = new SuggestedCommand("", "");
   private static final RestoreChoice.Source YESTERDAY =
       new RestoreChoice.Source(
           "x.db", false, Optional.of(Instant.parse("2026-12-21T16:00:00Z")), Optional.empty());
@@ -339,7 +339,7 @@ class RestoreTest {
     for (Stage stage : Stage.values()) {
       savePending(stage);
       decided(NEWEST, survey(0), true);
-      new RestoreEnd(upSeed(), spec, progress, NEXT)
+      new RestoreFinisher(upSeed(), spec, progress, NEXT)
           .tell(List.of(), survey(0).missing(), true, NOW);
       assertThat(pending()).isPresent();
     }
@@ -405,7 +405,7 @@ class RestoreTest {
         .contains("k.db is larger than a new cluster accepts, so k3s-edge gets a quota of 1 GB");
 
     Content inventory = Content.of("cluster: k3s-edge\nmembers: {x-k3s-m-1: 192.168.7.11}\n");
-    UpCheck check = new UpCheck(survey(3), Optional.of(inventory), List.of());
+    PreflightResult check = new PreflightResult(survey(3), Optional.of(inventory), List.of());
     assertThat(
             NodeConfig.quota(upSeed().plannedSpec(check, SeedChanges.NONE.withQuota(4)).tuning()))
         .isEqualTo(4L << 30);

@@ -9,8 +9,8 @@ import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.seed.PreparedCards;
 import io.github.etcdbootstrap.member.plan.ExampleCluster;
 import io.github.etcdbootstrap.owner.up.FakeRemote;
-import io.github.etcdbootstrap.owner.up.host.NextUp;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -24,7 +24,7 @@ class PreparedHostsTest {
     Member host = new Member(new MemberName("pi-4"), new IpAddress("192.168.9.14"));
     new PreparedCards(seed).issue(new PreparedCards.Card(host, "0".repeat(32)), "ssh-ed25519 AAAA");
     PreparedHosts prepared = new PreparedHosts(new UpSeed(seed, null, "k3s", Optional.empty()));
-    NextUp next = new NextUp("", "");
+    SuggestedCommand next = new SuggestedCommand("", "");
 
     assertThat(prepared.firstMembers()).containsExactly(Destination.of("root@192.168.9.14"));
     assertThat(prepared.toAdd(ExampleCluster.spec(3), agent -> false, next))

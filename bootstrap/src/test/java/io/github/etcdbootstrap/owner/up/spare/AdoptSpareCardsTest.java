@@ -22,10 +22,10 @@ import io.github.etcdbootstrap.owner.bake.TestMedium;
 import io.github.etcdbootstrap.owner.up.FakeRemote;
 import io.github.etcdbootstrap.owner.up.RecordedProgress;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
-import io.github.etcdbootstrap.owner.up.host.NextUp;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import io.github.etcdbootstrap.owner.up.seed.AgentList;
-import io.github.etcdbootstrap.owner.up.seed.UpLine;
+import io.github.etcdbootstrap.owner.up.seed.TypedCommand;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import io.github.etcdbootstrap.owner.up.ssh.KnownHost;
@@ -34,7 +34,7 @@ import io.github.etcdbootstrap.owner.up.ssh.RemoteHosts;
 import io.github.etcdbootstrap.owner.up.ssh.SshException;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.Plan;
-import io.github.etcdbootstrap.owner.up.step.UpHosts;
+import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -127,10 +127,10 @@ class AdoptSpareCardsTest {
     SeedMaker maker =
         SeedMaker.quiet(seed(), seed().related(top.resolve("ca").toString()), new SystemClock());
     Content none = Content.of("");
-    UpHosts hosts =
-        new UpHosts(
+    UpContext hosts =
+        new UpContext(
             new UpSeed(seed(), maker, "k3s", Optional.empty()),
-            new UpLine(List.of(), List.of(), Duration.ZERO, new NextUp("", "")),
+            new TypedCommand(List.of(), List.of(), Duration.ZERO, new SuggestedCommand("", "")),
             network,
             new BootFiles(none, none, none, none, none),
             view,

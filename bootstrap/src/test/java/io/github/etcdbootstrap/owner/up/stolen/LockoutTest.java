@@ -17,13 +17,13 @@ import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.member.plan.FakeClock;
 import io.github.etcdbootstrap.owner.up.FakeRemote;
 import io.github.etcdbootstrap.owner.up.RecordedProgress;
-import io.github.etcdbootstrap.owner.up.host.NextUp;
-import io.github.etcdbootstrap.owner.up.seed.UpLine;
+import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
+import io.github.etcdbootstrap.owner.up.seed.TypedCommand;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.StepRefused;
-import io.github.etcdbootstrap.owner.up.step.UpHosts;
+import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -97,12 +97,12 @@ class LockoutTest {
     host.answerAsK3s(stored);
   }
 
-  private UpHosts hosts() {
+  private UpContext hosts() {
     Content none = Content.of("");
-    NextUp next = new NextUp("", "");
-    return new UpHosts(
+    SuggestedCommand next = new SuggestedCommand("", "");
+    return new UpContext(
         seed,
-        new UpLine(List.of(), List.of(), Duration.ZERO, next),
+        new TypedCommand(List.of(), List.of(), Duration.ZERO, next),
         null,
         new BootFiles(none, none, none, none, none),
         view,
@@ -344,7 +344,7 @@ class LockoutTest {
     found.says.put("/etc/etcd/ca.pem", "an earlier CA");
     String listed = "1, started, x-k3s-m-1, https://192.168.7.11:2380, , false\n";
 
-    AdmitReturnedHosts step = new AdmitReturnedHosts(seed, view, new NextUp("", ""));
+    AdmitReturnedHosts step = new AdmitReturnedHosts(seed, view, new SuggestedCommand("", ""));
     Fleet now = Fleet.unknown().with(FakeRemote.survey(hosts, 3));
 
     hosts.get(0).says.put("members", listed + listed.replace("1,", "3,").replace("m-1", "m-3"));

@@ -16,12 +16,12 @@ import io.github.etcdbootstrap.owner.up.FakeRemote;
 import io.github.etcdbootstrap.owner.up.RecordedProgress;
 import io.github.etcdbootstrap.owner.up.host.HostResult;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
-import io.github.etcdbootstrap.owner.up.host.NextUp;
-import io.github.etcdbootstrap.owner.up.seed.UpLine;
+import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
+import io.github.etcdbootstrap.owner.up.seed.TypedCommand;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
-import io.github.etcdbootstrap.owner.up.step.UpHosts;
+import io.github.etcdbootstrap.owner.up.step.UpContext;
 import io.github.etcdbootstrap.owner.up.system.SystemRequest.Work;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -91,10 +91,12 @@ class UpdateSystemsTest {
     return new UpdateSystems(all(), request, false, clock).run(fleet).exit();
   }
 
-  private UpHosts all() {
+  private UpContext all() {
     UpSeed whole = new UpSeed(seed, null, "k3s", Optional.empty());
-    UpLine line = new UpLine(List.of(), List.of(), Duration.ofMinutes(5), new NextUp("", " --up"));
-    return new UpHosts(
+    TypedCommand line =
+        new TypedCommand(
+            List.of(), List.of(), Duration.ofMinutes(5), new SuggestedCommand("", " --up"));
+    return new UpContext(
         whole,
         line,
         (to, mayAsk) ->

@@ -7,7 +7,7 @@ import io.github.etcdbootstrap.core.k3s.LocalVolume;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.owner.up.FakeRemote;
 import io.github.etcdbootstrap.owner.up.RecordedProgress;
-import io.github.etcdbootstrap.owner.up.host.NextUp;
+import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -95,7 +95,7 @@ class LastCopyTest {
 
   @Test
   void namesVolumesThatNothingCopies() {
-    NextUp next = new NextUp("", "");
+    SuggestedCommand next = new SuggestedCommand("", "");
     assertThat(new LastCopy(host.reached()).problem(PHOTOS, next)).isEmpty();
     host.look.removeIf(line -> line.startsWith("sum "));
     assertThat(new LastCopy(host.reached()).problem(PHOTOS, next).orElseThrow().toString())

@@ -13,7 +13,7 @@ import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.member.plan.ExampleCluster;
 import io.github.etcdbootstrap.owner.up.FakeRemote;
 import io.github.etcdbootstrap.owner.up.RecordedProgress;
-import io.github.etcdbootstrap.owner.up.host.NextUp;
+import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
 import io.github.etcdbootstrap.owner.up.volumes.VolumeSettings.Copies;
 import java.nio.file.Path;
@@ -51,7 +51,7 @@ class VolumeCopiesTest {
 
   private int run() {
     done.clear();
-    VolumeCopies copies = new VolumeCopies(seed, MEMBERS, view, new NextUp("", ""));
+    VolumeCopies copies = new VolumeCopies(seed, MEMBERS, view, new SuggestedCommand("", ""));
     int onNodes = copies.onNodes(FakeRemote.reached(hosts), () -> nodes);
     return Math.max(onNodes, copies.onMembers(FakeRemote.reached(hosts)));
   }

@@ -12,9 +12,9 @@ import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.program.SystemClock;
 import io.github.etcdbootstrap.owner.up.host.HostResult;
 import io.github.etcdbootstrap.owner.up.host.K3sNodes;
-import io.github.etcdbootstrap.owner.up.host.NextUp;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import io.github.etcdbootstrap.owner.up.host.UpOutcome;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
 import io.github.etcdbootstrap.owner.up.ssh.HostTasks;
@@ -37,14 +37,14 @@ import java.util.stream.Stream;
  * @param nodes the nodes that K3s lists already
  * @param agents upgrades the agents to the version of the servers, and returns the exit code
  */
-public record K3sRun(
+public record K3sInstaller(
     UpSeed seed,
     List<Member> members,
     K3sRequest order,
     K3sNodes nodes,
     IntSupplier agents,
     Progress view,
-    NextUp nextUp) {
+    SuggestedCommand nextUp) {
   private static final String UPGRADES = "https://docs.k3s.io/upgrades/manual";
 
   /**
@@ -302,7 +302,7 @@ public record K3sRun(
 
   private int install(List<HostResult> prepared) {
     Map<ReachedHost, String> lines =
-        prepared.stream().collect(Collectors.toMap(HostResult::host, K3sRun::next));
+        prepared.stream().collect(Collectors.toMap(HostResult::host, K3sInstaller::next));
     LostVolumes volumes = new LostVolumes(seed, members, view, new SystemClock());
     List<HostResult> refused =
         new NewCards(nodes, volumes, view).admit(hosts(prepared, end -> !next(end).isEmpty()));

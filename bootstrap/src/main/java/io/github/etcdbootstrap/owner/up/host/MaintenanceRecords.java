@@ -11,18 +11,18 @@ import java.util.Map;
 import java.util.Optional;
 
 /** The notes in the cluster about the system of each machine. */
-public record SystemNotes(Map<String, SystemNote> all) {
+public record MaintenanceRecords(Map<String, SystemNote> all) {
   /**
    * Asks a member.
    *
    * @throws io.github.etcdbootstrap.owner.up.ssh.NoAnswer if it gives no whole answer
    */
-  public static SystemNotes of(ReachedHost member) {
-    return member.askEtcd("get --prefix " + SystemNote.KEYS, SystemNotes::parse);
+  public static MaintenanceRecords of(ReachedHost member) {
+    return member.askEtcd("get --prefix " + SystemNote.KEYS, MaintenanceRecords::parse);
   }
 
   /** Parses lines that are a key and its value in turn. */
-  private static Optional<SystemNotes> parse(String text) {
+  private static Optional<MaintenanceRecords> parse(String text) {
     List<String> lines = text.lines().toList();
     Map<String, SystemNote> all = new LinkedHashMap<>();
     for (int i = 0; i < lines.size(); i += 2) {
@@ -32,7 +32,7 @@ public record SystemNotes(Map<String, SystemNote> all) {
       String machine = lines.get(i).substring(SystemNote.KEYS.length());
       all.put(machine, SystemNote.read(machine, lines.get(i + 1)));
     }
-    return Optional.of(new SystemNotes(all));
+    return Optional.of(new MaintenanceRecords(all));
   }
 
   public SystemNote about(String machine) {
@@ -49,8 +49,8 @@ public record SystemNotes(Map<String, SystemNote> all) {
    *
    * @param member a healthy member, which takes the notes
    */
-  public SystemNotes withReports(List<ReachedHost> hosts, ReachedHost member) {
-    SystemNotes notes = this;
+  public MaintenanceRecords withReports(List<ReachedHost> hosts, ReachedHost member) {
+    MaintenanceRecords notes = this;
     for (ReachedHost host : hosts) {
       Optional<LocalDate> updated =
           host.report()
@@ -72,7 +72,7 @@ public record SystemNotes(Map<String, SystemNote> all) {
   }
 
   /** Saves a note in the cluster if it differs. */
-  public SystemNotes save(SystemNote note, ReachedHost member) {
+  public MaintenanceRecords save(SystemNote note, ReachedHost member) {
     if (note.equals(all.get(note.machine()))) {
       return this;
     }
@@ -82,6 +82,6 @@ public record SystemNotes(Map<String, SystemNote> all) {
         "run the same command again");
     Map<String, SystemNote> changed = new LinkedHashMap<>(all);
     changed.put(note.machine(), note);
-    return new SystemNotes(changed);
+    return new MaintenanceRecords(changed);
   }
 }

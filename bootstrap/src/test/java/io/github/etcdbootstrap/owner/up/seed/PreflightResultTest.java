@@ -9,8 +9,8 @@ import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.owner.up.FakeRemote;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
-import io.github.etcdbootstrap.owner.up.host.NextUp;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,16 +25,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the problems that `up` reports before it changes anything. */
-class UpCheckTest {
+class PreflightResultTest {
   private static final Instant NOW = Instant.ofEpochSecond(1_800_000_000);
   private static final String BOOT = "boot 5a0c8d7e";
 
-  private static final UpLine LINE =
-      new UpLine(
+  private static final TypedCommand LINE =
+      new TypedCommand(
           List.of("--etcd", "3.5.36", "--cluster", "my k3s"),
           List.of(),
           Duration.ZERO,
-          new NextUp("", ""));
+          new SuggestedCommand("", ""));
 
   @TempDir private Path folder;
 
@@ -59,7 +59,7 @@ class UpCheckTest {
 
   private List<String> problems(HostSurvey survey) {
     BadInput wrong =
-        catchThrowableOfType(BadInput.class, () -> UpCheck.of(survey, seed(), LINE, NOW));
+        catchThrowableOfType(BadInput.class, () -> PreflightResult.of(survey, seed(), LINE, NOW));
     return wrong == null ? List.of() : wrong.problems().stream().map(Problem::toString).toList();
   }
 
@@ -80,7 +80,7 @@ class UpCheckTest {
 
     inventory("192.168.7.11", "192.168.7.12", "192.168.7.13");
     hosts.forEach(FakeRemote::healthy);
-    assertThat(UpCheck.of(survey(), seed(), LINE, NOW).warnings(seed()))
+    assertThat(PreflightResult.of(survey(), seed(), LINE, NOW).warnings(seed()))
         .singleElement()
         .asString()
         .startsWith(cause);
@@ -215,7 +215,7 @@ class UpCheckTest {
   }
 
   private String newInventory() {
-    return UpCheck.of(survey(), seed(), LINE, NOW).inventory().orElseThrow().text();
+    return PreflightResult.of(survey(), seed(), LINE, NOW).inventory().orElseThrow().text();
   }
 
   /** A release in the seed's folder is preferred to the recommended one. */

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  *     it
  * @param unfinished the options that a failed run may not have carried out, in the same form
  */
-public record NextUp(String seed, String unfinished) {
+public record SuggestedCommand(String seed, String unfinished) {
   @Override
   public String toString() {
     return "etcd-bootstrap up" + seed;

@@ -8,12 +8,12 @@ import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.text.ShellWord;
 import io.github.etcdbootstrap.owner.up.host.HostResult;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
-import io.github.etcdbootstrap.owner.up.host.NextUp;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import io.github.etcdbootstrap.owner.up.restore.PendingRestore.Stage;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
-import io.github.etcdbootstrap.owner.up.step.UpHosts;
+import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -23,10 +23,10 @@ import java.util.stream.Collectors;
  * Finishes a restore once `up` has run on all hosts: starts K3s again, saves a snapshot of the
  * restored cluster on this machine, and tells the owner what is left to do.
  */
-public record RestoreEnd(UpSeed seed, ClusterSpec spec, Progress view, NextUp next) {
-  public static RestoreEnd of(UpHosts hosts) {
+public record RestoreFinisher(UpSeed seed, ClusterSpec spec, Progress view, SuggestedCommand next) {
+  public static RestoreFinisher of(UpContext hosts) {
     UpSeed seed = hosts.seed();
-    return new RestoreEnd(seed, seed.spec().orElseThrow(), hosts.view(), hosts.line().next());
+    return new RestoreFinisher(seed, seed.spec().orElseThrow(), hosts.view(), hosts.line().next());
   }
 
   private Folder snapshots() {
@@ -123,7 +123,7 @@ public record RestoreEnd(UpSeed seed, ClusterSpec spec, Progress view, NextUp ne
   }
 
   /** The message when the old cluster continues in place of the requested restore. */
-  static String notRestored(ClusterSpec spec, PendingRestore pending, NextUp next) {
+  static String notRestored(ClusterSpec spec, PendingRestore pending, SuggestedCommand next) {
     return "Nothing was restored: %s runs as before. To restore it after all: %s"
         .formatted(spec.cluster(), next.with(pending.option()));
   }

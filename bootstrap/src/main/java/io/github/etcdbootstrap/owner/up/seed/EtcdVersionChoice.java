@@ -16,7 +16,7 @@ import java.util.Optional;
  *
  * @param typed the version that the owner has typed; empty if the inventory decides
  */
-public record EtcdChoice(UpSeed seed, Optional<EtcdVersion> typed) {
+public record EtcdVersionChoice(UpSeed seed, Optional<EtcdVersion> typed) {
   /** Returns the way from the versions that these hosts run to the wanted one. */
   public UpgradePath path(List<ReachedHost> hosts, SeedChanges before) {
     Optional<VersionChoice> wanted = wanted(before);

@@ -17,10 +17,10 @@ import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.host.UpOutcome;
 import io.github.etcdbootstrap.owner.up.seed.AgentList;
 import io.github.etcdbootstrap.owner.up.seed.Inventory;
+import io.github.etcdbootstrap.owner.up.seed.PreflightResult;
 import io.github.etcdbootstrap.owner.up.seed.SshLogins;
 import io.github.etcdbootstrap.owner.up.seed.StartingHosts;
-import io.github.etcdbootstrap.owner.up.seed.UpCheck;
-import io.github.etcdbootstrap.owner.up.seed.UpLine;
+import io.github.etcdbootstrap.owner.up.seed.TypedCommand;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import io.github.etcdbootstrap.owner.up.ssh.RemoteHosts;
@@ -39,8 +39,13 @@ import java.util.function.Supplier;
  * @param program the files of this program that each host gets
  * @param terminal true if the owner can be asked
  */
-public record UpHosts(
-    UpSeed seed, UpLine line, RemoteHosts ssh, BootFiles program, Progress view, boolean terminal) {
+public record UpContext(
+    UpSeed seed,
+    TypedCommand line,
+    RemoteHosts ssh,
+    BootFiles program,
+    Progress view,
+    boolean terminal) {
   /** A Pi needs up to two minutes. */
   private static final Duration START_TIMEOUT = Duration.ofMinutes(10);
 
@@ -108,14 +113,17 @@ public record UpHosts(
    * changes. The hosts may know members that are missing in the seed on this machine.
    */
   public static HostSurvey surveyAll(
-      UpSeed seed, UpLine line, Function<List<Destination>, HostSurvey> looking) {
+      UpSeed seed, TypedCommand line, Function<List<Destination>, HostSurvey> looking) {
     HostSurvey named =
         line.hosts().isEmpty() ? new HostSurvey(List.of(), List.of()) : looking.apply(line.hosts());
     return surveyOthers(seed, line, named, looking);
   }
 
   private static HostSurvey surveyOthers(
-      UpSeed seed, UpLine line, HostSurvey first, Function<List<Destination>, HostSurvey> looking) {
+      UpSeed seed,
+      TypedCommand line,
+      HostSurvey first,
+      Function<List<Destination>, HostSurvey> looking) {
     List<ReachedHost> hosts = new ArrayList<>(first.hosts());
     List<HostSurvey.Missing> missing = new ArrayList<>(first.missing());
     Set<Destination> visited = new HashSet<>();
@@ -151,7 +159,7 @@ public record UpHosts(
   }
 
   /** Reports a host at a member's address that is another machine. It was not named to join. */
-  private static Problem unknownHost(ReachedHost host, UpSeed seed, UpLine line) {
+  private static Problem unknownHost(ReachedHost host, UpSeed seed, TypedCommand line) {
     return host.problem(
         "this is %s, which is not a member in %s".formatted(host.name(), seed.inventoryFile()),
         "to add it: " + line.next().with(host.login()));
@@ -162,8 +170,8 @@ public record UpHosts(
    *
    * @throws BadInput naming every problem on any host
    */
-  public UpCheck check(HostSurvey survey) {
-    return UpCheck.of(survey, seed, line, new SystemClock().now());
+  public PreflightResult check(HostSurvey survey) {
+    return PreflightResult.of(survey, seed, line, new SystemClock().now());
   }
 
   /** Returns how a run ended on the hosts that this command is about. */

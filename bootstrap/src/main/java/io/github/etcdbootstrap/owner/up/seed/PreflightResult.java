@@ -29,7 +29,8 @@ import java.util.stream.Collectors;
  * @param inventory the inventory of the seed that will be created; empty if there is a seed
  * @param joining the hosts that will be added to the cluster
  */
-public record UpCheck(HostSurvey survey, Optional<Content> inventory, List<ReachedHost> joining) {
+public record PreflightResult(
+    HostSurvey survey, Optional<Content> inventory, List<ReachedHost> joining) {
   /**
    * Checks all hosts.
    *
@@ -37,7 +38,7 @@ public record UpCheck(HostSurvey survey, Optional<Content> inventory, List<Reach
    * @param now the time by this machine's clock
    * @throws BadInput naming every problem on any host
    */
-  public static UpCheck of(HostSurvey survey, UpSeed seed, UpLine line, Instant now) {
+  public static PreflightResult of(HostSurvey survey, UpSeed seed, TypedCommand line, Instant now) {
     InputProblems wrongs = new InputProblems();
     List<ReachedHost> hosts = survey.hosts();
     hosts.forEach(host -> HostProblems.of(host).clockProblem(now).ifPresent(wrongs::add));
@@ -49,7 +50,7 @@ public record UpCheck(HostSurvey survey, Optional<Content> inventory, List<Reach
       survey.missing().forEach(missing -> wrongs.add(missing.problem()));
       notBegun(survey, spec.isEmpty(), line).ifPresent(wrongs::add);
     }
-    UpCheck check =
+    PreflightResult check =
         spec.isEmpty()
             ? ofNew(survey, seed, wrongs)
             : ofKnown(survey, seed, spec.get(), hasRun, wrongs);
@@ -102,7 +103,7 @@ public record UpCheck(HostSurvey survey, Optional<Content> inventory, List<Reach
    * @param mayLack true if the cluster can start without the missing hosts, because no seed names
    *     them
    */
-  private static Optional<Problem> notBegun(HostSurvey survey, boolean mayLack, UpLine line) {
+  private static Optional<Problem> notBegun(HostSurvey survey, boolean mayLack, TypedCommand line) {
     List<Destination> others = survey.hosts().stream().map(ReachedHost::destination).toList();
     if (others.isEmpty()) {
       return Optional.empty();
@@ -124,7 +125,7 @@ public record UpCheck(HostSurvey survey, Optional<Content> inventory, List<Reach
                 + (mayLack ? "; or " + start + line.with(others) : "")));
   }
 
-  private static UpCheck ofNew(HostSurvey survey, UpSeed seed, InputProblems wrongs) {
+  private static PreflightResult ofNew(HostSurvey survey, UpSeed seed, InputProblems wrongs) {
     survey.hosts().stream()
         .filter(host -> host.report().mayHaveRunEtcd() && host.report().tokens().isEmpty())
         .forEach(host -> wrongs.add(ofNoSeed(host)));
@@ -133,7 +134,8 @@ public record UpCheck(HostSurvey survey, Optional<Content> inventory, List<Reach
       wrongs.collect(() -> Inventory.newMembers(survey.hosts()));
       throw wrongs.asBadInput();
     }
-    return new UpCheck(survey, wrongs.collect(() -> seed.inventory(survey.hosts())), List.of());
+    return new PreflightResult(
+        survey, wrongs.collect(() -> seed.inventory(survey.hosts())), List.of());
   }
 
   private static Problem ofNoSeed(ReachedHost host) {
@@ -143,7 +145,7 @@ public record UpCheck(HostSurvey survey, Optional<Content> inventory, List<Reach
             + " create a seed from its certificates");
   }
 
-  private static UpCheck ofKnown(
+  private static PreflightResult ofKnown(
       HostSurvey survey, UpSeed seed, ClusterSpec spec, boolean hasRun, InputProblems wrongs) {
     List<ReachedHost> joining =
         survey.hosts().stream().filter(host -> Inventory.isNew(spec, host)).toList();
@@ -165,7 +167,7 @@ public record UpCheck(HostSurvey survey, Optional<Content> inventory, List<Reach
           .filter(member -> survey.missing().isEmpty() && !members.containsValue(member))
           .forEach(member -> wrongs.add(lacking(member, seed)));
     }
-    return new UpCheck(survey, Optional.empty(), joining);
+    return new PreflightResult(survey, Optional.empty(), joining);
   }
 
   /**

@@ -1,7 +1,7 @@
 package io.github.etcdbootstrap.owner.up.seed;
 
 import io.github.etcdbootstrap.core.text.ShellWord;
-import io.github.etcdbootstrap.owner.up.host.NextUp;
+import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import java.time.Duration;
 import java.util.List;
@@ -16,7 +16,8 @@ import java.util.stream.Stream;
  * @param timeout how long to wait for hosts that are still starting
  * @param next the command to suggest after this one
  */
-public record UpLine(List<String> options, List<Destination> hosts, Duration timeout, NextUp next) {
+public record TypedCommand(
+    List<String> options, List<Destination> hosts, Duration timeout, SuggestedCommand next) {
   /** Returns the same command for other hosts. */
   String with(List<Destination> others) {
     return Stream.concat(options.stream(), others.stream().map(Destination::toString))

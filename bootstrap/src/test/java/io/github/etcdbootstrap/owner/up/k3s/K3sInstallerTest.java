@@ -14,8 +14,8 @@ import io.github.etcdbootstrap.owner.up.ReachedHosts;
 import io.github.etcdbootstrap.owner.up.RecordedProgress;
 import io.github.etcdbootstrap.owner.up.host.HostResult;
 import io.github.etcdbootstrap.owner.up.host.K3sNodes;
-import io.github.etcdbootstrap.owner.up.host.NextUp;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,7 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests `up --k3s` on the hosts of a healthy cluster. */
-class K3sRunTest {
+class K3sInstallerTest {
   private static final String AGAIN =
       "Once K3s runs, this fetches the kubeconfig: etcd-bootstrap up --k3s";
 
@@ -50,18 +50,18 @@ class K3sRunTest {
     hosts.forEach(host -> host.says.put("k3s", next("install it")));
   }
 
-  private K3sRun k3s(boolean agreed) {
+  private K3sInstaller k3s(boolean agreed) {
     UpSeed there = new UpSeed(OwnersFolder.at(seed.toString()), null, "k3s", Optional.empty());
     K3sRequest request =
         new K3sRequest(true, false, InstallLine.USUAL, false, Optional.empty(), agreed);
-    return new K3sRun(
+    return new K3sInstaller(
         there,
         ExampleCluster.spec().members(),
         request,
         nodes,
         () -> 0,
         view,
-        new NextUp("", " --k3s"));
+        new SuggestedCommand("", " --k3s"));
   }
 
   private static void runK3sOn(FakeRemote host) {
