@@ -105,6 +105,10 @@
         </includes>
       </resource>
       <resource>
+        <directory>src/main/sh</directory>
+        <targetPath>sh</targetPath>
+      </resource>
+      <resource>
         <directory>${project.basedir}/../conf</directory>
         <targetPath>conf</targetPath>
       </resource>

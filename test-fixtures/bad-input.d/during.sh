@@ -62,7 +62,7 @@ nothing_unverified_is_executable() {
             */etcd-run) cmp -s "$file" "$here/../openrc/etcd-run" || fault "${file#"$root"} is an incomplete script" ;;
             # send-alert's TITLE names the cluster, so that line differs.
             */send-alert)
-                cmp -s <(grep -v ^TITLE= "$file") <(grep -v ^TITLE= "$here/../openrc/send-alert") ||
+                cmp -s <(grep -v ^TITLE= "$file") <(grep -v ^TITLE= "$here/../bootstrap/src/main/sh/cron/send-alert") ||
                     fault "${file#"$root"} is an incomplete script"
                 ;;
             */bin/etcd-bootstrap) cmp -s "$file" "$here/../packaging/etcd-bootstrap" || fault "${file#"$root"} is an incomplete script" ;;

@@ -22,8 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs the script `update` with Alpine's apk on a root folder, against a mirror on loopback. */
 @Tag("up")
 class UpdateScriptJarTest {
-  private static final Path SCRIPT =
-      Path.of("src/main/resources/io/github/etcdbootstrap/owner/up/ssh/update");
+  private static final Path SCRIPT = Path.of("src/main/sh/ssh/update");
 
   /** Takes the folder of apk and the URL of the mirror. */
   private static final String INSTALL =

@@ -48,7 +48,7 @@ final class AlertSender {
     Files.createDirectories(host.resolve("var/log"));
     Files.writeString(
         script,
-        Files.readString(Path.of("..", "openrc", "send-alert"))
+        Files.readString(Path.of("src/main/sh/cron/send-alert"))
             .replace("#!/bin/sh", "#!" + commands.resolve("sh"))
             .replace("@CLUSTER@", "k3s"));
     assertThat(script.toFile().setExecutable(true)).isTrue();

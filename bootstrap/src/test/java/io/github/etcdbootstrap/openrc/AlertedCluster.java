@@ -153,7 +153,7 @@ final class AlertedCluster implements AutoCloseable {
             .mapToObj(m -> "x-k3s-m-%d=https://192.168.7.1%d:2379".formatted(m, m))
             .collect(Collectors.joining(" "));
     String script =
-        Files.readString(Path.of("..", "openrc", "etcd-alert"))
+        Files.readString(Path.of("src/main/sh/cron/etcd-alert"))
             .replace("@CLUSTER@", "k3s")
             .replace("@MEMBER@", "x-k3s-m-" + member)
             .replace("@MEMBERS@", members)

@@ -109,7 +109,7 @@ final class CronHost {
     put("now", now + "\n");
     put("revision", revision + "\n");
     String script =
-        Files.readString(Path.of("..", "openrc", "etcd-snapshot"))
+        Files.readString(Path.of("src/main/sh/cron/etcd-snapshot"))
             .replace("@EVERY@", "" + every)
             .replace("@AFTER@", "" + after)
             .replace("@KEEP@", keep.toString())

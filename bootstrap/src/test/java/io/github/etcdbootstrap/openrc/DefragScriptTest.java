@@ -55,7 +55,7 @@ class DefragScriptTest {
     ProcessBuilder builder =
         new ProcessBuilder(
             commands.resolve("sh").toString(),
-            Path.of("..", "openrc", "etcd-defrag").toAbsolutePath().toString());
+            Path.of("src/main/sh/cron/etcd-defrag").toAbsolutePath().toString());
     builder.environment().put("PATH", root + ":" + commands);
     Process process = builder.start();
     assertThat(process.waitFor(30, TimeUnit.SECONDS)).isTrue();

@@ -85,7 +85,7 @@ class K3sReadyTest {
 
   private int check(String address) throws Exception {
     String script =
-        Files.readString(Path.of("..", "openrc", "k3s-ready"))
+        Files.readString(Path.of("src/main/sh/bin/k3s-ready"))
             .replace("@ADDRESS@", address)
             .replace("/etc/rancher/k3s/", folder + "/")
             .replace("/run/", folder + "/");

@@ -60,13 +60,12 @@ final class VolumeHost {
     commands =
         Applets.install(root)
             .orElseGet(() -> Assumptions.abort("no busybox: test-fixtures/hosts build makes it"));
-    try (DirectoryStream<Path> scripts =
-        Files.newDirectoryStream(
-            Path.of("..", "openrc"), "{*volume*,freeze-pods,clock-functions}")) {
+    try (DirectoryStream<Path> scripts = Files.newDirectoryStream(Path.of("src/main/sh/volumes"))) {
       for (Path script : scripts) {
         program(script.getFileName().toString(), Files.readString(script));
       }
     }
+    program("clock-functions", Files.readString(Path.of("src/main/sh/lib/clock-functions")));
     put("proc/self/mountinfo", CARD);
     Files.createDirectories(file("run"));
     Files.createDirectories(folder());

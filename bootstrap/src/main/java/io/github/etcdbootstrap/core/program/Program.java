@@ -38,13 +38,13 @@ public final class Program {
         resource("/openrc/etcd.confd"),
         resource("/openrc/etcd-run"),
         resource("/openrc/etcd-address"),
-        resource("/openrc/etcdctl"),
-        resource("/openrc/etcd-snapshot"),
-        resource("/openrc/etcd-disk")
-            .replace("# @CLOCK_FUNCTIONS@\n", resource("/openrc/clock-functions").text()),
-        resource("/openrc/etcd-defrag"),
-        resource("/openrc/etcd-alert"),
-        resource("/openrc/send-alert"),
+        resource("/sh/bin/etcdctl"),
+        resource("/sh/cron/etcd-snapshot"),
+        resource("/sh/cron/etcd-disk")
+            .replace("# @CLOCK_FUNCTIONS@\n", resource("/sh/lib/clock-functions").text()),
+        resource("/sh/cron/etcd-defrag"),
+        resource("/sh/cron/etcd-alert"),
+        resource("/sh/cron/send-alert"),
         () ->
             missingFiles(
                 jarFile(),

@@ -14,8 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the script that installs K3s, in a folder that stands for a host. */
 class K3sScriptTest {
-  private static final Path SCRIPT =
-      Path.of("src/main/resources/io/github/etcdbootstrap/owner/up/ssh/k3s").toAbsolutePath();
+  private static final Path SCRIPT = Path.of("src/main/sh/ssh/k3s").toAbsolutePath();
   private static final String INSTALL = "echo x >@/etc/init.d/k3s; ";
 
   @TempDir private Path host;

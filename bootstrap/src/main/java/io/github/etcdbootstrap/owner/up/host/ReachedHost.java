@@ -185,7 +185,7 @@ public record ReachedHost(Destination destination, RemoteHost remote, HostReport
               TRANSFER_TIMEOUT,
               files::tar,
               OutputListener.NONE,
-              HostScript.TAKE.line(files.obsolete())),
+              HostScript.UNPACK_FILES.line(files.obsolete())),
           "the files could not be copied there",
           "check whether its card is full or worn out, then run the same command again");
     }
@@ -213,7 +213,7 @@ public record ReachedHost(Destination destination, RemoteHost remote, HostReport
 
   /** Reads the host's copy of the seed. */
   public Map<String, Content> seedFiles() {
-    return question("its copy of the seed", HostScript.GIVE.line(List.of()))
+    return question("its copy of the seed", HostScript.PRINT_SEED.line(List.of()))
         .answer(remote, text -> Parse.of(ReachedHost::decodeFiles, text));
   }
 
@@ -293,7 +293,7 @@ public record ReachedHost(Destination destination, RemoteHost remote, HostReport
   public void fetch(HostPath file, String to) {
     requireSuccess(
         remote.askInto(
-            FETCH_TIMEOUT, to, HostScript.SHOW.line(List.of(RemoteHost.MARK, file.value()))),
+            FETCH_TIMEOUT, to, HostScript.PRINT_FILE.line(List.of(RemoteHost.MARK, file.value()))),
         file + " could not be copied to this machine",
         "check that both machines have free space, then run the same command again");
   }

@@ -29,7 +29,7 @@ record AddressFiles(SharedAddress address, ClusterSpec spec) {
 
   /** Returns what has to be there before keepalived starts. */
   HostFiles first(ReachedHost host) {
-    Content check = Program.resource("/openrc/k3s-ready").replace("@ADDRESS@", address.toString());
+    Content check = Program.resource("/sh/bin/k3s-ready").replace("@ADDRESS@", address.toString());
     NodeFile script = new NodeFile(SharedAddress.CHECK, check, Ownership.root(0755));
     Content service = Program.resource("/openrc/keepalived.confd");
     return lacking(
@@ -57,7 +57,7 @@ record AddressFiles(SharedAddress address, ClusterSpec spec) {
   private Content keepalived(ReachedHost host, Member self) {
     int last = address.address().inet().getAddress()[3] & LAST_OCTET;
     int priority = HIGHEST_PRIORITY - spec.members().indexOf(self);
-    return Program.resource("/openrc/keepalived.conf")
+    return Program.resource("/conf/keepalived.conf")
         .replace("@INTERFACE@", networkInterface(host, self))
         .replace("@PRIORITY@", Integer.toString(priority))
         .replace("@ROUTER@", Integer.toString(Math.max(1, last)))

@@ -181,7 +181,7 @@ public record K3sFiles(OwnersFolder folder) {
 
   private void copyTo(ReachedHost host, String name, String mode, String to, Progress progress) {
     progress.detail(host.destination(), "copying " + name);
-    String line = HostScript.BRING.line(List.of(sum(name).hex(), mode, to));
+    String line = HostScript.SAVE_FILE.line(List.of(sum(name).hex(), mode, to));
     host.requireSuccess(
         host.remote().run(TRANSFER_TIMEOUT, stdin -> write(name, stdin), OutputListener.NONE, line),
         to + " could not be copied there",

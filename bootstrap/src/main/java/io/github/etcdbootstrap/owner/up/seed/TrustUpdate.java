@@ -16,7 +16,7 @@ import java.util.Optional;
 /**
  * Shows whether etcd and K3s on a host already use the certificates in the seed.
  *
- * @param report the report of the script `trust`
+ * @param report the report of the script `list-trusted-cas`
  * @param isUpToDate true if `verify` found an etcd that is healthy and serves its certificates
  */
 public record TrustUpdate(ReachedHost host, HostReport report, boolean isUpToDate) {
@@ -43,7 +43,7 @@ public record TrustUpdate(ReachedHost host, HostReport report, boolean isUpToDat
 
   private static HostReport look(ReachedHost host) {
     return HostReport.of(
-        host.remote().ask(QUERY_TIMEOUT, HostScript.TRUST.line(List.of())),
+        host.remote().ask(QUERY_TIMEOUT, HostScript.LIST_TRUSTED_CAS.line(List.of())),
         host.login() + ": could not find out which authorities its etcd trusts",
         "run the same command again");
   }

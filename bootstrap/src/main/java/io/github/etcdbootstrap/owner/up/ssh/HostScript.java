@@ -8,27 +8,27 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The shell scripts that `up` runs on a host. They are resources next to this class, and each
- * begins with a comment that says what it does. A line `# include NAME` stands for the function in
- * the file `lib/NAME`.
+ * The shell scripts that `up` runs on a host. They are in `src/main/sh/ssh`, and each begins with a
+ * comment that says what it does. A line `# include NAME` stands for the function in the file
+ * `lib/NAME`.
  */
 public enum HostScript {
   HOLD,
   ASK,
   LOOK,
-  TRUST,
+  LIST_TRUSTED_CAS,
   ROTATE,
   LOCK,
   JAVA,
   INSTALL,
   CARD,
-  GIVE,
-  SHOW,
-  TAKE,
+  PRINT_SEED,
+  PRINT_FILE,
+  UNPACK_FILES,
   REMOVE,
-  FORGET,
+  DELETE_OLD_KEYS,
   RUN,
-  BRING,
+  SAVE_FILE,
   KEYS,
   K3S,
   K3S_FOLDER,
@@ -38,7 +38,7 @@ public enum HostScript {
   GATE,
   NODE;
 
-  private static final String FOLDER = "/io/github/etcdbootstrap/owner/up/ssh/";
+  private static final String FOLDER = "/sh/";
 
   private static final String INCLUDE = "# include ";
 
@@ -51,7 +51,7 @@ public enum HostScript {
 
   /** Returns the script without comments, since dropbear accepts at most 9,000 bytes. */
   String text() {
-    return lines(name().toLowerCase(Locale.ROOT).replace('_', '-'))
+    return lines("ssh/" + name().toLowerCase(Locale.ROOT).replace('_', '-'))
         .filter(line -> !line.isBlank() && !line.stripLeading().startsWith("#"))
         .collect(Collectors.joining("\n"));
   }

@@ -69,7 +69,7 @@ public record AdmitReturnedHosts(UpSeed seed, Progress view, SuggestedCommand ne
 
   /** Deletes the old keys, and returns the host as it is without them. */
   private ReachedHost admit(ReachedHost host) {
-    String delete = HostScript.FORGET.line(List.of(K3sFiles.dataDir(host).value()));
+    String delete = HostScript.DELETE_OLD_KEYS.line(List.of(K3sFiles.dataDir(host).value()));
     host.requireSuccess(
         host.remote().run(DELETION_TIMEOUT, delete),
         "its old keys cannot be deleted",

@@ -53,11 +53,16 @@ enum VolumeScript {
     return Layout.RUNNER.parent().child(file);
   }
 
+  private static String source(String file) {
+    if (file.endsWith(".initd")) {
+      return "/openrc/" + file;
+    }
+    return (file.equals("clock-functions") ? "/sh/lib/" : "/sh/volumes/") + file;
+  }
+
   List<NodeFile> files() {
     return files.stream()
-        .map(
-            file ->
-                new NodeFile(path(file), Program.resource("/openrc/" + file), Ownership.root(0755)))
+        .map(file -> new NodeFile(path(file), Program.resource(source(file)), Ownership.root(0755)))
         .toList();
   }
 

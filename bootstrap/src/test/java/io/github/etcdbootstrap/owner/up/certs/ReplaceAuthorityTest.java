@@ -53,10 +53,10 @@ class ReplaceAuthorityTest {
   /** The exit code of each run. */
   private int exit;
 
-  /** The output of the script `trust` on the third host, unless it is empty. */
+  /** The output of the script `list-trusted-cas` on the third host, unless it is empty. */
   private String trustOfThird = "";
 
-  /** Additional output of the script `trust` on the second host. */
+  /** Additional output of the script `list-trusted-cas` on the second host. */
   private String trustOfSecond = "";
 
   @BeforeEach

@@ -91,7 +91,7 @@ class SshTest {
     Path here = folder.resolve("here");
     try (Ssh ssh = Ssh.create(environment)) {
       RemoteHost host = ssh.connect(Destination.of("root@greets"), false);
-      String line = HostScript.SHOW.line(List.of(RemoteHost.MARK, there.toString()));
+      String line = HostScript.PRINT_FILE.line(List.of(RemoteHost.MARK, there.toString()));
       assertThat(host.runInto(Duration.ofSeconds(20), here.toString(), line).exit()).isZero();
       assertThat(here).hasBinaryContent(bytes);
       Files.delete(there);
