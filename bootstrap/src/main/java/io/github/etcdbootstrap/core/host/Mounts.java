@@ -18,7 +18,7 @@ final class Mounts {
    * The files that may contain a disk's serial number. The shell script etcd-run tries them in the
    * same order, because both must find the same serial.
    */
-  private static final List<String> SERIALS =
+  static final List<String> SERIALS =
       List.of("device/cid", "device/wwid", "device/serial", "serial", "wwid");
 
   /** The kernel adds this to the path of an open file that was deleted. */

@@ -1,0 +1,72 @@
+package io.github.etcdbootstrap.owner.up.ssh;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.etcdbootstrap.core.host.Commands;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs the script `unpack-files` in a folder that stands for a host. */
+class UnpackFilesScriptTest {
+  private static final String SEED = "etc/etcd-bootstrap/seed/";
+
+  @TempDir private Path root;
+  @TempDir private Path laptop;
+
+  @BeforeEach
+  void writeBothSeeds() throws IOException {
+    Files.createDirectories(root.resolve(SEED));
+    Files.createDirectories(laptop.resolve(SEED));
+    for (String file : List.of("cluster.yml", "ca.pem")) {
+      Files.writeString(root.resolve(SEED + file), "old");
+      Files.writeString(laptop.resolve(SEED + file), "new".repeat(1000));
+    }
+    Files.writeString(root.resolve(SEED + "alert"), "old");
+  }
+
+  /** Sends the laptop's files through a filter, and names `alert` as obsolete. */
+  private Commands.Outcome unpack(String filter) {
+    String script =
+        HostScript.UNPACK_FILES
+            .text()
+            .replaceAll("(?<=[= \"])/(?=etc/|var/|\\$)", root + "/")
+            .replace("sync", ":");
+    String line = "tar -C \"$1\" -cf - etc | %s | sh -c \"$0\" up \"$2\"".formatted(filter);
+    return Commands.ofUser(Map.of("PATH", "/usr/bin:/bin"))
+        .run(
+            Duration.ofMinutes(1),
+            "sh",
+            "-c",
+            line,
+            script,
+            laptop.toString(),
+            root.resolve(SEED + "alert").toString());
+  }
+
+  @Test
+  void replacesFilesAndDeletesObsoleteOnes() throws IOException {
+    Commands.Outcome ended = unpack("cat");
+    assertThat(ended.exit()).as(ended.err()).isZero();
+    assertThat(root.resolve(SEED + "cluster.yml")).content().startsWith("new");
+    assertThat(root.resolve(SEED + "ca.pem")).content().startsWith("new");
+    assertThat(root.resolve(SEED + "alert")).doesNotExist();
+    assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(root.resolve(SEED))))
+        .isEqualTo("rwx------");
+  }
+
+  @Test
+  void changesNothingIfTheArchiveIsCutOff() {
+    assertThat(unpack("head -c 3000").exit()).isNotZero();
+    for (String file : List.of("cluster.yml", "ca.pem", "alert")) {
+      assertThat(root.resolve(SEED + file)).hasContent("old");
+    }
+  }
+}
