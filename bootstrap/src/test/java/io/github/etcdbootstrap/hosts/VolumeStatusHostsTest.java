@@ -46,7 +46,7 @@ class VolumeStatusHostsTest {
         .as("K3s gave its list")
         .isZero();
     assertThat(laptop.run("status").expect(0).out())
-        .containsPattern("home/photos +x-k3s-m-3 +less than an hour ago +x-k3s-m-1, x-k3s-m-2\n")
+        .contains("| home/photos | x-k3s-m-3 | less than an hour ago | x-k3s-m-1, x-k3s-m-2 |")
         .containsPattern(REFUSED + ".*401 Unauthorized");
     Result verified = laptop.hosts.exec(3, Duration.ofMinutes(5), "etcd-bootstrap", "verify");
     assertThat(verified.exit()).isNotZero();
