@@ -156,7 +156,9 @@ class AlertHostsTest {
     String warning =
         "the disk of x-k3s-m-2 takes 4 times as long to write as in January 2026: replace it soon";
     assertThat(laptop.run("status").expect(0).err()).contains("warning: " + warning);
-    assertThat(nextNews(1, 2, 3)).containsExactly("k3s: " + warning + FIX + " --replace x-k3s-m-2");
+    assertThat(nextNews(1, 2, 3))
+        .containsExactly(
+            "k3s: " + warning + FIX.replaceFirst("up$", "host replace-card x-k3s-m-2"));
 
     String forget =
         "rm /var/lib/etcd-bootstrap/disk; " + ETCDCTL + "del --prefix /etcd-bootstrap/disk/";
