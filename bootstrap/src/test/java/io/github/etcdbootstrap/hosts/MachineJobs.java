@@ -60,7 +60,7 @@ final class MachineJobs {
             .after(cluster -> cluster.on(THIRD, "touch /root/old-card"))
             .middle(DRAINING)
             .then(MachineJobs::replaceCardIfOff)
-            .done(cluster -> !cluster.holds(THIRD, "[ -e /root/old-card ]")),
+            .done(MachineJobs::isOldCardOutOfUse),
         new Job("reboot-all", "--reboot --yes")
             .after(MachineJobs::markBoots)
             .changingCluster()
@@ -93,7 +93,20 @@ final class MachineJobs {
     }
   }
 
+  private static boolean isOldCardOutOfUse(JobCluster cluster) {
+    awaitEndOfShutdown(cluster);
+    return !cluster.holds(THIRD, "[ -e /root/old-card ]");
+  }
+
+  /** Waits as the owner waits for the green light: `up` ends once ssh no longer answers. */
+  private static void awaitEndOfShutdown(JobCluster cluster) {
+    Wait.pass(
+        Duration.ofMinutes(2),
+        () -> !cluster.isOn(THIRD) || cluster.laptop.ssh(THIRD, "true").exit() == 0);
+  }
+
   private static void replaceCardIfOff(JobCluster cluster) {
+    awaitEndOfShutdown(cluster);
     if (isSwitchedOff(cluster)) {
       cluster.newCards(THIRD);
     }
