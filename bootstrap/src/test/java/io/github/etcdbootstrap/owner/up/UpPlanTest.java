@@ -209,6 +209,39 @@ class UpPlanTest {
     assertThat(files()).isEqualTo(before);
   }
 
+  /**
+   * The third member is a K3s server with a volume and a note. A warning may say what is unknown.
+   */
+  @ParameterizedTest
+  @EnumSource
+  void failsOrPlansTheSameIfAQuestionFails(Typed typed) throws IOException {
+    for (FakeRemote host : hosts) {
+      host.says.put("minions", stored("node"));
+      if (typed != Typed.REPLACE) {
+        host.says.put("persistentvolumes", stored("volume"));
+      }
+      host.says.put("keys", "/etcd-bootstrap/system/x-k3s-m-3\n2026-11-01 closed");
+    }
+    List<FakeRemote> reached = typed == Typed.STOLEN ? hosts.subList(0, 2) : hosts;
+    FailingQuestions.check(
+        () ->
+            new FailingQuestions.Job(
+                hosts,
+                () -> {
+                  view.said.clear();
+                  boolean isPlanned =
+                      List.of(ExitCode.OK, ExitCode.CHANGES_PENDING)
+                          .contains(plan(options(typed), reached));
+                  view.said.removeIf(line -> line.startsWith("warning: "));
+                  return isPlanned ? Optional.of(List.copyOf(view.said)) : Optional.empty();
+                }));
+  }
+
+  private static String stored(String object) throws IOException {
+    return "{\"value\":\"%s\"}"
+        .formatted(Files.readString(Path.of("src/test/resources/k3s", object)).strip());
+  }
+
   private Map<String, Content> files() {
     Map<String, Content> all = new TreeMap<>();
     try (Stream<Path> files = Files.walk(top)) {

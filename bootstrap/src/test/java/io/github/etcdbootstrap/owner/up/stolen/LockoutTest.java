@@ -15,6 +15,7 @@ import io.github.etcdbootstrap.core.seed.SeedMaker;
 import io.github.etcdbootstrap.core.seed.SpareCards;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.member.plan.FakeClock;
+import io.github.etcdbootstrap.owner.up.FailingQuestions;
 import io.github.etcdbootstrap.owner.up.FakeRemote;
 import io.github.etcdbootstrap.owner.up.RecordedProgress;
 import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
@@ -173,6 +174,33 @@ class LockoutTest {
     assertThat(members()).hasSize(3);
     assertThat(done).noneMatch(what -> what.contains("leave"));
     assertThat(view.said).last().asString().contains("the old snapshots");
+  }
+
+  @Test
+  void failsOrReplacesTheSameKeysOfK3sIfAQuestionFails() {
+    FailingQuestions.check(() -> new FailingQuestions.Job(hosts, this::replaceKeysOfK3s));
+  }
+
+  /** Gives K3s its old keys again and replaces them. Returns the steps, and the new token. */
+  private Optional<Object> replaceKeysOfK3s() {
+    stored = "old";
+    done.clear();
+    folder.replace("k3s-token", Content.of("a\n"), Folder.Access.OWNER_ALONE);
+    hosts.forEach(
+        host -> host.says.putAll(Map.of("keys", OLD_KEYS, CA, "old", TOKEN, "K10x::server:a")));
+    Theft theft =
+        new Theft(
+            true,
+            Optional.empty(),
+            Optional.empty(),
+            OLD_KEYS,
+            Content.of("old").sum().hex(),
+            false);
+    boolean isReplaced =
+        new K3sKeys(seed, theft, view, clock.now())
+            .replace(FakeRemote.reached(hosts.subList(0, 2)));
+    List<String> steps = done.stream().filter(what -> what.matches(".* (rotate|runs) .*")).toList();
+    return isReplaced ? Optional.of(List.of(steps, folder.read("k3s-token"))) : Optional.empty();
   }
 
   @Test

@@ -12,6 +12,7 @@ import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.member.plan.FakeClock;
+import io.github.etcdbootstrap.owner.up.FailingQuestions;
 import io.github.etcdbootstrap.owner.up.FakeRemote;
 import io.github.etcdbootstrap.owner.up.RecordedProgress;
 import io.github.etcdbootstrap.owner.up.host.HostResult;
@@ -24,6 +25,7 @@ import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 import io.github.etcdbootstrap.owner.up.system.SystemRequest.Work;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -36,6 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests in which order machines are updated and restarted, and what stops that. */
 class UpdateSystemsTest {
@@ -487,6 +490,41 @@ class UpdateSystemsTest {
                         .replaceFirst("^clock .*", "clock 60"));
     run(restart("x-k3s-m-2"));
     assertThat(done).containsSubsequence("x-k3s-m-2 reboot", "x-k3s-m-2 date");
+  }
+
+  @ParameterizedTest
+  @EnumSource(value = Work.class, names = "NONE", mode = EnumSource.Mode.EXCLUDE)
+  void failsOrDoesTheSameIfAQuestionFails(Work work) {
+    FailingQuestions.check(() -> new UpdateSystemsTest().jobOnTheThird(work, folder));
+  }
+
+  /** Returns a job whose result is what it did to the third machine and its node. */
+  private FailingQuestions.Job jobOnTheThird(Work work, Path place) {
+    try {
+      folder = Files.createTempDirectory(place, "seed");
+      startCluster();
+      runK3sOnTheThird();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    if (work == Work.REPLACE) {
+      hosts.get(2).onReboot = () -> hosts.get(2).isOff = true;
+    }
+    SystemRequest request =
+        new SystemRequest(work, Optional.empty(), Optional.of(Destination.of("x-k3s-m-3")));
+    return new FailingQuestions.Job(
+        hosts,
+        () ->
+            run(request) != ExitCode.OK
+                ? Optional.empty()
+                : Optional.of(
+                    done.stream()
+                        .map(what -> what.replaceFirst("^\\S+ ", ""))
+                        .filter(
+                            what ->
+                                what.matches(
+                                    "reboot|poweroff|update run|node (close|open).*|put .*"))
+                        .toList()));
   }
 
   /** A run without a request does nothing unless an earlier one was interrupted. */

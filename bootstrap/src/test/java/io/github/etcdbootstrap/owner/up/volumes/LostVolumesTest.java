@@ -71,7 +71,7 @@ class LostVolumesTest {
         .containsExactly(restored(ON_SSD, 22), restored(PHOTOS, 21) + " 192.168.7.12=day21");
     assertThat(said())
         .contains("home/photos is restored as it was on 21 November", " ago, from 192.168.7.11")
-        .contains("--restore-volume home/photos --from 2026-11-22");
+        .contains("volume restore home/photos --from 2026-11-22");
   }
 
   @Test
@@ -159,7 +159,7 @@ class LostVolumesTest {
     view.yes = true;
     restore(PHOTOS);
     assertThat(host.changes()).containsExactly("create " + PHOTOS.folder());
-    assertThat(said()).contains("made again", "--restore-volume home/photos --from 2026-11-22");
+    assertThat(said()).contains("made again", "volume restore home/photos --from 2026-11-22");
   }
 
   /** Copies were never turned on, or the mirror lacked a program. */

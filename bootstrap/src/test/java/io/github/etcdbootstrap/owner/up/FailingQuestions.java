@@ -1,0 +1,105 @@
+package io.github.etcdbootstrap.owner.up;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.etcdbootstrap.core.host.Commands;
+import io.github.etcdbootstrap.core.port.HostFailure;
+import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.owner.up.ssh.Destination;
+import io.github.etcdbootstrap.owner.up.ssh.SshException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.assertj.core.api.SoftAssertions;
+
+/** Lets each question of a job fail in turn. */
+public final class FailingQuestions {
+  private FailingQuestions() {}
+
+  /** A job on fresh hosts. It returns what it has done, or nothing if it ends with an error. */
+  public record Job(List<FakeRemote> hosts, Supplier<Optional<Object>> run) {}
+
+  private enum Failure {
+    EXIT_CODE,
+    CUT_OFF,
+    LOST_CONNECTION
+  }
+
+  /** Hosts are asked at the same time, so a question is known by its host, text and repetition. */
+  private record Asked(int host, String line, int repetition) {}
+
+  /** Checks that the job ends with an error, or as it does without a failure. */
+  public static void check(Supplier<Job> jobs) {
+    List<Asked> all = new CopyOnWriteArrayList<>();
+    Optional<Object> expected = run(jobs.get(), all, any -> Optional.empty());
+    assertThat(expected).as("the job without a failure").isPresent();
+    assertThat(all).isNotEmpty();
+    SoftAssertions softly = new SoftAssertions();
+    // The first `look` comes before any decision, and a host that fails it counts as off.
+    all.removeIf(asked -> asked.repetition == 0 && RemoteTask.of(asked.line) == RemoteTask.LOOK);
+    for (Asked question : all) {
+      for (Failure failure : failures(question)) {
+        run(
+                jobs.get(),
+                new CopyOnWriteArrayList<>(),
+                asked -> Optional.of(failure).filter(any -> asked.equals(question)))
+            .ifPresent(
+                result ->
+                    softly
+                        .assertThat(result)
+                        .as(
+                            "%s of host %d, time %d: %s",
+                            failure,
+                            question.host + 1,
+                            question.repetition + 1,
+                            question.line.substring(Math.max(0, question.line.length() - 90)))
+                        .isEqualTo(expected.get()));
+      }
+    }
+    softly.assertAll();
+  }
+
+  /** Returns one way for each question to fail, and all three with `-Dcases.all=true`. */
+  private static List<Failure> failures(Asked question) {
+    List<Failure> all = List.of(Failure.values());
+    int one = (question.host + question.repetition + question.line.length()) % all.size();
+    return Boolean.getBoolean("cases.all") ? all : List.of(all.get(one));
+  }
+
+  private static Optional<Object> run(
+      Job job, List<Asked> all, Function<Asked, Optional<Failure>> failures) {
+    for (FakeRemote host : job.hosts) {
+      int number = job.hosts.indexOf(host);
+      Map<String, Integer> counts = new ConcurrentHashMap<>();
+      host.onQuestion =
+          (line, answer) -> {
+            Asked asked = new Asked(number, line, counts.merge(line, 1, Integer::sum) - 1);
+            all.add(asked);
+            return failures
+                .apply(asked)
+                .map(failure -> spoil(failure, line, answer.get()))
+                .orElseGet(answer);
+          };
+    }
+    try {
+      return job.run.get();
+    } catch (HostFailure | BadInput e) {
+      return Optional.empty();
+    }
+  }
+
+  private static Commands.Outcome spoil(Failure failure, String line, Commands.Outcome good) {
+    return switch (failure) {
+      case EXIT_CODE -> FakeRemote.framed(line, any -> new Commands.Outcome(line, 1, "", "failed"));
+      case CUT_OFF ->
+          new Commands.Outcome(line, 0, good.out().substring(0, good.out().length() / 2), "");
+      case LOST_CONNECTION ->
+          throw SshException.of(
+              Destination.of("root@pi"), new Commands.Outcome("ssh", 255, "", "Broken pipe"));
+    };
+  }
+}
