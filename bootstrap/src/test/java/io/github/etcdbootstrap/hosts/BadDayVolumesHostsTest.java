@@ -89,11 +89,17 @@ class BadDayVolumesHostsTest {
     gallery.ifPresent(K3sPod::goesOn);
     shop.ifPresent(K3sPod::awaitLines);
 
-    String offered = said.replaceFirst("(?s).*(--restore-volume blog/drafts --from \\S+).*", "$1");
-    assertThat(laptop.up(offered, "--yes").expect(0).out())
+    String offered = said.replaceFirst("(?s).*(volume restore blog/drafts --from \\S+).*", "$1");
+    assertThat(laptop.run(offered, "--yes").expect(0).out())
         .contains("before the claim was deleted and made again");
     assertThat(onThird("cd %s && ls -A && cat post".formatted(STORAGE + DRAFTS)))
         .isEqualTo("post\nidea\n");
+
+    assertThat(laptop.run("volume copy blog/drafts").expect(0).out())
+        .contains("blog/drafts was copied");
+    assertThat(laptop.run("volume list blog/drafts").out())
+        .contains("VOLUME", "blog/drafts")
+        .doesNotContain("home/");
   }
 
   private void installK3s() {

@@ -20,7 +20,8 @@ final class JobCell {
   /** A printed command with options, and without a placeholder such as FILE. */
   private static final Pattern PRINTED =
       Pattern.compile(
-          "(?m)etcd-bootstrap(?:[.]jar)? up((?: (?:--|root@|x-k3s|v?\\d)[-a-z0-9@.+]*)+) *$");
+          "(?m)etcd-bootstrap(?:[.]jar)?(?: up(?= )|(?= (?:host|cluster) ))"
+              + "((?: (?:host|cluster) [-a-z]+)?(?: (?:--|root@|x-k3s|v?\\d)[-a-z0-9@.+]*)*) *$");
 
   /** The lines of tips that `up` prints on a good day too. */
   private static final String TIPS = ".*(get a message if|has bugs that).*";

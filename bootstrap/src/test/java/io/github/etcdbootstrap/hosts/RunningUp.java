@@ -24,7 +24,8 @@ final class RunningUp {
   RunningUp(JobCluster cluster, List<String> arguments, Optional<String> answer) {
     this.log = cluster.home().resolve("log");
     this.pid = cluster.home().resolve("pid");
-    this.command = Stream.concat(Stream.of("up"), arguments.stream()).toList();
+    boolean isJob = !arguments.isEmpty() && arguments.get(0).matches("host|cluster");
+    this.command = isJob ? arguments : Stream.concat(Stream.of("up"), arguments.stream()).toList();
     Folder.remove(log);
     String[] words = command.toArray(String[]::new);
     Laptop laptop = cluster.laptop;

@@ -117,7 +117,7 @@ record SilentMembers(List<Member> all, List<Member> gone, List<HostSurvey.Missin
 
   /** Returns the restore command that needs no terminal, with the other options of this run. */
   static String command(SuggestedCommand next, String options) {
-    String again = next.again(Stream.of()) + " " + options;
-    return List.of(next.unfinished().split(" ")).contains("--yes") ? again : again + " --yes";
+    boolean hasYes = List.of(next.unfinished().split(" ")).contains("--yes");
+    return next.with((next.unfinished() + " " + options + (hasYes ? "" : " --yes")).strip());
   }
 }

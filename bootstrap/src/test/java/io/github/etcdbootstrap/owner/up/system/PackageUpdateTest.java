@@ -21,7 +21,7 @@ class PackageUpdateTest {
       delimiter = '|',
       textBlock =
           """
-          ''   | change Upgrading alpine-release (3.19.1-r0 -> 3.20.0-r0) | leads to Alpine 3.20.*pass --update 3.20
+          ''   | change Upgrading alpine-release (3.19.1-r0 -> 3.20.0-r0) | leads to Alpine 3.20.*host update 3.20
           3.20 | change Upgrading alpine-release (3.19.1-r0 -> 3.21.0-r0) | leads to Alpine 3.21, not to 3.20
           3.20 | change Upgrading alpine-release (3.19.1-r0 -> 3.20.0_alpha1-r0) | leads to Alpine edge
           3.20 | change Upgrading musl (1-r0 -> 2-r0) | none of its repositories has Alpine 3.20
