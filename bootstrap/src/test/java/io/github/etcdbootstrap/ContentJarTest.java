@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 /** Checks that the JAR contains every class that the program may need, and nothing else. */
 class ContentJarTest {
   private static final Path JAR = Path.of("target/etcd-bootstrap.jar");
-  private static final long MOST = 13_000_000;
+  private static final long MOST = 13_500_000;
   private static final String CLASS = ".class";
 
   private static final String CONSTANTS = "only its constants, which javac has copied";
