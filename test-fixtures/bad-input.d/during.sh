@@ -65,6 +65,9 @@ nothing_unverified_is_executable() {
                 cmp -s <(grep -v ^TITLE= "$file") <(grep -v ^TITLE= "$here/../bootstrap/src/main/sh/cron/send-alert") ||
                     fault "${file#"$root"} is an incomplete script"
                 ;;
+            "$root"/usr/local/bin/etcdctl)
+                cmp -s "$file" "$here/../bootstrap/src/main/sh/bin/etcdctl" || fault "${file#"$root"} is an incomplete script"
+                ;;
             */bin/etcd-bootstrap) cmp -s "$file" "$here/../packaging/etcd-bootstrap" || fault "${file#"$root"} is an incomplete script" ;;
             *)
                 sum=$(b2sum <"$file" | cut -d' ' -f1)
