@@ -74,7 +74,8 @@ final class MachineRound {
     announcePause();
     if (mayRestart && !isAgreed && !isConfirmed()) {
       view.say("No machine was touched." + (context.terminal() ? "" : " To do it, add --yes."));
-      return ExitCode.REFUSED;
+      // An owner who says no has what was asked for. A script must not take this for success.
+      return context.terminal() ? ExitCode.OK : ExitCode.REFUSED;
     }
     if (mayRestart) {
       view.say(

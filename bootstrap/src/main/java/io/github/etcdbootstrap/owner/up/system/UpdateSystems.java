@@ -106,7 +106,7 @@ public record UpdateSystems(UpContext context, SystemRequest request, boolean ye
     MachineRound round =
         new MachineRound(context, machines, tasks, restarts, yes || !request.isWanted(), clock);
     int exit = round.run();
-    if (exit != ExitCode.OK) {
+    if (exit != ExitCode.OK || notes.areUnfinished()) {
       openClosedNodes(round.machines().again());
     }
     List<ReachedHost> members = round.machines().members().map(Machine::host).toList();

@@ -236,7 +236,7 @@ class UpdateSystemsTest {
   @Test
   void asksFirst() {
     view.yes = false;
-    assertThat(run(UPDATE)).isEqualTo(ExitCode.REFUSED);
+    assertThat(run(UPDATE)).isEqualTo(ExitCode.OK);
 
     assertThat(restarted()).isEmpty();
     assertThat(done).noneMatch(what -> what.endsWith("keeps") || what.contains("put"));
