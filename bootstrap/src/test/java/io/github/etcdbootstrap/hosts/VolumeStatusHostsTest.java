@@ -9,7 +9,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What the owner hears of the copies of K3s' volumes while his NAS refuses the login. */
+/** Tests the messages about copies of volumes while the NAS refuses the login. */
 @Tag("k3s")
 class VolumeStatusHostsTest {
   private static final String REFUSED =
