@@ -41,7 +41,7 @@ final class FirstSteps {
     return """
     From here you set up Pis and look after them:
       a card for each Pi:         COMMAND card x-k3s-m-1=192.168.7.11
-      make or repair a cluster:   COMMAND up
+      make or repair a cluster:   COMMAND up root@192.168.7.11
       see how it is:              COMMAND status
       try one on this machine:    COMMAND lab
       everything else:            COMMAND --help
