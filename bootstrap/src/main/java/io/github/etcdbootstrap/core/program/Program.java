@@ -27,6 +27,7 @@ import java.util.zip.ZipFile;
 /** This program: its version, its JAR, and the files it contains. */
 public final class Program {
   private static final String BUILT = "/built";
+  private static final String INCLUDE = "# include ";
   private static final Ownership TEXT = Ownership.root(0644);
   private static final Ownership PROGRAM = Ownership.root(0755);
 
@@ -39,11 +40,10 @@ public final class Program {
         resource("/openrc/etcd-run"),
         resource("/openrc/etcd-address"),
         resource("/sh/bin/etcdctl"),
-        resource("/sh/cron/etcd-snapshot"),
-        resource("/sh/cron/etcd-disk")
-            .replace("# @CLOCK_FUNCTIONS@\n", resource("/sh/lib/clock-functions").text()),
+        script("cron/etcd-snapshot"),
+        script("cron/etcd-disk"),
         resource("/sh/cron/etcd-defrag"),
-        resource("/sh/cron/etcd-alert"),
+        script("cron/etcd-alert"),
         resource("/sh/cron/send-alert"),
         () ->
             missingFiles(
@@ -109,6 +109,18 @@ public final class Program {
     } catch (IOException | DateTimeException e) {
       return Instant.MIN;
     }
+  }
+
+  /** Returns a script in `src/main/sh`. A line `# include NAME` stands for the file `lib/NAME`. */
+  public static Content script(String name) {
+    StringBuilder text = new StringBuilder();
+    for (String line : resource("/sh/" + name).text().split("\n")) {
+      text.append(
+          line.startsWith(INCLUDE)
+              ? script("lib/" + line.substring(INCLUDE.length())).text()
+              : line + "\n");
+    }
+    return Content.of(text.toString());
   }
 
   public static Content resource(String name) {

@@ -5,7 +5,6 @@ import io.github.etcdbootstrap.core.text.ShellWord;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The shell scripts that `up` runs on a host. They are in `src/main/sh/ssh`, and each begins with a
@@ -38,10 +37,6 @@ public enum HostScript {
   GATE,
   NODE;
 
-  private static final String FOLDER = "/sh/";
-
-  private static final String INCLUDE = "# include ";
-
   /** Returns the script as one line, which any login shell can run. */
   public String line(List<String> arguments) {
     return "sh -c "
@@ -51,19 +46,10 @@ public enum HostScript {
 
   /** Returns the script without comments, since dropbear accepts at most 9,000 bytes. */
   String text() {
-    return lines("ssh/" + name().toLowerCase(Locale.ROOT).replace('_', '-'))
-        .filter(line -> !line.isBlank() && !line.stripLeading().startsWith("#"))
-        .collect(Collectors.joining("\n"));
-  }
-
-  private static Stream<String> lines(String file) {
-    return Program.resource(FOLDER + file)
+    return Program.script("ssh/" + name().toLowerCase(Locale.ROOT).replace('_', '-'))
         .text()
         .lines()
-        .flatMap(
-            line ->
-                line.startsWith(INCLUDE)
-                    ? lines("lib/" + line.substring(INCLUDE.length()))
-                    : Stream.of(line));
+        .filter(line -> !line.isBlank() && !line.stripLeading().startsWith("#"))
+        .collect(Collectors.joining("\n"));
   }
 }
