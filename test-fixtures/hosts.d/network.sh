@@ -4,6 +4,13 @@
 bridge_netns() { echo "etcd-bootstrap.$FLEET"; }
 host_netns() { echo "etcd-bootstrap.$FLEET.$(number_of "$1")"; }
 
+# Gives the namespace its own small table of TCP sockets, if the kernel can. Otherwise each `netstat` walks the whole table
+# of this machine. The size is inherited from the namespace that creates it, here a temporary one.
+add_host_netns() { # NAME
+    # shellcheck disable=SC2016
+    unshare --net sh -c 'echo 1024 2>/dev/null >/proc/sys/net/ipv4/tcp_child_ehash_entries; exec ip netns add "$0"' "$1"
+}
+
 build_bridge() {
     ip netns add "$(bridge_netns)" || impossible "this machine does not allow network namespaces"
     ip -n "$(bridge_netns)" -batch - <<-END
@@ -40,7 +47,7 @@ connect() {
     local host=$1 port netns plugged=up
     port=port$(number_of "$host") netns=$(host_netns "$host")
     [[ ! -e $fleet/$host/cable-out ]] || plugged=down
-    ip netns add "$netns"
+    add_host_netns "$netns"
     ip -n "$(bridge_netns)" -batch - <<-END
 		link add $port type veth peer name eth0 address $(mac_of "$host") netns $netns
 		link set $port master br0 $plugged

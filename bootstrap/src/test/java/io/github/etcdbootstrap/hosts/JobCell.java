@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.hosts;
 import static io.github.etcdbootstrap.hosts.JobCluster.AGENT;
 import static io.github.etcdbootstrap.hosts.JobCluster.NODES;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -35,6 +36,7 @@ final class JobCell {
   private final JobJudge judge;
   private final List<Result> runs = new ArrayList<>();
   private final List<String> transcript = new ArrayList<>();
+  private final long start = System.nanoTime();
 
   JobCell(JobCluster cluster, Job job, BadDay day) {
     this.cluster = cluster;
@@ -50,7 +52,7 @@ final class JobCell {
       doJob();
       repair();
     } catch (AssertionError | RuntimeException e) {
-      transcript.add(e.toString());
+      note(e.toString());
       judge.find("stopped: " + e.toString().lines().findFirst().orElseThrow());
     }
     if (job.changesCluster || !judge.findings().isEmpty()) {
@@ -69,6 +71,15 @@ final class JobCell {
     return String.join("\n", transcript);
   }
 
+  private void note(String event) {
+    transcript.add("[%d s] %s".formatted(seconds(), event));
+  }
+
+  /** Returns the time since the cell began. */
+  long seconds() {
+    return Duration.ofNanos(System.nanoTime() - start).toSeconds();
+  }
+
   private void prepare() {
     cluster.startAt(job.stage);
     if (job.stage == JobCluster.Stage.K3S) {
@@ -77,8 +88,10 @@ final class JobCell {
         throw new AssertionError("not healthy before the job: " + wrong);
       }
     }
+    note("# the cluster is ready");
     judge.begin();
     job.preparation.accept(cluster);
+    note("# the job is prepared");
     if (day == BadDay.MEMBER_OFF || day == BadDay.HOST_TYPED) {
       cutPower(OFF);
     } else if (day == BadDay.AGENT_OFF) {
@@ -88,7 +101,7 @@ final class JobCell {
 
   private void cutPower(int host) {
     cluster.cutPower(host);
-    transcript.add("# %s has lost its power".formatted(TestHosts.name(host)));
+    note("# %s has lost its power".formatted(TestHosts.name(host)));
   }
 
   private void doJob() {
@@ -106,7 +119,7 @@ final class JobCell {
   private void switchAllOn() {
     job.afterwards.accept(cluster);
     cluster.switchOnAgain();
-    transcript.add("# all Pis are on");
+    note("# all Pis are on");
   }
 
   private Result typeJob(boolean isInterrupted) {
@@ -134,7 +147,7 @@ final class JobCell {
           });
       Result run = up.end();
       runs.add(run);
-      transcript.add(run.toString());
+      note(run.toString());
       judge.judgeRun(run, watch);
       return run;
     }
@@ -153,7 +166,7 @@ final class JobCell {
   /** Cuts the power of the first member, or of the second if the command works on the first. */
   private void killAnotherMember(String output, MajorityWatch watch) {
     String last = output.strip().lines().reduce("", (earlier, line) -> line);
-    transcript.add("# after the line: " + last);
+    note("# after the line: " + last);
     cutPower(last.startsWith(Laptop.login(1)) ? OFF : 1);
     judge.noteMajority(watch);
   }

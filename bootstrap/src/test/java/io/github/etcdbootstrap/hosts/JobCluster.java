@@ -75,7 +75,9 @@ final class JobCluster implements AutoCloseable {
     hosts.powerCut(NEW, BLANK);
     NODES.forEach(this::equip);
     laptop.seedWithRelease(MEMBERS.size());
-    laptop.up("--k3s --yes --k3s-version", K3S_VERSION, "--agent", Laptop.login(AGENT)).expect(0);
+    laptop
+        .upAndArchive("--k3s --yes --k3s-version", K3S_VERSION, "--agent", Laptop.login(AGENT))
+        .expect(0);
     volume = new WritingPod(laptop, THIRD, "photos");
     on(THIRD, "mkdir -p %1$s; echo tree >%1$s/first".formatted(volume.folder));
     volume.copy();

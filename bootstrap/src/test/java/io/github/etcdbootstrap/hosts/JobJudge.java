@@ -23,6 +23,7 @@ import java.util.stream.Stream;
  */
 final class JobJudge implements AutoCloseable {
   private static final Duration SETTLING = Duration.ofSeconds(90);
+  private static final Duration PAUSE = Duration.ofSeconds(4);
 
   /** Prints what is wrong with a member. A learner refuses to read. */
   private static final String MEMBER_CHECK =
@@ -56,7 +57,7 @@ final class JobJudge implements AutoCloseable {
   /** Starts the writes and makes the file that must not be lost. */
   void begin() {
     if (job.stage != JobCluster.Stage.BARE) {
-      load = Optional.of(WriteLoad.begin(cluster.etcd));
+      load = Optional.of(WriteLoad.beginLight(cluster.etcd));
     }
     if (job.stage == JobCluster.Stage.K3S) {
       cluster.on(THIRD, "echo %2$s >%1$s/%2$s".formatted(cluster.volume().folder, file));
@@ -103,6 +104,7 @@ final class JobJudge implements AutoCloseable {
     List<String> wrong = new ArrayList<>();
     Wait.pass(
         SETTLING,
+        PAUSE,
         () -> {
           wrong.clear();
           wrong.addAll(troubles(expected));

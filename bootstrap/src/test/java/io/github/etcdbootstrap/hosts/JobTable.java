@@ -26,12 +26,10 @@ final class JobTable {
 
   /** Runs a cell, and saves its result and its transcript. */
   void fill(JobCluster cluster, Job job, BadDay day) {
-    long start = System.nanoTime();
     JobCell cell = new JobCell(cluster, job, day);
     List<String> findings = cell.run();
     String finding = findings.isEmpty() ? "ok" : "**" + String.join("; ", findings) + "**";
-    long seconds = (System.nanoTime() - start) / 1_000_000_000;
-    String result = "%s %s %d s".formatted(finding, cell.exits(), seconds);
+    String result = "%s %s %d s".formatted(finding, cell.exits(), cell.seconds());
     String name = name(job, day);
     System.out.println(name + ": " + result);
     synchronized (this) {

@@ -34,6 +34,7 @@ final class Laptop implements AutoCloseable {
   private final Path ssh;
   private final Path home;
   private Path jar = JAR;
+  private String archiveOption = "";
 
   private Laptop(TestHosts hosts, Path ssh) {
     this.hosts = hosts;
@@ -267,14 +268,23 @@ final class Laptop implements AutoCloseable {
     return new Result(ended.command(), ended.exit(), text(log), ended.err(), ended.took());
   }
 
+  /** Runs `up` and archives its classes (AppCDS), so that later runs take less CPU time. */
+  Result upAndArchive(String... arguments) {
+    Path archive = ssh.resolve("laptop.jsa");
+    archiveOption = "-Xlog:disable -XX:ArchiveClassesAtExit=" + archive;
+    Result ended = up(arguments);
+    archiveOption = "-Xlog:disable -XX:SharedArchiveFile=" + archive;
+    return ended;
+  }
+
   Result run(String... arguments) {
     return shell("exec " + java(arguments));
   }
 
   private String java(String... arguments) {
     // The quick compiler and the small collector take a quarter less of the processor.
-    return "java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -jar %s %s"
-        .formatted(jar, String.join(" ", arguments));
+    return "java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC %s -jar %s %s"
+        .formatted(archiveOption, jar, String.join(" ", arguments));
   }
 
   private Result shell(String line) {

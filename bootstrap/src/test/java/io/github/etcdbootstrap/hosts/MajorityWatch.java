@@ -17,7 +17,7 @@ final class MajorityWatch implements AutoCloseable {
   /** The majority of three members, and of the two that are left after a removal. */
   private static final int MAJORITY = 2;
 
-  private static final Duration PAUSE = Duration.ofMillis(250);
+  private static final Duration PAUSE = Duration.ofMillis(400);
 
   private final TestHosts hosts;
   private final Background<Boolean> watching;

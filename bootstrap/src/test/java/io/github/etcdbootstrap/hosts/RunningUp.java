@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 
 /** A run of `up` on the laptop, which a test can read, suspend and kill while it works. */
 final class RunningUp {
-  private static final Duration PAUSE = Duration.ofMillis(20);
+  private static final Duration PAUSE = Duration.ofMillis(100);
 
   private final Path log;
   private final Path pid;

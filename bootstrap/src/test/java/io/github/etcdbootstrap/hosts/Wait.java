@@ -1,6 +1,7 @@
 package io.github.etcdbootstrap.hosts;
 
 import java.time.Duration;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
@@ -52,6 +53,14 @@ final class Wait {
     long start = System.nanoTime();
     while (since(start).compareTo(atMost) < 0 && !unless.getAsBoolean()) {
       pause(Duration.ZERO);
+    }
+  }
+
+  /** Does the same for a condition whose check is costly, with this pause between two checks. */
+  static void pass(Duration atMost, Duration pause, BooleanSupplier unless) {
+    long start = System.nanoTime();
+    while (since(start).compareTo(atMost) < 0 && !unless.getAsBoolean()) {
+      LockSupport.parkNanos(pause.toNanos());
     }
   }
 

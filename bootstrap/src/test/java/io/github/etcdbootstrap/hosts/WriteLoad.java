@@ -24,6 +24,9 @@ final class WriteLoad implements AutoCloseable {
   private static final Duration UNTIL_SETTLED = Duration.ofMinutes(4);
   private static final int A_FEW = 5;
 
+  /** Allows ten writes a second. More would only take CPU time from the members under test. */
+  private static final Duration PAUSE = Duration.ofMillis(100);
+
   private final TestCluster cluster;
   private final Path folder = Folder.temporary("load");
   private final Path notes = folder.resolve("acknowledged");
@@ -33,25 +36,34 @@ final class WriteLoad implements AutoCloseable {
 
   private final Background<Result> writing;
 
-  private WriteLoad(TestCluster cluster) {
+  private WriteLoad(TestCluster cluster, Duration pause) {
     this.cluster = cluster;
-    this.writing = Background.begin(this::write);
+    this.writing = Background.begin(() -> write(pause));
   }
 
   /** Starts a client, and returns once writes are acknowledged. */
   static WriteLoad begin(TestCluster cluster) {
-    WriteLoad load = new WriteLoad(cluster);
+    return begin(cluster, PAUSE);
+  }
+
+  /** Does the same with fewer writes, for a test that does not measure the gaps between them. */
+  static WriteLoad beginLight(TestCluster cluster) {
+    return begin(cluster, PAUSE.multipliedBy(4));
+  }
+
+  private static WriteLoad begin(TestCluster cluster, Duration pause) {
+    WriteLoad load = new WriteLoad(cluster, pause);
     load.awaitMore();
     return load;
   }
 
-  private Result write() {
+  private Result write(Duration pause) {
     List<String> command = new ArrayList<>(List.of("java", "-XX:TieredStopAtLevel=1", "-Xmx96m"));
     command.add("-XX:+UseSerialGC");
     command.addAll(List.of("-cp", System.getProperty("java.class.path")));
     command.add(WritingMain.class.getName());
     command.addAll(List.of(cluster.seed.folder().toString(), notes.toString()));
-    command.addAll(List.of(prefix, Long.toString(LONGEST.toSeconds())));
+    command.addAll(List.of(prefix, "" + LONGEST.toSeconds(), "" + pause.toMillis()));
     Stream.of(cluster.all()).forEach(host -> command.add(TestHosts.address(host)));
     return cluster.hosts.fromOutside(LONGEST.plusSeconds(20), command.toArray(String[]::new));
   }

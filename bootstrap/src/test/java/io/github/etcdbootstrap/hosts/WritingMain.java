@@ -18,6 +18,7 @@ import java.io.BufferedWriter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -31,18 +32,13 @@ import java.util.logging.Logger;
  * tried. Acknowledged writes are recorded in a file.
  */
 public final class WritingMain {
-  /**
-   * A pause that allows ten writes a second. More would only take CPU time from the members under
-   * test.
-   */
-  private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
-
   private static final long ATTEMPT_MILLIS = 1000;
   private static final Logger GRPC = Logger.getLogger("io.grpc");
 
   private final Path seed;
   private final List<String> addresses;
   private final String prefix;
+  private final Duration pause;
   private final BooleanSupplier wanted;
   private List<ManagedChannel> members = List.of();
 
@@ -51,24 +47,28 @@ public final class WritingMain {
 
   private int next;
 
-  private WritingMain(Path seed, List<String> addresses, String prefix, BooleanSupplier wanted) {
+  private WritingMain(
+      Path seed, List<String> addresses, String prefix, Duration pause, BooleanSupplier wanted) {
     this.seed = seed;
     this.addresses = addresses;
     this.prefix = prefix;
+    this.pause = pause;
     this.wanted = wanted;
   }
 
   /**
-   * Takes the seed, the file for acknowledged writes, a prefix for keys, a time in seconds and the
-   * addresses. It ends after that time, or when the file is renamed.
+   * Takes the seed, the file for acknowledged writes, a prefix for keys, a time in seconds, the
+   * pause between writes in milliseconds, and the addresses. It ends after that time, or when the
+   * file is renamed.
    */
   public static void main(String[] args) throws IOException {
     GRPC.setLevel(Level.OFF);
     Path notes = Path.of(args[1]);
     long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(Long.parseLong(args[3]));
-    List<String> addresses = Arrays.stream(args).skip(4).toList();
+    List<String> addresses = Arrays.stream(args).skip(5).toList();
     BooleanSupplier wanted = () -> System.nanoTime() < end && Files.exists(notes);
-    WritingMain writing = new WritingMain(Path.of(args[0]), addresses, args[2], wanted);
+    Duration pause = Duration.ofMillis(Long.parseLong(args[4]));
+    WritingMain writing = new WritingMain(Path.of(args[0]), addresses, args[2], pause, wanted);
     writing.connect();
     try (BufferedWriter out = Files.newBufferedWriter(notes)) {
       for (int key = 0; wanted.getAsBoolean(); key++) {
@@ -76,7 +76,7 @@ public final class WritingMain {
           out.write(TimeUnit.NANOSECONDS.toMillis(System.nanoTime()) + " " + key + "\n");
           out.flush();
         }
-        LockSupport.parkNanos(PAUSE_NANOS);
+        LockSupport.parkNanos(pause.toNanos());
       }
     }
     System.exit(0);
@@ -130,7 +130,7 @@ public final class WritingMain {
         // Otherwise gRPC would wait longer and longer before it tries a member again.
         member.resetConnectBackoff();
         connect();
-        LockSupport.parkNanos(PAUSE_NANOS);
+        LockSupport.parkNanos(pause.toNanos());
       }
     }
     return false;

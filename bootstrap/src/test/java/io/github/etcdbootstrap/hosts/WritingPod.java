@@ -30,11 +30,12 @@ final class WritingPod {
       mountpoint -q $cgroups || mount -t cgroup2 cgroup2 $cgroups || exit
       mkdir -p $group/app %2$s /run/pod
       echo 0 >$group/cgroup.freeze
+      # This comes before the first reader, whose lock would make it fail.
+      sqlite3 %2$s/db 'pragma journal_mode = wal; create table if not exists t(b)' >/dev/null || exit
       (
         echo 0 >$group/app/cgroup.procs
         exec setsid unshare -m sh -c '
           mount --bind %2$s /run/pod && cd /run/pod || exit
-          sqlite3 db "pragma journal_mode = wal; create table if not exists t(b)"
           while echo "insert into t values(randomblob(20000));"; do sleep 0.2; done | sqlite3 db'
       ) >/dev/null 2>&1 </dev/null &
       until [ "$(sqlite3 -readonly %2$s/db 'select count(*) from t')" -gt 5 ]; do sleep 0.2; done
