@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.openrc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.etcdbootstrap.core.model.Retention;
+import io.github.etcdbootstrap.core.program.Program;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -109,7 +110,8 @@ final class CronHost {
     put("now", now + "\n");
     put("revision", revision + "\n");
     String script =
-        Files.readString(Path.of("src/main/sh/cron/etcd-snapshot"))
+        Program.script("cron/etcd-snapshot")
+            .text()
             .replace("@EVERY@", "" + every)
             .replace("@AFTER@", "" + after)
             .replace("@KEEP@", keep.toString())

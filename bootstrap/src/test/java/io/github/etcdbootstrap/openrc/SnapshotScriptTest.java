@@ -228,6 +228,21 @@ class SnapshotScriptTest {
 
   /** The token of another cluster would be useless, and should not be copied around. */
   @ParameterizedTest
+  @CsvSource({
+    "etc/rancher/k3s/config.yaml, data-dir: /mnt/k3s",
+    "etc/init.d/k3s, command_args=\"server --data-dir /mnt/k3s $NOT_SET\""
+  })
+  void findsTheTokenInAnotherDataFolder(String file, String setting) throws Exception {
+    host.put(file, setting + "\n");
+    host.put("mnt/k3s/server/token", "K10x::server:a\n");
+    host.put("keys", "/bootstrap/ca978112ca1b\n");
+
+    host.run();
+
+    assertThat(tokens()).hasSize(1);
+  }
+
+  @ParameterizedTest
   @CsvFileSource(resources = "/k3s-tokens.csv", numLinesToSkip = 1)
   void savesTheTokenOfK3sIfItDecryptsTheKeys(String token, String key) throws Exception {
     host.put("var/lib/rancher/k3s/server/token", token + "\n");
