@@ -10,6 +10,27 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that no spelling puts the owner's place on the Pi's own card. */
 class VolumePlaceTest {
+  private static final String REMOTES =
+      """
+      [disk]\r
+      type = local\r
+      [secret]
+      type=crypt
+      remote = alias:
+      [alias]
+      type = alias
+      remote = disk:%s
+      [here]
+      type = sftp
+      host = 192.0.2.13
+      [nas]
+      type = webdav
+      url = https://192.0.2.1/dav
+      [loop]
+      type = alias
+      remote = loop:
+      """;
+
   @TempDir private Path root;
 
   /** Something of the given device and type is mounted at ROOT/my disk. */
@@ -20,6 +41,15 @@ class VolumePlaceTest {
     "ROOT/my disk2/pis, 8:1 ext4, false",
     "local:ROOT/pis, 8:1 ext4, false",
     "rclone::local:ROOT/pis, 8:1 ext4, false",
+    "rclone:disk:ROOT/pis, 8:1 ext4, false",
+    "rclone:disk:ROOT/my disk/pis, 8:1 ext4, true",
+    "rclone:secret:pis, 8:1 ext4, false",
+    "rclone:secret:my disk, 8:1 ext4, true",
+    "rclone:here:pis, 179:1 vfat, false",
+    "'rclone:here,host=192.0.2.1:pis', 179:1 vfat, true",
+    "'rclone::sftp,host=localhost:pis', 179:1 vfat, false",
+    "rclone:nas:pis, 179:1 vfat, true",
+    "rclone:loop:pis, 179:1 vfat, true",
     "ROOT/my disk/to-card/pis, 8:1 ext4, false",
     "ROOT/my disk/new/../../pis, 8:1 ext4, false",
     "pis, 8:1 ext4, false",
@@ -53,6 +83,7 @@ class VolumePlaceTest {
         VolumeHost.CARD
             + "30 20 %s / %s/my\\040disk rw shared:1 - %s x rw\n"
                 .formatted(words[0], root, words[1]));
+    host.put("root/.config/rclone/rclone.conf", REMOTES.formatted(root));
     host.command("mount", "false");
     host.command("getent", "false");
     host.command("ip", "echo '2: eth0 inet 192.0.2.13/24 scope global eth0'");
