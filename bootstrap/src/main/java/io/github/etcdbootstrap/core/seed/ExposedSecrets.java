@@ -35,22 +35,32 @@ public record ExposedSecrets(Host host, List<HostPath> files) {
    * @param folders a seed, and folders with similar files, such as the one with the CA key
    */
   public static Optional<ExposedSecrets> in(Host host, Seed... folders) {
+    return in(host, List.of(), folders);
+  }
+
+  /**
+   * Does the same for a seed with secrets whose names the owner has chosen.
+   *
+   * @param named the names of these files
+   */
+  public static Optional<ExposedSecrets> in(Host host, List<String> named, Seed... folders) {
     List<HostPath> open =
         Arrays.stream(folders)
             .filter(seed -> seed.folder().filter(f -> !host.list(f).isEmpty()).isPresent())
-            .flatMap(seed -> secrets(host, seed))
+            .flatMap(seed -> secrets(host, seed, named))
             .distinct()
             .filter(path -> isOpen(host.look(path)))
             .toList();
     return Optional.of(new ExposedSecrets(host, open)).filter(found -> !open.isEmpty());
   }
 
-  private static Stream<HostPath> secrets(Host host, Seed seed) {
+  private static Stream<HostPath> secrets(Host host, Seed seed, List<String> named) {
     HostPath folder = seed.folder().orElseThrow();
     HostPath next = folder.child(Seed.NEXT);
     HostPath snapshots = folder.child(Seed.SNAPSHOTS);
     return Stream.of(
             seed.names().stream().filter(Seed::isSecret).map(seed::nameOf).map(HostPath::of),
+            named.stream().map(folder::child),
             host.list(next).stream().filter(Seed::isSecret).map(next::child),
             Stream.of(snapshots).filter(there -> !host.list(there).isEmpty()))
         .flatMap(paths -> paths);

@@ -31,6 +31,7 @@ import io.github.etcdbootstrap.owner.up.ssh.Ssh;
 import io.github.etcdbootstrap.owner.up.step.Step;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 import io.github.etcdbootstrap.owner.up.stolen.Lockout;
+import io.github.etcdbootstrap.owner.up.volumes.OwnStore;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -304,7 +305,9 @@ public final class UpCommand extends Subcommand implements Callable<Integer> {
    * of its files.
    */
   private void protectKeys(SeedMaker maker, UpView view) {
-    ExposedSecrets.in(LiveHost.readOnly(), maker.folder().asSeed(), maker.authority().asSeed())
+    List<String> named = OwnStore.secretFiles(maker.folder());
+    ExposedSecrets.in(
+            LiveHost.readOnly(), named, maker.folder().asSeed(), maker.authority().asSeed())
         .map(open -> planOnly ? "warning: " + open.warning() : open.close())
         .ifPresent(view::say);
   }

@@ -70,6 +70,17 @@ class ExposedSecretsTest {
   }
 
   @Test
+  void includesKeysWhoseNamesTheOwnerHasChosen() {
+    mount("ext4");
+    allKeys(0600);
+    put("nas-key", 0644);
+
+    assertThat(ExposedSecrets.in(world.host, List.of("nas-key", "missing"), world.seed))
+        .map(ExposedSecrets::files)
+        .contains(List.of(PLACE.child("nas-key")));
+  }
+
+  @Test
   void makesThemPrivateAndSaysSo() {
     mount("ext4");
     allKeys(0644);

@@ -113,8 +113,8 @@ record RemainingAccess(UpContext context, Theft theft, List<ReachedHost> members
   }
 
   Optional<String> volumeStore() {
-    List<String> files = OwnStore.namedFiles(context.seed().folder());
-    String keys = ". The Pis also had these files for it, so replace any key among them: ";
+    List<String> files = OwnStore.secretFiles(context.seed().folder());
+    String keys = ". The Pis also had these keys for it, so replace them: ";
     return context
         .seed()
         .folder()

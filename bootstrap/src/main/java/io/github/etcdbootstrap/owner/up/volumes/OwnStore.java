@@ -28,16 +28,19 @@ public final class OwnStore {
   /** The file with restic's environment on a node. The files that it names begin alike. */
   static final HostPath ON_HOST = VolumeFiles.FOLDER.child("elsewhere");
 
-  /** The variables whose values are files. */
-  private static final Set<String> FILES =
+  /** The variables whose values are files with a key or a login. */
+  private static final Set<String> SECRET_FILES =
       Set.of(
-          "RESTIC_CACERT",
           "RESTIC_TLS_CLIENT_CERT",
           "GOOGLE_APPLICATION_CREDENTIALS",
           "AWS_SHARED_CREDENTIALS_FILE",
           "RCLONE_CONFIG",
-          "SSH_KEY",
-          "SSH_KNOWN_HOSTS");
+          "SSH_KEY");
+
+  /** All variables whose values are files. */
+  private static final Set<String> FILES =
+      Stream.concat(SECRET_FILES.stream(), Stream.of("RESTIC_CACERT", "SSH_KNOWN_HOSTS"))
+          .collect(Collectors.toUnmodifiableSet());
 
   /** These secrets of the seed are not for every Pi. */
   private static final Set<String> NEVER_SENT =
@@ -109,9 +112,18 @@ public final class OwnStore {
 
   /** Returns the names of the files in the seed that belong to the place. */
   public static List<String> namedFiles(SmallFiles seed) {
+    return namedBy(FILES, seed);
+  }
+
+  /** Returns the names of those among them that have a key or a login. */
+  public static List<String> secretFiles(SmallFiles seed) {
+    return namedBy(SECRET_FILES, seed);
+  }
+
+  private static List<String> namedBy(Set<String> variables, SmallFiles seed) {
     try {
       return parse(seed).stream()
-          .flatMap(OwnStore::paths)
+          .flatMap(store -> store.paths(variables))
           .flatMap(path -> nameOf(path).stream())
           .distinct()
           .toList();
@@ -121,8 +133,12 @@ public final class OwnStore {
   }
 
   private Stream<String> paths() {
+    return paths(FILES);
+  }
+
+  private Stream<String> paths(Set<String> variables) {
     return text.variables().entrySet().stream()
-        .filter(variable -> FILES.contains(variable.getKey()))
+        .filter(variable -> variables.contains(variable.getKey()))
         .flatMap(variable -> split(variable.getValue()));
   }
 
