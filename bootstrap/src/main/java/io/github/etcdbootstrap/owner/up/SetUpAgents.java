@@ -12,8 +12,8 @@ import io.github.etcdbootstrap.owner.up.stolen.Lockout;
 import java.util.List;
 
 /**
- * Adds the K3s agents that were typed, and repairs all others. A lockout does that once K3s has
- * another token.
+ * Adds the K3s agents that were typed, and repairs all others. During a lockout, its last step does
+ * that.
  *
  * @param typed the hosts that become agents
  */

@@ -45,18 +45,35 @@ public record FinishLockout(
     Theft theft = pending.get();
     List<ReachedHost> members = now.hosts();
     if (now.exit() != ExitCode.OK || members.isEmpty() || Lockout.needsAuthority(seed)) {
-      view.say(Lockout.notDone(context));
-      return now.withExit(ExitCode.CHANGES_PENDING);
+      return leaveUnfinished(now.withExit(ExitCode.CHANGES_PENDING));
     }
     if (!theft.isK3sDone() && !replaceKeysOfK3s(theft, members) || !areOldKeysRefused(members)) {
-      view.say(Lockout.notDone(context));
-      return now.withExit(ExitCode.FAILED);
+      return leaveUnfinished(now.withExit(ExitCode.FAILED));
     }
     view.end();
     int ended = setUpAgents.applyAsInt(members);
     new RemainingAccess(context, theft, members, clock.now()).tell();
     Theft.close(seed.folder());
     return now.withExit(ended);
+  }
+
+  /** Repairs the agents, which must not wait for the lockout, and says that it is not done. */
+  private Fleet leaveUnfinished(Fleet now) {
+    try {
+      List<ReachedHost> members = now.usable();
+      boolean mayJoin = !members.isEmpty() && !isReplacingKeysOfK3s(members.get(0));
+      return mayJoin ? now.withExit(setUpAgents.applyAsInt(members)) : now;
+    } finally {
+      context.view().say(Lockout.notDone(context));
+    }
+  }
+
+  /** Returns true while the servers may have different keys, so that no agent could join. */
+  private boolean isReplacingKeysOfK3s(ReachedHost member) {
+    Theft theft = Theft.read(context.seed().folder()).orElseThrow();
+    return !theft.isK3sDone()
+        && !theft.k3sKeys().equals(Theft.CHANGING_KEYS)
+        && !theft.k3sKeys().equals(K3sKeys.keysOf(member));
   }
 
   private boolean replaceKeysOfK3s(Theft noted, List<ReachedHost> members) {

@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.owner.up.stolen;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.etcdbootstrap.core.message.Message;
 import io.github.etcdbootstrap.core.model.BootFiles;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.Member;
@@ -18,6 +19,7 @@ import io.github.etcdbootstrap.member.plan.FakeClock;
 import io.github.etcdbootstrap.owner.up.FailingQuestions;
 import io.github.etcdbootstrap.owner.up.FakeRemote;
 import io.github.etcdbootstrap.owner.up.RecordedProgress;
+import io.github.etcdbootstrap.owner.up.host.HostResult;
 import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import io.github.etcdbootstrap.owner.up.seed.TypedCommand;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
@@ -35,6 +37,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Locks out the third of three members, or a laptop, after it was stolen. */
 class LockoutTest {
@@ -122,6 +126,10 @@ class LockoutTest {
     while (maker.next().state().isPresent()) {
       maker.next().advance();
     }
+    return finish(begun);
+  }
+
+  private int finish(Fleet begun) {
     return new FinishLockout(
             hosts(),
             new SystemClock(),
@@ -210,6 +218,34 @@ class LockoutTest {
     assertThat(up(Optional.of(""), 3)).isZero();
     assertThat(cards.all()).isEmpty();
     assertThat(view.said).last().asString().contains("prepare spare-1 again");
+  }
+
+  @Test
+  void namesTheKeysOfTheOwnStore() {
+    String store = "sftp:nas:/pis\nSSH_KEY=nas-key\nSSH_KNOWN_HOSTS=nas-host\n";
+    folder.replace("volume-store", Content.of(store), Folder.Access.OWNER_ALONE);
+
+    assertThat(up(Optional.of(""), 3)).isZero();
+
+    assertThat(view.said).last().asString().contains("nas-key").doesNotContain("nas-host");
+  }
+
+  /** An agent could not join while the servers have different keys. */
+  @ParameterizedTest
+  @CsvSource({OLD_KEYS + ", true", NEW_KEYS + ", false"})
+  void repairsAgentsMeanwhileUnlessTheKeysOfK3sAreHalfReplaced(String keys, boolean isRepaired) {
+    Fleet all = Fleet.unknown().with(FakeRemote.survey(hosts, 3));
+    new LockOutThief(hosts(), Optional.of(""), yes, clock).run(all);
+    hosts.forEach(host -> host.says.put("keys", keys));
+    List<HostResult> applied =
+        List.of(
+            HostResult.of(all.hosts().get(0), ExitCode.OK, new Message(Message.Kind.RESULT, "")));
+
+    int exit = finish(all.with(applied).withExit(ExitCode.FAILED));
+
+    assertThat(exit).isNotZero();
+    assertThat(done.contains("set up agents")).isEqualTo(isRepaired);
+    assertThat(view.said).last().asString().startsWith("The old keys can still be used");
   }
 
   /** The thief can read the token of a repair as long as etcd accepts the old keys. */
