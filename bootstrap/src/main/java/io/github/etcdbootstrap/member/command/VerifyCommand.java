@@ -46,10 +46,17 @@ public final class VerifyCommand extends MemberCommand implements Callable<Integ
   @Option(names = "--unattended", description = "For cron: print only the problems, one per line.")
   private boolean unattended;
 
+  @Option(
+      names = "--again",
+      hidden = true,
+      description = "For up, after a full check: use stored checksums, and do not time the disk.")
+  private boolean again;
+
   @Override
   public Integer call() {
     try (MemberConsole console = new MemberConsole(options.colors())) {
-      Session session = sessions.open(request(), Sessions.Purpose.VERIFY, console);
+      Sessions.Purpose purpose = again ? Sessions.Purpose.ASK : Sessions.Purpose.VERIFY;
+      Session session = sessions.open(request(), purpose, console);
       Plan plan = session.plan();
       if (!unattended) {
         session.warnings(plan).forEach(console::warning);
@@ -70,7 +77,8 @@ public final class VerifyCommand extends MemberCommand implements Callable<Integ
       AlertState alerts =
           AlertState.read(
               session.world().host(), session.facts().seed().texts().containsKey(Seed.ALERT));
-      DiskLatency speed = findings.disk();
+      DiskLatency speed =
+          again ? new DiskLatency(Optional.empty(), false, "not measured") : findings.disk();
       Optional<Problem> disk = findings.diskTrouble(speed);
       print(console, findings, alerts, disk.map(speed::withTrouble).orElse(speed));
       findings.data.ifPresent(

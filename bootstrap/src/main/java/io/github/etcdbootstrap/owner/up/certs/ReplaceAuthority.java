@@ -72,7 +72,9 @@ public record ReplaceAuthority(
     ClusterSpec spec = seed.spec().orElseThrow();
     List<Problem> missing = membershipProblems(spec, now.survey());
     List<TrustUpdate> members =
-        missing.isEmpty() ? HostTasks.map(now.hosts(), TrustUpdate::of) : List.of();
+        missing.isEmpty()
+            ? HostTasks.map(now.hosts(), host -> TrustUpdate.of(host, now.isFirstPass()))
+            : List.of();
     members.forEach(host -> host.problem(seed).ifPresent(missing::add));
     if (!missing.isEmpty()) {
       missing.stream().filter(any -> !now.isFirstPass()).forEach(view::say);

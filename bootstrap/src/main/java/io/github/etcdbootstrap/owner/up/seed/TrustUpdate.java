@@ -22,9 +22,15 @@ import java.util.Optional;
 public record TrustUpdate(ReachedHost host, HostReport report, boolean isUpToDate) {
   private static final Duration QUERY_TIMEOUT = Duration.ofMinutes(1);
 
-  public static TrustUpdate of(ReachedHost host) {
-    return new TrustUpdate(
-        host, look(host), isUpToDate(host.program().ask("verify", "--json").text()));
+  /**
+   * Asks a host.
+   *
+   * @param isFirst true for the first check of a run, which also reads all programs in full. Until
+   *     then the host may have an older version of this program
+   */
+  public static TrustUpdate of(ReachedHost host, boolean isFirst) {
+    String[] verify = (isFirst ? "verify --json" : "verify --json --again").split(" ");
+    return new TrustUpdate(host, look(host), isUpToDate(host.program().ask(verify).text()));
   }
 
   /** Reads the output of `verify --json`. Problems with snapshots do not matter here. */

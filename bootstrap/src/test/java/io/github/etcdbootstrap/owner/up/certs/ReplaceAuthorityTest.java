@@ -115,6 +115,22 @@ class ReplaceAuthorityTest {
     return new TellOfOldAuthority(maker, view).run(fleet).exit();
   }
 
+  @Test
+  void readsAllProgramsOfAHostOnlyOnce() {
+    List<Boolean> areFull = new ArrayList<>();
+    hosts.get(0).onQuestion =
+        (line, answer) -> {
+          if (line.contains("verify --json")) {
+            areFull.add(!line.contains("--again"));
+          }
+          return answer.get();
+        };
+
+    changeAuthority(true);
+
+    assertThat(areFull).containsExactly(true, false, false, false);
+  }
+
   private List<String> steps() {
     return view.said.stream()
         .flatMap(said -> said.lines())
