@@ -53,7 +53,7 @@ part_simulation() { timed simulation test-fixtures/simulate --histories 2273 --s
 
 part_input() {
   timed "input: all random cases" maven -pl bootstrap test -Dcases.all=true \
-    -Dtest=DamagedInputTest,InterleavedMeetingsTest,MembershipInvariantsTest,SnapshotMonthsTest,UpPlanTest,UpdateSystemsTest,LockoutTest
+    -Dtest=DamagedInputTest,InterleavedMeetingsTest,MembershipInvariantsTest,SnapshotMonthsTest,UpPlanTest,UpdateSystemsTest,LockoutTest,RemovalTest,RestoreStepsTest,AgentSetupTest,LostVolumesTest
   on_hosts "input: files" input
   timed "input: on hosts" test-fixtures/bad-input
 }

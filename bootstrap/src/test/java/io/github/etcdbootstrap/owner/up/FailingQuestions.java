@@ -7,6 +7,10 @@ import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import io.github.etcdbootstrap.owner.up.ssh.SshException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,6 +35,23 @@ public final class FailingQuestions {
 
   /** Hosts are asked at the same time, so a question is known by its host, text and repetition. */
   private record Asked(int host, String line, int repetition) {}
+
+  /** Creates a job whose seed is in an empty folder. */
+  public interface JobInFolder {
+    Job create(Path folder) throws IOException;
+  }
+
+  /** Does the same as {@link #check(Supplier)}, with a new folder below this one for each run. */
+  public static void check(Path folder, JobInFolder jobs) {
+    check(
+        () -> {
+          try {
+            return jobs.create(Files.createTempDirectory(folder, "seed"));
+          } catch (IOException e) {
+            throw new UncheckedIOException(e);
+          }
+        });
+  }
 
   /** Checks that the job ends with an error, or as it does without a failure. */
   public static void check(Supplier<Job> jobs) {
@@ -101,5 +122,11 @@ public final class FailingQuestions {
           throw SshException.of(
               Destination.of("root@pi"), new Commands.Outcome("ssh", 255, "", "Broken pipe"));
     };
+  }
+
+  /** Returns the answer of etcd that has this object of K3s, a file in the test resources. */
+  public static String stored(String object) throws IOException {
+    return "{\"value\":\"%s\"}"
+        .formatted(Files.readString(Path.of("src/test/resources/k3s", object)).strip());
   }
 }

@@ -216,9 +216,9 @@ class UpPlanTest {
   @EnumSource
   void failsOrPlansTheSameIfAQuestionFails(Typed typed) throws IOException {
     for (FakeRemote host : hosts) {
-      host.says.put("minions", stored("node"));
+      host.says.put("minions", FailingQuestions.stored("node"));
       if (typed != Typed.REPLACE) {
-        host.says.put("persistentvolumes", stored("volume"));
+        host.says.put("persistentvolumes", FailingQuestions.stored("volume"));
       }
       host.says.put("keys", "/etcd-bootstrap/system/x-k3s-m-3\n2026-11-01 closed");
     }
@@ -235,11 +235,6 @@ class UpPlanTest {
                   view.said.removeIf(line -> line.startsWith("warning: "));
                   return isPlanned ? Optional.of(List.copyOf(view.said)) : Optional.empty();
                 }));
-  }
-
-  private static String stored(String object) throws IOException {
-    return "{\"value\":\"%s\"}"
-        .formatted(Files.readString(Path.of("src/test/resources/k3s", object)).strip());
   }
 
   private Map<String, Content> files() {

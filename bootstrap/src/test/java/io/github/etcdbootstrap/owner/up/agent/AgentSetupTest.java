@@ -11,6 +11,7 @@ import io.github.etcdbootstrap.core.program.Program;
 import io.github.etcdbootstrap.core.program.SystemClock;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.owner.up.FailingQuestions;
 import io.github.etcdbootstrap.owner.up.FakeRemote;
 import io.github.etcdbootstrap.owner.up.RecordedProgress;
 import io.github.etcdbootstrap.owner.up.host.K3sNodes;
@@ -28,6 +29,8 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class AgentSetupTest {
   private static final String TOKEN = "drawn-by-up";
@@ -168,5 +171,27 @@ class AgentSetupTest {
 
     seed.replace(AgentList.FILE, Content.of("- x\n"), Folder.Access.ALL);
     assertThatThrownBy(list::all).isInstanceOf(BadInput.class).hasMessageContaining(AgentList.FILE);
+  }
+
+  /** The agent is new, is as it should be, or has an old token. */
+  @ParameterizedTest
+  @ValueSource(strings = {"", TOKEN, "old"})
+  void failsOrDoesTheSameIfAQuestionFails(String token) {
+    FailingQuestions.check(folder, place -> new AgentSetupTest().job(token, place));
+  }
+
+  /** Returns a job whose result is the commands that K3s was installed or restarted with. */
+  private FailingQuestions.Job job(String token, Path place) {
+    folder = place;
+    if (!token.isEmpty()) {
+      agent.says.put("/etc/rancher/k3s/config.yaml.d/agent.yaml", SETTINGS.replace(TOKEN, token));
+      agent.says.put("rc-service", "k3s version v1.35.1+k3s1 (1234)");
+    }
+    return new FailingQuestions.Job(
+        List.of(member, agent),
+        () ->
+            setup().run(agent.reached()).succeeded()
+                ? Optional.of(done.stream().filter(what -> what.contains(" runs ")).toList())
+                : Optional.empty());
   }
 }

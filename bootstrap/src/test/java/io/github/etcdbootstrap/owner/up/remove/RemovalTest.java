@@ -15,6 +15,7 @@ import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.member.plan.ExampleCluster;
 import io.github.etcdbootstrap.member.plan.FakeClock;
+import io.github.etcdbootstrap.owner.up.FailingQuestions;
 import io.github.etcdbootstrap.owner.up.FakeRemote;
 import io.github.etcdbootstrap.owner.up.RecordedProgress;
 import io.github.etcdbootstrap.owner.up.gate.MemberGate;
@@ -28,15 +29,19 @@ import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.StepRefused;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests what `cluster destroy` does on the hosts, when it refuses, and how it continues. */
 class RemovalTest {
@@ -264,5 +269,62 @@ class RemovalTest {
     assertThat(seed.read(Birth.FILE)).isEmpty();
     assertThat(seed.names()).anyMatch(Birth::isEarlierFile).contains(ClusterSpec.FILE);
     assertThat(folder.resolve("snapshots").toFile().list()).anyMatch(f -> f.endsWith(".db"));
+  }
+
+  /** The third Pi answers, or is gone. */
+  @ParameterizedTest
+  @ValueSource(ints = {3, 2})
+  void failsOrRemovesTheSameIfAQuestionFails(int reached) {
+    FailingQuestions.check(
+        folder,
+        place -> {
+          RemovalTest fresh = new RemovalTest();
+          return fresh.job(
+              place, () -> fresh.remove(FakeRemote.survey(fresh.hosts, reached)).isPresent());
+        });
+  }
+
+  @Test
+  void failsOrRemovesTheSameClusterIfAQuestionFails() {
+    HostSurvey none = new HostSurvey(List.of(), List.of());
+    FailingQuestions.check(
+        folder,
+        place -> {
+          RemovalTest fresh = new RemovalTest();
+          return fresh.job(
+              place,
+              () ->
+                  new RemoveCluster(fresh.line(), clock)
+                      .remove(FakeRemote.survey(fresh.hosts, 3), none));
+        });
+  }
+
+  /** Returns a removal whose result is what it changed, and whether it warned of the volume. */
+  private FailingQuestions.Job job(Path place, BooleanSupplier removal) throws IOException {
+    folder = place;
+    startCluster();
+    view.yes = true;
+    view.typed = "k3s";
+    for (FakeRemote host : hosts) {
+      host.says.put("minions", FailingQuestions.stored("node"));
+      host.says.put("persistentvolumes", FailingQuestions.stored("volume"));
+    }
+    hosts.get(2).says.put("volumes", "volume 12000 pvc-0a_home_photos");
+    return new FailingQuestions.Job(
+        hosts,
+        () ->
+            removal.getAsBoolean()
+                ? Optional.of(
+                    List.of(changes(), inventory(), view.said.toString().contains("home/photos")))
+                : Optional.empty());
+  }
+
+  /** Returns the changes without their hosts, since any member can make most of them. */
+  private List<String> changes() {
+    return done.stream()
+        .map(what -> what.replaceFirst("\\S+ ", ""))
+        .filter(what -> what.matches("keeps|leave|remove .*|delete node"))
+        .sorted()
+        .toList();
   }
 }

@@ -11,6 +11,7 @@ import io.github.etcdbootstrap.core.port.Folder;
 import io.github.etcdbootstrap.core.program.SystemClock;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.member.plan.ExampleCluster;
+import io.github.etcdbootstrap.owner.up.FailingQuestions;
 import io.github.etcdbootstrap.owner.up.FakeRemote;
 import io.github.etcdbootstrap.owner.up.RecordedProgress;
 import io.github.etcdbootstrap.owner.up.host.HostFiles;
@@ -276,5 +277,30 @@ class RestoreStepsTest {
         .startsWith("root@x-k3s-m-2 and root@x-k3s-m-3 still have the old data")
         .contains("switch on one at a time, and run this after each: etcd-bootstrap up\n");
     assertThat(pending().orElseThrow().stage()).isEqualTo(Stage.RESTORED);
+  }
+
+  @Test
+  void failsOrRestoresTheSameIfAQuestionFails() {
+    FailingQuestions.check(
+        folder, place -> new RestoreStepsTest().restoreOverRunningCluster(place));
+  }
+
+  /** Returns a job whose result is its steps, and the birth that the seed has afterwards. */
+  private FailingQuestions.Job restoreOverRunningCluster(Path place) throws IOException {
+    folder = place;
+    prepareSnapshotAndHosts();
+    startAllHosts();
+    view.typed = "k3s-edge";
+    return new FailingQuestions.Job(
+        hosts,
+        () -> {
+          List<HostResult> ended = up(Optional.of("x.db"));
+          // The snapshot of the restored cluster is an extra, whose failure is only a warning.
+          boolean isWarned =
+              view.said.stream().anyMatch(said -> said.startsWith("warning: no snapshot"));
+          return isWarned || ended.isEmpty() || !ended.stream().allMatch(HostResult::succeeded)
+              ? Optional.empty()
+              : Optional.of(List.of(steps(), seed.read(Birth.FILE), pending()));
+        });
   }
 }

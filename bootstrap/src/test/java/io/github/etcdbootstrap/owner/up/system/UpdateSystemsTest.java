@@ -25,7 +25,6 @@ import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 import io.github.etcdbootstrap.owner.up.system.SystemRequest.Work;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -495,18 +494,14 @@ class UpdateSystemsTest {
   @ParameterizedTest
   @EnumSource(value = Work.class, names = "NONE", mode = EnumSource.Mode.EXCLUDE)
   void failsOrDoesTheSameIfAQuestionFails(Work work) {
-    FailingQuestions.check(() -> new UpdateSystemsTest().jobOnTheThird(work, folder));
+    FailingQuestions.check(folder, place -> new UpdateSystemsTest().jobOnTheThird(work, place));
   }
 
   /** Returns a job whose result is what it did to the third machine and its node. */
-  private FailingQuestions.Job jobOnTheThird(Work work, Path place) {
-    try {
-      folder = Files.createTempDirectory(place, "seed");
-      startCluster();
-      runK3sOnTheThird();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+  private FailingQuestions.Job jobOnTheThird(Work work, Path place) throws IOException {
+    folder = place;
+    startCluster();
+    runK3sOnTheThird();
     if (work == Work.REPLACE) {
       hosts.get(2).onReboot = () -> hosts.get(2).isOff = true;
     }

@@ -99,7 +99,8 @@ final class FakeStores implements RemoteHost {
   public Commands.Outcome run(
       Duration limit, CommandInput input, OutputListener heard, String line) {
     if (line.endsWith("list --for-up")) {
-      return outcome(0, "Welcome!\n" + lists.getOrDefault(setting(input, "name"), "") + "end .");
+      String list = "Welcome!\n" + lists.getOrDefault(setting(input, "name"), "") + "end .";
+      return remote.onQuestion.apply(line, () -> outcome(0, list));
     } else if (line.contains("restore --for-up")) {
       return restore(
           setting(input, "folder"), line.replace("'", "").replaceFirst(".*--for-up \\S+ ", ""));
@@ -110,6 +111,11 @@ final class FakeStores implements RemoteHost {
       return FakeRemote.framed(line, this::look);
     }
     return remote.run(limit, input, heard, line);
+  }
+
+  @Override
+  public Commands.Outcome ask(Duration limit, CommandInput input, String line) {
+    return remote.onQuestion.apply(line, () -> run(limit, input, OutputListener.NONE, line));
   }
 
   private Commands.Outcome look(String line) {

@@ -9,6 +9,7 @@ import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.member.plan.ExampleCluster;
 import io.github.etcdbootstrap.member.plan.FakeClock;
+import io.github.etcdbootstrap.owner.up.FailingQuestions;
 import io.github.etcdbootstrap.owner.up.FakeRemote;
 import io.github.etcdbootstrap.owner.up.RecordedProgress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
@@ -196,5 +197,24 @@ class LostVolumesTest {
     restore(PHOTOS);
     assertThat(folder.resolve("volume-keys/x-k3s-m-3_stolen")).hasContent("secret");
     assertThat(folder.resolve("volume-keys/x-k3s-m-3")).content().doesNotContain("secret");
+  }
+
+  @Test
+  void failsOrRestoresTheSameIfAQuestionFails() {
+    FailingQuestions.check(folder, place -> new LostVolumesTest().restoreOfTwoVolumes(place));
+  }
+
+  private FailingQuestions.Job restoreOfTwoVolumes(Path place) {
+    folder = place;
+    aSeed();
+    host.copy(PHOTOS, 21, "good");
+    host.copy(ON_SSD, 22, "good");
+    host.copy(PHOTOS, 22, "good");
+    return new FailingQuestions.Job(
+        List.of(host.remote),
+        () -> {
+          restore(PHOTOS, ON_SSD);
+          return Optional.of(host.changes());
+        });
   }
 }
