@@ -28,6 +28,12 @@ public final class Ssh implements RemoteHosts, AutoCloseable {
   private static final String SCAN_SECONDS = "3";
 
   /**
+   * Runs `ssh-keyscan` with SIGPIPE ignored. On macOS, before OpenSSH 10.0, it writes to refused
+   * connections, and would die at the first machine whose port 22 is closed.
+   */
+  private static final String SCAN = "trap '' PIPE; exec ssh-keyscan \"$@\"";
+
+  /**
    * These options override settings that are meant for interactive logins, and notice a pulled
    * cable. {@link SshException} depends on the messages of this log level.
    */
@@ -137,10 +143,11 @@ public final class Ssh implements RemoteHosts, AutoCloseable {
     if (addresses.isEmpty() || !commands.has("ssh-keyscan")) {
       return Map.of();
     }
-    List<String> arguments = new ArrayList<>(List.of("-t", "ed25519", "-T", SCAN_SECONDS));
+    List<String> arguments =
+        new ArrayList<>(List.of("-c", SCAN, "sh", "-t", "ed25519", "-T", SCAN_SECONDS));
     arguments.addAll(addresses);
     return commands
-        .run(LOGIN, "ssh-keyscan", arguments.toArray(String[]::new))
+        .run(LOGIN, "sh", arguments.toArray(String[]::new))
         .out()
         .lines()
         .map(line -> line.split(" ", 2))

@@ -81,6 +81,16 @@ class SshTest {
     assertThat(socket.getParent()).doesNotExist();
   }
 
+  /** The script dies as the ssh-keyscan of macOS does at a closed port. */
+  @Test
+  void theSearchForHostKeysSurvivesAClosedPort() throws IOException {
+    program("ssh-keyscan", "kill -PIPE $$\nshift 5\necho \"$1 ssh-ed25519 AAAA\"\n");
+    try (Ssh ssh = Ssh.create(environment)) {
+      assertThat(ssh.hostKeys(List.of("127.0.0.2", "127.0.0.3")))
+          .isEqualTo(Map.of("127.0.0.3", "ssh-ed25519 AAAA"));
+    }
+  }
+
   /** The file is binary, and the greeting may not end with a line break. */
   @Test
   @Timeout(60)
