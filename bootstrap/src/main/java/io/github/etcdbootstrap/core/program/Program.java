@@ -21,6 +21,8 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
@@ -157,9 +159,36 @@ public final class Program {
     if (!Files.isRegularFile(jar) || jarPath().equals(Layout.JAR)) {
       return Layout.LAUNCHER.name();
     }
+    Optional<String> launcher = launcherOf(jar, System.getenv().getOrDefault("PATH", ""));
+    if (launcher.isPresent()) {
+      return launcher.get();
+    }
     // A host prints the full path, because its commands are also typed on other hosts.
     Path named = isOnHost() ? jar : seenFrom(Path.of("").toAbsolutePath(), jar);
     return "java -jar " + ShellWord.of(named.toString());
+  }
+
+  /**
+   * Returns what to type for the launcher that install.sh has put in the same prefix as this JAR:
+   * its name if the PATH leads to it, otherwise its path. Empty if the JAR is not installed.
+   */
+  static Optional<String> launcherOf(Path jar, String path) {
+    String name = Layout.LAUNCHER.name();
+    Path launcher = jar.resolveSibling("../../bin/" + name).normalize();
+    if (!jar.endsWith(Path.of("lib", name, Layout.JAR.name())) || !Files.isExecutable(launcher)) {
+      return Optional.empty();
+    }
+    Optional<Path> first =
+        Stream.of(path.split(":"))
+            .map(folder -> Path.of(folder, name))
+            .filter(file -> Files.isRegularFile(file) && Files.isExecutable(file))
+            .findFirst();
+    try {
+      boolean isOnPath = first.isPresent() && Files.isSameFile(first.get(), launcher);
+      return Optional.of(isOnPath ? name : ShellWord.of(launcher.toString()));
+    } catch (IOException e) {
+      return Optional.empty();
+    }
   }
 
   /** Returns how a JAR is named in a command that is typed in this folder. */

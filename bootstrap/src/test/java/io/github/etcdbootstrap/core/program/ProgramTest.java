@@ -64,6 +64,19 @@ class ProgramTest {
   }
 
   @Test
+  void anInstalledJarIsNamedByItsLauncher() throws IOException {
+    Path jar = folder.resolve("lib/etcd-bootstrap/etcd-bootstrap.jar");
+    assertThat(Program.launcherOf(jar, folder + "/bin")).isEmpty();
+    launcher = Files.createDirectories(folder.resolve("bin")).resolve("etcd-bootstrap");
+    withLauncher();
+    assertThat(Program.launcherOf(jar, "/nowhere:" + folder + "/bin")).contains("etcd-bootstrap");
+    assertThat(Program.launcherOf(jar, "/nowhere")).contains(launcher.toString());
+    Files.createSymbolicLink(folder.resolve("etcd-bootstrap"), launcher);
+    assertThat(Program.launcherOf(jar, folder.toString())).contains("etcd-bootstrap");
+    assertThat(Program.launcherOf(jar.resolveSibling("old.jar"), folder + "/bin")).isEmpty();
+  }
+
+  @Test
   void jarAndLauncherAreInstalledIfThereAreNone() {
     assertThat(installs()).containsExactly("jar", "etcd-bootstrap");
   }
