@@ -125,6 +125,9 @@ public final class FileErrors {
   private static String remedy(String reason, Path real) {
     if (reason.contains("Read-only")) {
       return "mount it writable; a card that turned read-only by itself is failing: see dmesg";
+    } else if (reason.contains("not permitted")
+        && System.getProperty("os.name").startsWith("Mac")) {
+      return "allow it for your terminal in System Settings, Privacy & Security, Files & Folders";
     } else if (reason.contains("not permitted")) {
       return "see with `lsattr -d %s %s` whether it is protected by an attribute: `chattr -i` or"
               .formatted(word(real.getParent()), word(real))

@@ -16,12 +16,12 @@ import java.util.regex.Pattern;
  * Computes the checksums of large files with the machine's own `sha256sum`. Java takes several
  * times as long on a processor without instructions for it, like that of a Pi.
  */
-final class Sha256sum {
+public final class Sha256sum {
   private static final Pattern SUM = Pattern.compile("[0-9a-f]{64}");
 
   private final Commands commands;
 
-  Sha256sum() {
+  public Sha256sum() {
     this(new Commands(Commands.PATH));
   }
 
@@ -30,13 +30,13 @@ final class Sha256sum {
   }
 
   /** A checksum that is being computed. */
-  interface Pending {
+  public interface Pending {
     /** Waits for the result. */
     Sha256 get() throws IOException;
   }
 
   /** Starts to compute a checksum. Several can be computed in parallel. */
-  Pending start(Path file) {
+  public Pending start(Path file) {
     try {
       Process process = commands.start("sha256sum", file.toAbsolutePath().toString());
       return () -> {

@@ -52,8 +52,7 @@ public final class ReleaseDownload implements Releases {
     for (URI uri : release.sources()) {
       URI source = NetworkErrors.withoutLogin(uri);
       try {
-        long bytes = new Transfer(uri, release.tarball(), staging, http, report).run();
-        new Tarball(release, staging).verify(bytes);
+        fetch(uri, release.tarball(), release.sum(), staging);
         return;
       } catch (IOException e) {
         staging.remove(release.tarball());
@@ -64,5 +63,15 @@ public final class ReleaseDownload implements Releases {
     }
     throw new HostFailure(
         release.name() + " could not be downloaded: " + String.join("; ", failures), remedy);
+  }
+
+  /** Downloads any tarball into {@code staging}, and verifies it. */
+  public void fetch(URI uri, String name, Sha256 sum, Staging staging) throws IOException {
+    Tarball.verify(staging, name, sum, new Transfer(uri, name, staging, http, report).run());
+  }
+
+  /** Downloads the start of a small file, such as a list of checksums. */
+  public String text(URI uri, int most) throws IOException {
+    return http.text(uri, most);
   }
 }

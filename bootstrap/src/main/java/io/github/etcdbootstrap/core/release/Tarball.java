@@ -24,17 +24,17 @@ record Tarball(Release release, Staging staging) {
   private static final int LENGTH = 4;
 
   /**
-   * Checks the tarball's checksum.
+   * Checks a tarball's checksum.
    *
    * @param bytes the size of the tarball
    * @throws IOException if it is not the expected one; the message says what it seems to be
    */
-  void verify(long bytes) throws IOException {
-    Sha256 sum = staging.checksum(release.tarball()).get();
-    if (sum.equals(release.sum())) {
+  static void verify(Staging staging, String name, Sha256 expected, long bytes) throws IOException {
+    Sha256 sum = staging.checksum(name).get();
+    if (sum.equals(expected)) {
       return;
     }
-    try (InputStream in = staging.open(release.tarball())) {
+    try (InputStream in = staging.open(name)) {
       String head = new String(in.readNBytes(HEAD), StandardCharsets.ISO_8859_1);
       in.skipNBytes(Math.max(0, bytes - HEAD - LENGTH));
       if (head.stripLeading().startsWith("<")) {
@@ -42,7 +42,7 @@ record Tarball(Release release, Staging staging) {
       } else if (!endsWithItsLength(in.readNBytes(LENGTH))) {
         throw new IOException("ends too early, after " + bytes + " bytes");
       }
-      throw new IOException("its SHA-256 is " + sum + ", expected " + release.sum());
+      throw new IOException("its SHA-256 is " + sum + ", expected " + expected);
     }
   }
 

@@ -3,16 +3,12 @@ package io.github.etcdbootstrap.owner.card;
 import io.github.etcdbootstrap.core.host.FileErrors;
 import io.github.etcdbootstrap.core.host.Folders;
 import io.github.etcdbootstrap.core.model.Content;
-import io.github.etcdbootstrap.core.seed.OwnersFile;
 import io.github.etcdbootstrap.core.text.BadInput;
-import io.github.etcdbootstrap.core.text.SafeText;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
@@ -22,19 +18,22 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * An SD card with Alpine's image for the Raspberry Pi, mounted on the owner's machine.
  *
  * @param release the name of Alpine's version in the folders of its mirrors
  */
-public record BootMedium(Path folder, String release) {
-  private static final String RELEASE = ".alpine-release";
-  private static final String COMMAND_LINE = "cmdline.txt";
-  private static final String PACKAGES = "apks/aarch64";
+public record BootMedium(Path folder, String release) implements MountedCard {
+  static final String RELEASE = ".alpine-release";
+  static final String COMMAND_LINE = "cmdline.txt";
+  static final String PACKAGES = "apks/aarch64";
+  private static final String ERASE =
+      "choose Erase in Raspberry Pi Imager, plug the card back in, and run this again";
+  static final String UNLOCK =
+      "see that the small switch at the card's edge is not on LOCK, and plug it in once more";
 
-  /** The text in that file, for example `alpine-rpi-3.22.1 250715`. */
+  /** The text in the file of the release, for example `alpine-rpi-3.22.1 250715`. */
   private static final Pattern NAMED =
       Pattern.compile("alpine-[a-z-]+-(?:(\\d+\\.\\d+)\\.\\d+(?:_rc\\d+)?|[\\w.]+)(?:\\s.*)?");
 
@@ -59,74 +58,31 @@ public record BootMedium(Path folder, String release) {
   private static final byte[] APPLE_DOUBLE = {0, 5, 22, 7};
   private static final int LARGEST = 1 << 20;
 
-  /**
-   * Returns the cards that are mounted on this machine: by hand, by a desktop, or as a drive in
-   * WSL.
-   */
-  public static List<BootMedium> mounted() {
-    return mounted(Path.of("/"));
-  }
-
-  public static List<BootMedium> mounted(Path root) {
-    Path media = root.resolve("media");
-    return Stream.of(
-            Stream.of(media, root.resolve("Volumes"), root.resolve("mnt")),
-            entries(media).stream(),
-            entries(root.resolve("run/media")).stream())
-        .flatMap(places -> places)
-        .flatMap(place -> entries(place).stream())
-        .filter(BootMedium::isOne)
-        .map(BootMedium::of)
-        .toList();
-  }
-
-  /**
-   * Returns the card that is mounted in this folder.
-   *
-   * @throws BadInput if the folder does not contain Alpine's image
-   */
-  public static BootMedium at(String place) {
-    try {
-      Path folder = Path.of(place).toAbsolutePath().normalize();
-      if (!Files.exists(folder)) {
-        BadInput.throwIfAny(OwnersFile.explainMissing("", place).stream().toList());
-      }
-      if (!isOne(folder)) {
-        throw new BadInput(
-            SafeText.uri(place)
-                + (Files.isDirectory(folder)
-                    ? " does not have Alpine's image for the Raspberry Pi"
-                    : " is not a folder"),
-            "write the image to the card, plug it in once more, and name the folder where it is"
-                + " mounted");
-      }
-      return of(folder);
-    } catch (InvalidPathException e) {
-      throw new BadInput(SafeText.text(place) + " is not a path", "name a folder");
-    }
-  }
-
-  private static boolean isOne(Path folder) {
+  static boolean isOne(Path folder) {
     return Files.isRegularFile(folder.resolve(RELEASE))
         && Files.isRegularFile(folder.resolve(COMMAND_LINE));
   }
 
-  private static BootMedium of(Path folder) {
+  static BootMedium of(Path folder) {
     Path file = folder.resolve(RELEASE);
-    Matcher named = NAMED.matcher(read(file).text().strip());
-    if (!named.matches()) {
-      throw new BadInput(
-          file + " does not say which Alpine this is", "write Alpine's image to the card again");
-    }
-    // Development versions are in the folder edge.
-    return new BootMedium(folder, named.group(1) == null ? "edge" : "v" + named.group(1));
+    return release(read(file).text())
+        .map(release -> new BootMedium(folder, release))
+        .orElseThrow(() -> new BadInput(file + " does not say which Alpine this is", ERASE));
   }
 
-  private static List<Path> entries(Path folder) {
-    try (Stream<Path> entries = Files.list(folder)) {
-      return entries.sorted().toList();
-    } catch (IOException | UncheckedIOException e) {
-      return List.of();
+  /** Reads the text of the file .alpine-release. Development versions are in the folder edge. */
+  static Optional<String> release(String text) {
+    return Optional.of(NAMED.matcher(text.strip()))
+        .filter(Matcher::matches)
+        .map(named -> named.group(1) == null ? "edge" : "v" + named.group(1));
+  }
+
+  /** Refuses a release for which `up` would erase the card, and then find no Java. */
+  static void requireJava(Path where, String release, String remedy) {
+    Matcher old = OLD.matcher(release);
+    if (old.matches()) {
+      throw new BadInput(
+          "%s has Alpine %s, for which there is no Java 17".formatted(where, old.group(1)), remedy);
     }
   }
 
@@ -138,22 +94,21 @@ public record BootMedium(Path folder, String release) {
     }
   }
 
+  @Override
   public String place() {
     return folder.toString();
   }
 
+  @Override
+  public String describe() {
+    return place() + host().map(" for "::concat).orElse("");
+  }
+
   /** Checks that a host will start from this card with an overlay of this program. */
   private void requireFree() {
-    Matcher old = OLD.matcher(release);
-    if (old.matches()) {
-      throw new BadInput(
-          "%s has Alpine %s, for which there is no Java 17".formatted(folder, old.group(1)),
-          "write a newer image to the card");
-    }
+    requireJava(folder, release, ERASE);
     if (!Files.isDirectory(folder.resolve(PACKAGES))) {
-      throw new BadInput(
-          folder + " has Alpine's image for a 32-bit Raspberry Pi",
-          "write alpine-rpi-…-aarch64.img.gz to the card");
+      throw new BadInput(folder + " has Alpine's image for a 32-bit Raspberry Pi", ERASE);
     }
     for (Path overlay : overlays()) {
       if (CardOverlay.numberOf(read(overlay)).isEmpty()) {
@@ -163,9 +118,7 @@ public record BootMedium(Path folder, String release) {
       }
     }
     if (isReadOnly()) {
-      throw new BadInput(
-          folder + " is mounted read-only",
-          "see that the small switch at the card's edge is not on LOCK, and plug it in once more");
+      throw new BadInput(folder + " is mounted read-only", UNLOCK);
     }
   }
 
@@ -217,7 +170,7 @@ public record BootMedium(Path folder, String release) {
         .findFirst();
   }
 
-  /** Returns the card numbers for which the card has already been prepared. */
+  @Override
   public List<String> numbers() {
     return overlays().stream()
         .flatMap(overlay -> CardOverlay.numberOf(read(overlay)).stream())
@@ -253,7 +206,7 @@ public record BootMedium(Path folder, String release) {
           Files.delete(file);
         }
       }
-      flushNames();
+      flushNames(folder);
     } catch (IOException e) {
       throw FileErrors.of("writing", target, e);
     } finally {
@@ -265,14 +218,14 @@ public record BootMedium(Path folder, String release) {
    * Syncs a file or folder. On drives of Windows in WSL, that only works for files that are open
    * for writing.
    */
-  private static void flush(Path path, StandardOpenOption how) throws IOException {
+  static void flush(Path path, StandardOpenOption how) throws IOException {
     try (FileChannel channel = FileChannel.open(path, how)) {
       channel.force(true);
     }
   }
 
-  /** Syncs the folder where that is possible. Ejecting the card does it too. */
-  private void flushNames() {
+  /** Syncs a folder where that is possible. Ejecting the card does it too. */
+  static void flushNames(Path folder) {
     try {
       flush(folder, StandardOpenOption.READ);
     } catch (IOException e) {

@@ -49,7 +49,7 @@ public record CardOverlay(
    * HTTP is enough because apk checks signatures, and necessary because a Pi's clock may be too
    * wrong for certificates.
    */
-  private static final String MIRROR = "http://dl-cdn.alpinelinux.org/alpine/";
+  private static final String MIRROR = "http://" + AlpineMirror.OFFICIAL + "/";
 
   private static final HostPath SSH = HostPath.of("/etc/ssh");
   private static final HostPath HOST_KEY = SSH.child("ssh_host_ed25519_key");

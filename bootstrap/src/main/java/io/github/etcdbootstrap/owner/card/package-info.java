@@ -1,2 +1,2 @@
-/** Prepares a card with Alpine's image, so that its Pi needs no screen or keyboard. */
+/** Puts Alpine and a host's settings on a card, so that its Pi needs no screen or keyboard. */
 package io.github.etcdbootstrap.owner.card;

@@ -24,6 +24,7 @@ import io.github.etcdbootstrap.owner.card.CardNetwork;
 import io.github.etcdbootstrap.owner.card.CardOverlay;
 import io.github.etcdbootstrap.owner.card.HostCard;
 import io.github.etcdbootstrap.owner.card.LoginKeys;
+import io.github.etcdbootstrap.owner.card.MountedCard;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -37,7 +38,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "card",
     description = {
-      "Prepare a card with Alpine's Raspberry Pi image for one host.",
+      "Prepare a card for one host; a blank one gets Alpine first.",
       "The host then boots with this name, this address and your ssh key, and `up` may erase the"
           + " card once, to install Alpine on it."
     })
@@ -70,6 +71,8 @@ public final class CardCommand extends Subcommand implements Callable<Integer> {
   private String key;
 
   @Mixin private final MediumOption mediumOption = new MediumOption();
+  @Mixin private final AlpineOptions alpineOptions = new AlpineOptions(System.getenv());
+
   @Mixin private final CardNetworkOptions networkOptions = new CardNetworkOptions();
   @Spec private CommandSpec command;
 
@@ -121,9 +124,10 @@ public final class CardCommand extends Subcommand implements Callable<Integer> {
                 console.warning(
                     "%s belongs to %s: use another network, or `up --k3s` will ask for other ones"
                         .formatted(member.address(), range)));
-    BootMedium medium = mediumOption.medium(console);
-    List<String> replaced = medium.numbers();
+    MountedCard mounted = mediumOption.card(console);
+    List<String> replaced = mounted.numbers();
     cards.requireFreeAddress(member, replaced);
+    BootMedium medium = alpineOptions.withAlpine(mounted, seed, console);
     HostCard card =
         HostCard.of(member, network, logins, key == null ? earlierKeys : logins.lines());
     String before = write(card.overlay(medium.release()), medium, seed);
@@ -168,7 +172,7 @@ public final class CardCommand extends Subcommand implements Callable<Integer> {
                     .map(CardSettings.Card::keys)
                     .orElse(List.of())),
             console);
-    BootMedium medium = mediumOption.medium(console);
+    BootMedium medium = alpineOptions.withAlpine(mediumOption.card(console), seed, console);
     SshHostKey hostKey = SshHostKey.generate();
     String number = HostCard.newNumber();
     String before =
@@ -197,6 +201,7 @@ public final class CardCommand extends Subcommand implements Callable<Integer> {
     List<String> replaced = medium.numbers();
     Optional<String> before = medium.host().filter(name -> !name.equals(overlay.host().value()));
     medium.write(overlay);
+    AlpineOptions.rememberRelease(medium, seed);
     replaced.forEach(new PreparedCards(seed)::markUsed);
     replaced.forEach(new SpareCards(seed)::remove);
     return before.map("This card was for %s before.\n"::formatted).orElse("");

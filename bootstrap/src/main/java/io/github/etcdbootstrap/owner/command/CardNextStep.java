@@ -8,7 +8,6 @@ import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.seed.PreparedCards;
 import io.github.etcdbootstrap.core.text.ShellWord;
 import io.github.etcdbootstrap.owner.up.seed.MembershipHistory;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -51,7 +50,7 @@ record CardNextStep(
       return without.isPresent() || prepared.size() < ENOUGH
           ? "Next, prepare the card of the next Pi:\n  "
               + card(without.map(this::typed).orElseGet(() -> next(prepared)))
-          : "Next, a minute after the last Pi is switched on:\n  " + up(prepared);
+          : "Next, a minute after the last Pi is switched on:\n  " + upForNewCluster();
     }
     String another =
         without
@@ -66,9 +65,14 @@ record CardNextStep(
 
   private String upForKnown(boolean runs) {
     return runs
-        ? "Next, a minute later:\n  " + up(List.of())
+        ? "Next, a minute later:\n  " + up()
         : "Next, a minute after all Pis in %s are switched on:\n  %s"
-            .formatted(seed.nameOf(ClusterSpec.FILE), up(List.of()));
+            .formatted(seed.nameOf(ClusterSpec.FILE), upForNewCluster());
+  }
+
+  /** Returns a command without hosts, since `up` finds those with prepared cards by itself. */
+  private String upForNewCluster() {
+    return up() + " --k3s\nFor etcd without K3s, leave out --k3s.";
   }
 
   private String upForNew() {
@@ -79,7 +83,7 @@ record CardNextStep(
     or for a K3s agent, which only runs pods:
       %s\
     """
-        .formatted(up(List.of(member)), "etcd-bootstrap up" + seedOption + " --agent" + login);
+        .formatted(up() + login, up() + " --agent" + login);
   }
 
   private String card(String host) {
@@ -88,11 +92,8 @@ record CardNextStep(
         .collect(Collectors.joining(" ", "etcd-bootstrap card ", ""));
   }
 
-  private String up(List<Member> hosts) {
-    return hosts.stream()
-        .sorted(Comparator.comparing(host -> host.name().value()))
-        .map(host -> " root@" + host.address())
-        .collect(Collectors.joining("", "etcd-bootstrap up" + seedOption, ""));
+  private String up() {
+    return "etcd-bootstrap up" + seedOption;
   }
 
   /** Returns the next name and address if those of this member end in a number. */

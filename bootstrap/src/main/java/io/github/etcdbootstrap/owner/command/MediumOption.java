@@ -2,8 +2,13 @@ package io.github.etcdbootstrap.owner.command;
 
 import io.github.etcdbootstrap.core.command.Console;
 import io.github.etcdbootstrap.core.text.BadInput;
-import io.github.etcdbootstrap.owner.card.BootMedium;
+import io.github.etcdbootstrap.core.text.ShellWord;
+import io.github.etcdbootstrap.owner.card.BlankCard;
+import io.github.etcdbootstrap.owner.card.MountedCard;
+import io.github.etcdbootstrap.owner.card.MountedCards;
 import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Option;
 
@@ -16,43 +21,75 @@ final class MediumOption {
   private String to;
 
   /**
-   * Returns the card, and asks if there are several.
+   * Returns the card. Asks if there are several, or if it is blank, since a USB stick is empty too.
    *
    * @throws BadInput if there is none
    */
-  BootMedium medium(Console console) {
+  MountedCard card(Console console) {
+    MountedCards mounted = MountedCards.here(System.getenv());
     if (to != null) {
-      return BootMedium.at(to);
+      return mounted.at(to);
     }
-    List<BootMedium> all = BootMedium.mounted();
-    if (all.isEmpty()) {
+    MountedCards.Found found = mounted.search();
+    if (found.cards().isEmpty()) {
+      BadInput.throwIfAny(found.unusable());
       throw new BadInput(
-          "no card with Alpine's image for the Raspberry Pi is mounted here",
+          "no card is mounted here",
           System.getenv("WSL_DISTRO_NAME") == null
-              ? "write the image to the card and plug the card back in, or name its folder: --to"
-                  + " FOLDER"
-              : "write the image to the card, plug the card back in, and mount its drive, such as"
-                  + " D: sudo mkdir -p /mnt/d; sudo mount -t drvfs D: /mnt/d");
+              ? "plug the card in, and open it in your file manager; or name its folder: --to FOLDER"
+              : "plug the card in, and mount its drive, such as D: sudo mkdir -p /mnt/d; sudo mount"
+                  + " -t drvfs D: /mnt/d");
     }
-    return all.size() == 1 ? all.get(0) : chosen(all, console);
+    return console.isTerminal()
+        ? chosen(found.cards(), console::result, Console::answer)
+        : withoutQuestion(found.cards());
   }
 
-  private static BootMedium chosen(List<BootMedium> all, Console console) {
-    String places = all.stream().map(BootMedium::place).collect(Collectors.joining(" and "));
-    BadInput unsaid =
-        new BadInput("several cards have Alpine's image: " + places, "name one: --to FOLDER");
-    if (!console.isTerminal()) {
-      throw unsaid;
+  /** Returns whether nobody has said yet that this drive is for a Pi. */
+  private static boolean isEmpty(MountedCard card) {
+    return card instanceof BlankCard blank && !blank.isUnfinished();
+  }
+
+  static MountedCard withoutQuestion(List<MountedCard> all) {
+    List<MountedCard> begun = all.stream().filter(card -> !isEmpty(card)).toList();
+    if (begun.size() == 1) {
+      return begun.get(0);
     }
-    for (BootMedium medium : all) {
-      String host = medium.host().map("  for "::concat).orElse("");
-      console.result("%d  %s%s\n".formatted(all.indexOf(medium) + 1, medium.place(), host));
+    throw all.size() == 1 ? unconfirmed(all.get(0)) : several(all);
+  }
+
+  static MountedCard chosen(List<MountedCard> all, Consumer<String> out, Supplier<String> in) {
+    if (all.size() == 1) {
+      MountedCard card = all.get(0);
+      if (isEmpty(card)) {
+        out.accept("Write Alpine to the empty drive %s? Type yes:\n".formatted(card.describe()));
+        if (!in.get().matches("(?i)y|yes")) {
+          throw unconfirmed(card);
+        }
+      }
+      return card;
     }
-    console.result("Which card? Type its number:\n");
-    String answer = Console.answer();
+    for (MountedCard card : all) {
+      out.accept(
+          "%d  %s%s\n"
+              .formatted(all.indexOf(card) + 1, card.describe(), isEmpty(card) ? ", empty" : ""));
+    }
+    out.accept("Which card? Type its number:\n");
+    String answer = in.get();
     return all.stream()
-        .filter(medium -> answer.equals("" + (all.indexOf(medium) + 1)))
+        .filter(card -> answer.equals("" + (all.indexOf(card) + 1)))
         .findFirst()
-        .orElseThrow(() -> unsaid);
+        .orElseThrow(() -> several(all));
+  }
+
+  private static BadInput unconfirmed(MountedCard card) {
+    return new BadInput(
+        card.describe() + " is empty, but may be a USB stick; nothing was written",
+        "if it is the card, name it: --to " + ShellWord.of(card.place()));
+  }
+
+  private static BadInput several(List<MountedCard> all) {
+    String places = all.stream().map(MountedCard::describe).collect(Collectors.joining(" and "));
+    return new BadInput("several cards are mounted: " + places, "name one: --to FOLDER");
   }
 }

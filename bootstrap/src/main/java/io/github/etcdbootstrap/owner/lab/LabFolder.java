@@ -5,6 +5,7 @@ import io.github.etcdbootstrap.core.host.FileErrors;
 import io.github.etcdbootstrap.core.host.Folders;
 import io.github.etcdbootstrap.core.host.Processes;
 import io.github.etcdbootstrap.core.host.RunLock;
+import io.github.etcdbootstrap.core.host.UserCache;
 import io.github.etcdbootstrap.core.model.Architecture;
 import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.model.Content;
@@ -74,6 +75,11 @@ public record LabFolder(Path folder, RunLock lock) implements AutoCloseable {
    * @throws io.github.etcdbootstrap.core.port.HostFailure if a lab already runs in it
    */
   public static LabFolder open(Optional<String> given, Map<String, String> environment) {
+    if (!System.getProperty("os.name").equals("Linux")) {
+      throw new BadInput(
+          "a lab needs Linux, and this is " + System.getProperty("os.name"),
+          "run it in a virtual machine with Linux");
+    }
     Path named =
         given
             .map(dir -> Path.of(OwnersFolder.at(dir).place()))
@@ -96,19 +102,13 @@ public record LabFolder(Path folder, RunLock lock) implements AutoCloseable {
   }
 
   private static Path ofUser(Map<String, String> environment) {
-    Optional<Path> cache = absolute(environment.get("XDG_CACHE_HOME"));
-    return cache
-        .or(() -> absolute(environment.get("HOME")).map(home -> home.resolve(".cache")))
-        .map(folder -> folder.resolve("etcd-bootstrap").resolve("lab"))
+    return UserCache.of(environment)
+        .map(folder -> folder.resolve("lab"))
         .orElseThrow(
             () ->
                 new BadInput(
                     "this user has no home folder: the variable HOME is not set",
                     "name a folder with --dir"));
-  }
-
-  private static Optional<Path> absolute(String folder) {
-    return Optional.ofNullable(folder).filter(f -> f.startsWith("/")).map(Path::of);
   }
 
   /**

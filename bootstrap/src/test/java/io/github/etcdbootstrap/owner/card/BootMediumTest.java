@@ -11,6 +11,7 @@ import io.github.etcdbootstrap.owner.bake.TestMedium;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,7 +32,15 @@ class BootMediumTest {
   }
 
   private BootMedium medium() {
-    return BootMedium.at(folder.toString());
+    return at(folder.toString());
+  }
+
+  private BootMedium at(String place) {
+    return (BootMedium) new TestDrives(top).cards().at(place);
+  }
+
+  private static List<MountedCard> mounted(Path root) {
+    return new TestDrives(root).cards().search().cards();
   }
 
   private static CardOverlay overlay(String host) {
@@ -61,11 +70,11 @@ class BootMediumTest {
     // The partition from which an installed Alpine starts.
     Files.createDirectories(top.resolve("media/me/boot"));
     Files.createFile(top.resolve("media/me/boot/cmdline.txt"));
-    assertThat(BootMedium.mounted(top))
+    assertThat(mounted(top))
         .extracting(medium -> top.relativize(Path.of(medium.place())).toString())
         .containsExactlyInAnyOrder(
             "media/me/PIBOOT", "Volumes/A", "run/media/me/B", "mnt/d", "media/usb");
-    assertThat(BootMedium.mounted(top.resolve("empty"))).isEmpty();
+    assertThat(mounted(top.resolve("empty"))).isEmpty();
   }
 
   /** The label of the card was written in another encoding. */
@@ -76,7 +85,7 @@ class BootMediumTest {
         .directory(top.resolve("media").toFile())
         .start()
         .waitFor();
-    assertThat(BootMedium.mounted(top)).hasSize(1);
+    assertThat(mounted(top)).hasSize(1);
   }
 
   @ParameterizedTest
@@ -96,18 +105,17 @@ class BootMediumTest {
   @Test
   void refusesOtherFolders() throws IOException {
     String photos = Files.createDirectories(top.resolve("photos")).toString();
-    assertThatThrownBy(() -> BootMedium.at(photos))
+    assertThatThrownBy(() -> at(photos))
         .isInstanceOf(BadInput.class)
         .hasMessageStartingWith(photos + " does not have Alpine's image");
-    assertThatThrownBy(() -> BootMedium.at(photos + "/none"))
-        .hasMessageContaining("is not a folder");
+    assertThatThrownBy(() -> at(photos + "/none")).hasMessageContaining("is not a folder");
     Files.delete(folder.resolve("apks/aarch64"));
     Files.createDirectories(folder.resolve("apks/armv7"));
     assertThatThrownBy(() -> medium().write(overlay("x-k3s-m-1"))).hasMessageContaining("32-bit");
     Files.writeString(folder.resolve(".alpine-release"), "\u0000");
     assertThatThrownBy(this::medium)
         .isInstanceOf(BadInput.class)
-        .hasMessageContaining("to the card again");
+        .hasMessageContaining("does not say which Alpine this is");
   }
 
   /**
@@ -170,10 +178,10 @@ class BootMediumTest {
       Files.createDirectories(file.getParent());
       Files.write(file, APPLE_DOUBLE);
     }
-    assertThat(BootMedium.mounted(top))
-        .extracting(BootMedium::place)
+    assertThat(mounted(top))
+        .extracting(MountedCard::place)
         .containsExactlyInAnyOrder(folder.toString(), volume.toString());
-    BootMedium.at(volume.toString()).write(overlay("x-k3s-m-1"));
+    at(volume.toString()).write(overlay("x-k3s-m-1"));
     assertThat(BootedMedium.from(volume).overlays()).containsExactly(FILE);
     assertThat(kept).allMatch(Files::exists);
   }

@@ -21,7 +21,7 @@ class CardOverlayTest {
 
   @BeforeEach
   void bootFromIt() throws IOException {
-    BootMedium medium = BootMedium.at(TestMedium.make(folder).toString());
+    BootMedium medium = BootMedium.of(TestMedium.make(folder));
     medium.write(TestMedium.overlay("x-k3s-m-1"));
     card = BootedMedium.from(folder);
   }
@@ -62,7 +62,7 @@ class CardOverlayTest {
   @Test
   void addsTheShortNameOfAHost() throws IOException {
     String name = "pi.edge.example.org";
-    BootMedium.at(folder.toString()).write(TestMedium.overlay(name));
+    BootMedium.of(folder).write(TestMedium.overlay(name));
     assertThat(BootedMedium.from(folder).texts().get("etc/hosts"))
         .contains("\t" + name + " pi localhost");
   }

@@ -18,6 +18,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class CardCommandTest {
+  private static final String WITH_K3S = " --k3s\nFor etcd without K3s, leave out --k3s.\n";
+
   @TempDir private Path top;
   private Path seed;
   private Path key;
@@ -65,7 +67,8 @@ class CardCommandTest {
     assertThat(card(TestMedium.make(top.resolve("3")), "x-k3s-m-3=192.168.7.13/16").out())
         .endsWith(" x-k3s-m-4=192.168.7.14/16\n");
     assertThat(card(TestMedium.make(top.resolve("2")), "x-k3s-m-2", "=", "192.168.7.12").out())
-        .endsWith("up --seed " + seed + " root@192.168.7.11 root@192.168.7.12 root@192.168.7.13\n");
+        .endsWith("up --seed " + seed + WITH_K3S);
+    assertThat(seed.resolve("alpine-release")).hasContent("3.22\n");
     assertThat(Files.readAllLines(seed.resolve("known_hosts")))
         .hasSize(3)
         .allMatch(line -> line.matches("192\\.168\\.7\\.1(\\d),x-k3s-m-\\1 ssh-ed25519 \\S+"));
@@ -151,7 +154,7 @@ class CardCommandTest {
         .startsWith("pi-2: 10.0.0.6/24")
         .endsWith(
             "\nNext, a minute after all Pis in %s/cluster.yml are switched on:\n  etcd-bootstrap %s"
-                .formatted(seed, up));
+                .formatted(seed, up.strip() + WITH_K3S));
     Files.createDirectories(seed.resolve("members"));
     Files.createFile(seed.resolve("members/pi-1-00000000000000aa.started"));
     assertThat(card(top.resolve("1"), "pi-2").out())

@@ -1,0 +1,133 @@
+package io.github.etcdbootstrap.owner.card;
+
+import io.github.etcdbootstrap.core.host.Commands;
+import io.github.etcdbootstrap.core.host.Folders;
+import io.github.etcdbootstrap.core.port.HostFailure;
+import java.io.IOException;
+import java.nio.file.FileStore;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Finds out what is mounted in a folder, without root, on Linux, macOS and WSL.
+ *
+ * @param devices the folder /dev
+ */
+record Drives(Commands commands, Path devices) {
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+  /** A partition's name, with the name of its disk first: sdb1, mmcblk0p1, or disk4s1 on macOS. */
+  private static final Pattern PARTITION = Pattern.compile("((?:[shv]d|ubd)[a-z]+|.*\\d[ps])\\d+");
+
+  /** The source of a mount of the type `lifs` on macOS, such as msdos://disk4s1/NAME. */
+  private static final Pattern LIFS = Pattern.compile("(\\w+)://(\\w+)/.*");
+
+  private static final Pattern LSBLK = Pattern.compile("FSTYPE=\"(.+?)\" LABEL=\"(.*)\"");
+
+  /** The types that WSL shows for all drives of Windows. */
+  private static final Set<String> WINDOWS = Set.of("9p", "drvfs", "virtiofs");
+
+  private static final String ASK_WINDOWS =
+      "$d = [IO.DriveInfo]'%1$s'; $n = (Get-Partition -DriveLetter %1$s | Get-Disk)"
+          + ".NumberOfPartitions; $d.DriveFormat + '/' + $n + '/' + $d.VolumeLabel";
+
+  private static final Pattern WINDOWS_ANSWER = Pattern.compile("(\\w+)/(\\d{1,4})/(.*)");
+
+  /** A line of the mount table, with the size of its file system. */
+  record Mount(Path folder, String source, String type, long size, boolean isReadOnly) {
+    Drive drive(String format, String label, int partitions) {
+      String known =
+          switch (format.toLowerCase(Locale.ROOT)) {
+            case "vfat", "msdos", "fat", "fat32", "fuse.fusefat" -> Drive.FAT;
+            case "exfat" -> Drive.EXFAT;
+            default -> format;
+          };
+      return new Drive(folder, known, label, partitions, size, isReadOnly);
+    }
+
+    String name() {
+      return String.valueOf(folder.getFileName());
+    }
+  }
+
+  /** Returns the drive whose top folder this is; empty for any other folder. */
+  Optional<Drive> at(Path folder) {
+    try {
+      Path real = folder.toRealPath();
+      if (real.getParent() == null || device(real).equals(device(real.getParent()))) {
+        return Optional.empty();
+      }
+      FileStore store = Files.getFileStore(real);
+      return Optional.of(
+          of(
+              new Mount(
+                  real, store.name(), store.type(), store.getTotalSpace(), store.isReadOnly())));
+    } catch (IOException e) {
+      // The drive was pulled out, or belongs to another user.
+      return Optional.empty();
+    }
+  }
+
+  private static Object device(Path path) throws IOException {
+    return Files.getAttribute(path, "unix:dev");
+  }
+
+  Drive of(Mount mount) throws IOException {
+    if (WINDOWS.contains(mount.type())) {
+      return ofWindows(mount);
+    }
+    Matcher lifs = LIFS.matcher(mount.source());
+    boolean isLifs = mount.type().equals("lifs") && lifs.matches();
+    int partitions = partitions(isLifs ? lifs.group(2) : mount.source().replaceFirst(".*/", ""));
+    // lsblk also knows the format behind the type `fuseblk`.
+    Matcher listed =
+        LSBLK.matcher(
+            mount.source().startsWith("/dev/")
+                ? ask("lsblk", "-dnPo", "FSTYPE,LABEL", mount.source())
+                : "");
+    if (listed.matches()) {
+      return mount.drive(listed.group(1), listed.group(2), partitions);
+    }
+    // The folder is named after the label. macOS adds a number if that name is taken.
+    String label = mount.name().replaceFirst(" \\d$", "");
+    return mount.drive(isLifs ? lifs.group(1) : mount.type(), label, partitions);
+  }
+
+  private int partitions(String device) throws IOException {
+    Matcher partition = PARTITION.matcher(device);
+    if (!partition.matches()) {
+      return 1;
+    }
+    String sibling = Pattern.quote(partition.group(1)) + "\\d+";
+    return (int) Folders.names(devices).stream().filter(name -> name.matches(sibling)).count();
+  }
+
+  /** Asks Windows. The drive's letter is in the source of the mount, or is the folder's name. */
+  private Drive ofWindows(Mount mount) {
+    String letter =
+        mount.source().matches("[A-Za-z]:\\\\?") ? mount.source().substring(0, 1) : mount.name();
+    Matcher answer =
+        WINDOWS_ANSWER.matcher(
+            letter.matches("[A-Za-z]")
+                ? ask("powershell.exe", "-NoProfile", "-Command", ASK_WINDOWS.formatted(letter))
+                : "");
+    return answer.matches()
+        ? mount.drive(answer.group(1), answer.group(3), Integer.parseInt(answer.group(2)))
+        : mount.drive(Drive.UNKNOWN, "", 1);
+  }
+
+  /** Returns the output of a program; empty if this machine cannot run it. */
+  private String ask(String program, String... arguments) {
+    try {
+      return commands.run(TIMEOUT, program, arguments).out().strip();
+    } catch (HostFailure e) {
+      return "";
+    }
+  }
+}

@@ -1,0 +1,143 @@
+package io.github.etcdbootstrap.owner.card;
+
+import io.github.etcdbootstrap.core.host.Commands;
+import io.github.etcdbootstrap.core.port.HostFailure;
+import io.github.etcdbootstrap.core.seed.OwnersFile;
+import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.SafeText;
+import io.github.etcdbootstrap.core.text.ShellWord;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Finds the cards that are mounted on this machine: by hand, by a desktop, or in WSL. */
+public final class MountedCards {
+  private final Path root;
+  private final Function<Path, Optional<Drive>> drives;
+
+  /**
+   * @param drives returns the drive whose top folder is given
+   */
+  MountedCards(Path root, Function<Path, Optional<Drive>> drives) {
+    this.root = root;
+    this.drives = drives;
+  }
+
+  public static MountedCards here(Map<String, String> environment) {
+    Drives drives = new Drives(Commands.ofUser(environment), Path.of("/dev"));
+    return new MountedCards(Path.of("/"), drives::at);
+  }
+
+  /**
+   * The result of a search.
+   *
+   * @param unusable why the drives that may be cards too cannot be used
+   */
+  public record Found(List<MountedCard> cards, List<Problem> unusable) {}
+
+  /** Looks in the folders in which people and desktops mount cards. */
+  public Found search() {
+    Found found = new Found(new ArrayList<>(), new ArrayList<>());
+    for (Path folder : places()) {
+      if (hasAlpine(folder)) {
+        found.cards().add(BootMedium.of(folder));
+      } else {
+        drives.apply(folder).filter(Drive::mayBeCard).ifPresent(drive -> add(drive, found));
+      }
+    }
+    return found;
+  }
+
+  private void add(Drive drive, Found found) {
+    BlankCard card = new BlankCard(drive, drives);
+    try {
+      card.problem().ifPresentOrElse(found.unusable()::add, () -> found.cards().add(card));
+    } catch (HostFailure e) {
+      // A drive that cannot be read must not hide the other ones.
+      found.unusable().add(e.problem());
+    }
+  }
+
+  private List<Path> places() {
+    Path media = root.resolve("media");
+    Path mnt = root.resolve("mnt");
+    Stream<Path> below =
+        Stream.of(
+                Stream.of(media, root.resolve("Volumes"), mnt),
+                entries(media).stream(),
+                entries(root.resolve("run/media")).stream())
+            .flatMap(places -> places)
+            .flatMap(place -> entries(place).stream());
+    return Stream.concat(below, Stream.of(mnt)).toList();
+  }
+
+  private static List<Path> entries(Path folder) {
+    try (Stream<Path> entries = Files.list(folder)) {
+      return entries.sorted().toList();
+    } catch (IOException | UncheckedIOException e) {
+      return List.of();
+    }
+  }
+
+  private static boolean hasAlpine(Path folder) {
+    return BootMedium.isOne(folder) && !BlankCard.isUnfinished(folder);
+  }
+
+  /**
+   * Returns the card that is mounted in this folder.
+   *
+   * @throws BadInput if it neither has Alpine nor is blank
+   */
+  public MountedCard at(String place) {
+    Path folder = folder(place);
+    if (hasAlpine(folder)) {
+      return BootMedium.of(folder);
+    }
+    BlankCard card =
+        new BlankCard(drives.apply(folder).orElseThrow(() -> notTop(place, folder)), drives);
+    BadInput.throwIfAny(card.problem().stream().toList());
+    return card;
+  }
+
+  private static Path folder(String place) {
+    try {
+      Path folder = Path.of(place).toAbsolutePath().normalize();
+      if (!Files.exists(folder)) {
+        BadInput.throwIfAny(OwnersFile.explainMissing("", place).stream().toList());
+      }
+      if (!Files.isDirectory(folder)) {
+        throw new BadInput(
+            SafeText.uri(place) + " is not a folder",
+            "plug the card in, and name the folder where it is mounted");
+      }
+      return folder;
+    } catch (InvalidPathException e) {
+      throw new BadInput(SafeText.text(place) + " is not a path", "name a folder");
+    }
+  }
+
+  private BadInput notTop(String place, Path folder) {
+    Optional<Drive> above =
+        Stream.iterate(folder.getParent(), Objects::nonNull, Path::getParent)
+            .flatMap(parent -> drives.apply(parent).stream())
+            .findFirst()
+            .filter(Drive::mayBeCard);
+    return new BadInput(
+        SafeText.uri(place) + " does not have Alpine's image, and no card is mounted there",
+        above
+            .map(
+                drive ->
+                    "name the top folder of the card: --to " + ShellWord.of("" + drive.folder()))
+            .orElse("plug the card in once more, and name the folder where it is mounted"));
+  }
+}
