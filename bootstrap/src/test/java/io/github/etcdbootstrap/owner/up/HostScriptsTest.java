@@ -22,9 +22,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Runs the scripts that read K3s' data folder, in a folder that stands for a host. */
+/** Runs the scripts that look at K3s, in a folder that stands for a host. */
 class HostScriptsTest {
   private static final String CONFIG = "etc/rancher/k3s/config.yaml";
   private static final String SERVER = "etc/init.d/k3s";
@@ -116,6 +117,25 @@ class HostScriptsTest {
     write("var/lib/etcd/member/wal/0.wal", "");
     assertThat(run(HostScript.REMOVE, "all").err()).contains("the cluster cannot be asked");
     assertThat(root.resolve("var/lib/etcd/member/wal/0.wal")).exists();
+  }
+
+  /** etcd started at tick 500. A process that has just ended has no start. */
+  @ParameterizedTest
+  @CsvSource({"499, true", "501, false", ", false"})
+  void findsK3sOlderThanEtcdOnlyIfItStillRuns(String start, boolean isOlder) throws IOException {
+    String stat = "1 (name) " + "0 ".repeat(19) + "%s 0\n";
+    write("run/etcd-bootstrap/first/running.yml", "# process 7\n");
+    write("proc/7/comm", "etcd\n");
+    write("proc/7/stat", stat.formatted(500));
+    write("proc/8/comm", "k3s-server\n");
+    if (start != null) {
+      write("proc/8/stat", stat.formatted(start));
+    }
+
+    String report = run(HostScript.LIST_TRUSTED_CAS).out();
+
+    assertThat(report).contains("k3s runs");
+    assertThat(report.contains("k3s-older yes")).isEqualTo(isOlder);
   }
 
   private void write(String name, String text) throws IOException {
