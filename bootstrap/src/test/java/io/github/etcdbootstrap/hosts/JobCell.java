@@ -212,6 +212,8 @@ final class JobCell {
     boolean isJobLeft = day == BadDay.LAPTOP_DIES || SAME_COMMAND.matcher(runs.get(0).out()).find();
     if (printed.isPresent()) {
       return type(printed.get(), job.answer.or(() -> Optional.of("yes")), false);
+    } else if (last.out().contains("run `up` on a terminal")) {
+      return type(List.of(), Optional.of("yes"), false);
     } else if (isJobLeft && last.command().size() == 1) {
       return typeJob(false);
     }
