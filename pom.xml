@@ -23,6 +23,8 @@
   <!-- The versions of all libraries and plugins are set here and nowhere else. -->
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
+    <lint>all</lint>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- Changes with each release. A host whose clock is earlier than this is told to set its clock. -->
     <project.build.outputTimestamp>2026-11-23T00:00:00Z</project.build.outputTimestamp>
@@ -162,8 +164,7 @@
           <configuration>
             <showWarnings>true</showWarnings>
             <compilerArgs>
-              <arg>-Xlint:all</arg>
-              <arg>-Werror</arg>
+              <arg>-Xlint:${lint}</arg>
               <!-- Compiles string concatenation to plain code, since the JVM would generate classes for it at every start. -->
               <arg>-XDstringConcat=inline</arg>
             </compilerArgs>
@@ -220,4 +221,28 @@
       </plugins>
     </pluginManagement>
   </build>
+
+  <profiles>
+    <!-- The build for use, as install.sh and demo run it: the same JAR, without checks and tests. -->
+    <profile>
+      <id>use</id>
+      <properties>
+        <spotless.check.skip>true</spotless.check.skip>
+        <maven.compiler.failOnWarning>false</maven.compiler.failOnWarning>
+        <lint>none</lint>
+        <maven.test.skip>true</maven.test.skip>
+      </properties>
+    </profile>
+    <!-- Format and lint are checked with JDK 17. Newer ones add warnings, and need another formatter. -->
+    <profile>
+      <id>newer-jdk</id>
+      <activation>
+        <jdk>[18,)</jdk>
+      </activation>
+      <properties>
+        <spotless.check.skip>true</spotless.check.skip>
+        <maven.compiler.failOnWarning>false</maven.compiler.failOnWarning>
+      </properties>
+    </profile>
+  </profiles>
 </project>

@@ -25,6 +25,13 @@
     <dependency>
       <groupId>io.etcd</groupId>
       <artifactId>jetcd-core</artifactId>
+      <exclusions>
+        <!-- Vert.x, which the program does not use, asks for this only if a newer JDK builds it. -->
+        <exclusion>
+          <groupId>tools.jackson.core</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>org.bouncycastle</groupId>
@@ -154,8 +161,7 @@
               </includes>
               <compilerArgs combine.self="override">
                 <!-- Newer JDKs warn that release 8 is obsolete. -->
-                <arg>-Xlint:all,-options</arg>
-                <arg>-Werror</arg>
+                <arg>-Xlint:${lint},-options</arg>
               </compilerArgs>
             </configuration>
           </execution>

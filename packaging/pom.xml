@@ -16,6 +16,7 @@
     <built>${project.basedir}/../bootstrap/target</built>
     <!-- This module has no tests, and -Dtest=NAME is meant for bootstrap. -->
     <maven.test.skip>true</maven.test.skip>
+    <completion>${project.build.directory}/completion</completion>
     <release>${project.build.directory}/release</release>
   </properties>
 
@@ -52,14 +53,11 @@
                 <!-- True in a clean clone, where bootstrap has to be built first. -->
                 <condition property="unbuilt">
                   <not>
-                    <and>
-                      <available file="${built}/etcd-bootstrap.jar"/>
-                      <available file="${built}/test-classes"/>
-                    </and>
+                    <available file="${built}/etcd-bootstrap.jar"/>
                   </not>
                 </condition>
                 <exec if:set="unbuilt" executable="mvn" dir="${project.basedir}/.." failonerror="true">
-                  <arg line="--batch-mode --no-transfer-progress --quiet -pl bootstrap package -DskipTests"/>
+                  <arg line="--batch-mode --no-transfer-progress --quiet -pl bootstrap package -Puse"/>
                 </exec>
                 <delete dir="${release}"/>
                 <delete dir="${project.build.directory}/sums"/>
@@ -68,11 +66,22 @@
                   <fileset dir="${project.basedir}" includes="etcd-bootstrap,install.sh"/>
                   <fileset dir="${project.basedir}/.." includes="LICENSE"/>
                 </copy>
+                <!-- The generator is among the tests, which a build for use does not compile. -->
+                <delete dir="${completion}"/>
+                <mkdir dir="${completion}"/>
+                <javac srcdir="${built}/../src/test/java" includes="**/cli/CompletionScript.java,**/cli/FishCompletion.java" sourcepath=""
+                    destdir="${completion}" encoding="UTF-8" includeantruntime="false">
+                  <compilerarg value="-proc:none"/>
+                  <classpath>
+                    <path refid="maven.plugin.classpath"/>
+                    <pathelement location="${built}/etcd-bootstrap.jar"/>
+                  </classpath>
+                </javac>
                 <java classname="io.github.etcdbootstrap.cli.CompletionScript" fork="true" failonerror="true">
                   <arg file="${release}"/>
                   <classpath>
                     <path refid="maven.plugin.classpath"/>
-                    <pathelement location="${built}/test-classes"/>
+                    <pathelement location="${completion}"/>
                     <pathelement location="${built}/etcd-bootstrap.jar"/>
                   </classpath>
                 </java>

@@ -17,7 +17,8 @@ build_without_mirror() { # ARGUMENT-OF-ENV...
     mkdir -p "$work/clone/bootstrap/target"
     cp -a "$here/../pom.xml" "$here/../LICENSE" "$here/../packaging" "$work/clone/"
     rm -rf "$work/clone/packaging/target"/{release,parts}
-    cp -a "$here"/../bootstrap/target/{etcd-bootstrap.jar,test-classes} "$work/clone/bootstrap/target/"
+    cp -a "$here/../bootstrap/target/etcd-bootstrap.jar" "$work/clone/bootstrap/target/"
+    cp -a "$here/../bootstrap/src" "$work/clone/bootstrap/"
     sed -i '/^fetch() {/a\    echo "no mirror answers"; return 1' "$work/clone/packaging/image-parts"
     (cd "$work/clone/packaging" && env "$@" XDG_CACHE_HOME="$work/empty" \
         mvn --offline --batch-mode package >"$work/out" 2>&1)
