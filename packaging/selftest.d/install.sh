@@ -7,7 +7,8 @@ places=(usr/local/lib/etcd-bootstrap/etcd-bootstrap.jar usr/local/bin/etcd-boots
     usr/local/share/bash-completion/completions/etcd-bootstrap)
 
 make_root() {
-    mkdir -p "$root"/{bin,dev,tmp,usr/local/{bin,lib,share},usr/bin}
+    mkdir -p "$root"/{bin,dev,etc,tmp,usr/local/{bin,lib,share},usr/bin}
+    : >"$root/etc/alpine-release"
     : >"$root/dev/null"
     mount --bind /dev/null "$root/dev/null"
     cp "$busybox" "$root/bin/"
@@ -19,18 +20,18 @@ make_root() {
 release() { # FOLDER VERSION WORD
     mkdir "$1"
     yes "$3 jar" | head -c 300000 >"$1/etcd-bootstrap-$2.jar" || true
-    echo "$3 launcher" >"$1/etcd-bootstrap"
+    { cat "$here/etcd-bootstrap"; echo "# $3 launcher"; } >"$1/etcd-bootstrap"
     echo "$3 completion" >"$1/etcd-bootstrap.bash"
     cp "$here/install.sh" "$1/"
     (cd "$1" && sha256sum -- * >SHA256SUMS)
 }
 
-inside() { chroot "$root" /bin/busybox env -i PATH=/usr/bin:/bin "$@"; }
+inside() { chroot "$root" /bin/busybox env -i PATH=/usr/local/bin:/usr/bin:/bin "$@"; }
 install() { inside /new/install.sh "$@"; }
 
 # Lists what is installed: type, mode, path, checksum.
 tree() {
-    (cd "$root/usr" && find . ! -type d -printf '%y %m %p %l ' -exec sha256sum {} \; -o -type d -printf '%y %m %p\n' | sort)
+    (cd "$root/usr" && find . ! -type d -printf '%y %m %p %l ' -type f -exec sha256sum {} \; -o -type d -printf '%y %m %p\n' | sort)
 }
 
 fresh() { rm -rf "$root"/usr/local/{bin,lib,share}/*; }
@@ -168,11 +169,50 @@ folder_in_the_way() { fresh; mkdir -p "$root/${places[1]}"; refuses 1 'is a fold
 
 second_at_once() {
     with_old
-    exec 8<"$root/usr/local/lib/etcd-bootstrap"
-    flock -n 8
+    local lock=$root/usr/local/lib/etcd-bootstrap/.lock holder
+    sleep 600 &
+    holder=$!
+    ln -s $holder "$lock"
     refuses 1 'another install.sh' install
-    exec 8<&-
+    kill $holder
+    wait $holder || true
     install
+    [[ ! -L $lock ]]
+}
+
+as_user() { chroot --userspec=1000:1000 "$root" /bin/busybox env -i HOME='/home/a user' PATH=/usr/local/bin:/bin "$@"; }
+
+into_the_home() {
+    fresh
+    command install -d -o 1000 "$root/home/a user"
+    says 'export PATH="/home/a user/.local/bin:$PATH"' as_user /new/install.sh
+    cmp "$root/home/a user/.local/lib/etcd-bootstrap/etcd-bootstrap.jar" "$root"/new/*.jar
+    refuses 1 'Permission denied' as_user /new/install.sh --prefix /usr/local
+    install
+    says '/usr/local/bin/etcd-bootstrap comes first on your PATH' as_user /new/install.sh
+    says 'there is still /usr/local/bin/etcd-bootstrap' as_user /new/install.sh --uninstall
+    [[ -z $(find "$root/home" ! -type d) ]]
+    in_place new
+}
+
+into_a_prefix() {
+    local prefix='/opt/my * $tools'
+    inside /old/install.sh --prefix "$prefix/"
+    says 'export PATH="/opt/my * \$tools/bin:$PATH"' install --prefix="${prefix#/}"
+    cmp "$root$prefix/bin/etcd-bootstrap" "$root/new/etcd-bootstrap"
+    [[ $(find "$root/opt" ! -type d | wc -l) == 3 ]]
+}
+
+uninstalls() {
+    with_old
+    : >"$root/usr/local/bin/other"
+    mkdir "$root/etc/init.d"
+    : >"$root/etc/init.d/etcd-bootstrap"
+    refuses 1 'at every boot' install --uninstall
+    rm -r "$root/etc/init.d"
+    says 'is removed from /usr/local' inside sh -c 'sh -s -- --uninstall </new/install.sh'
+    [[ $(find "$root/usr/local" ! -type d -o -name etcd-bootstrap) == "$root/usr/local/bin/other" ]]
+    says 'nothing to change' install --uninstall
 }
 
 make_root
@@ -186,7 +226,12 @@ check 'an old release is replaced'                 replaces_old
 check 'a damaged file is repaired'                 repairs
 check 'without Java, the package is named'         without_java
 check 'with Java, nothing is said about it'        with_java
+check 'without root, into the home folder'         into_the_home
+check 'into a prefix'                              into_a_prefix
+check 'uninstalls'                                 uninstalls
 with_old >/dev/null
+check 'no folder after --prefix'                   refuses 2 'names no folder' install --prefix --uninstall
+check 'a release after --uninstall'                refuses 2 'takes no release' install --uninstall /opt
 check 'SHA256SUMS has another sum'                 refuses 1 'has the sum' install --sha256 "$zeros"
 check 'an invalid sum'                             refuses 2 'is not a SHA-256' install --sha256 abc
 check 'no sum after --sha256'                      refuses 2 'is not a SHA-256' install --sha256

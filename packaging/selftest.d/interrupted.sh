@@ -1,7 +1,7 @@
 # shellcheck shell=bash disable=SC2154 # here, work: set by selftest; root, places: by install.sh
 # Interrupts install.sh at each of its commands. Has to run after the part `install`.
 
-shimmed=(cat chmod cp flock ln mkdir mv rm rmdir sha256sum stat sync tail wget)
+shimmed=(cat chmod cp find ln mkdir mv readlink rm rmdir sha256sum sync tail wget)
 
 make_shims() {
     local name
@@ -56,18 +56,11 @@ each_command() {
             setsid -w chroot "$root" /bin/busybox env -i PATH=/shims:/usr/bin:/bin \
                 /new/install.sh >"$work/out" 2>&1 || status=$?
             [[ -s $root/who ]] || break
-            await_end
             "$2" || { echo "$start, command $at, $(cat "$root/who") $1: status $status"; cat "$work/out"; return 1; }
         done
         echo "$start: $((at - 1)) commands"
         ((at > 20)) || return 1
     done
-}
-
-# The process that kills install.sh is its child, and holds the lock for a moment longer.
-await_end() {
-    local lock=$root/usr/local/lib/etcd-bootstrap
-    [[ ! -d $lock ]] || flock -w 60 "$lock" true
 }
 
 # Checks that each file is a complete one of either release, and that the next run completes the installation.
