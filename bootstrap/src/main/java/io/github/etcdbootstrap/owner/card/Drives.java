@@ -28,7 +28,10 @@ record Drives(Commands commands, Path devices) {
   /** The source of a mount of the type `lifs` on macOS, such as msdos://disk4s1/NAME. */
   private static final Pattern LIFS = Pattern.compile("(\\w+)://(\\w+)/.*");
 
-  private static final Pattern LSBLK = Pattern.compile("FSTYPE=\"(.+?)\" LABEL=\"(.*)\"");
+  /** The format and the label, as lsblk and blkid print them. */
+  private static final Pattern FORMAT = Pattern.compile("\\b(?:FS)?TYPE=\"(\\w+)\"");
+
+  private static final Pattern LABEL = Pattern.compile("\\bLABEL=\"([^\"]*)\"");
 
   /** The types that WSL shows for all drives of Windows. */
   private static final Set<String> WINDOWS = Set.of("9p", "drvfs", "virtiofs");
@@ -85,18 +88,24 @@ record Drives(Commands commands, Path devices) {
     Matcher lifs = LIFS.matcher(mount.source());
     boolean isLifs = mount.type().equals("lifs") && lifs.matches();
     int partitions = partitions(isLifs ? lifs.group(2) : mount.source().replaceFirst(".*/", ""));
-    // lsblk also knows the format behind the type `fuseblk`.
-    Matcher listed =
-        LSBLK.matcher(
-            mount.source().startsWith("/dev/")
-                ? ask("lsblk", "-dnPo", "FSTYPE,LABEL", mount.source())
-                : "");
-    if (listed.matches()) {
-      return mount.drive(listed.group(1), listed.group(2), partitions);
+    String listed = mount.source().startsWith("/dev/") ? list(mount.source()) : "";
+    Matcher format = FORMAT.matcher(listed);
+    if (format.find()) {
+      Matcher label = LABEL.matcher(listed);
+      return mount.drive(format.group(1), label.find() ? label.group(1) : "", partitions);
     }
     // The folder is named after the label. macOS adds a number if that name is taken.
     String label = mount.name().replaceFirst(" \\d$", "");
     return mount.drive(isLifs ? lifs.group(1) : mount.type(), label, partitions);
+  }
+
+  /**
+   * Asks Linux about a device, which also gives the format behind the type `fuseblk`. lsblk needs
+   * udev for that, and blkid needs root: its cache may describe the card before this one.
+   */
+  private String list(String device) {
+    String listed = ask("lsblk", "-dnPo", "FSTYPE,LABEL", device);
+    return FORMAT.matcher(listed).find() ? listed : ask("blkid", "-c", "/dev/null", device);
   }
 
   private int partitions(String device) throws IOException {

@@ -27,6 +27,7 @@ class DrivesTest {
           /mnt/sd          | /dev/sdb1       | vfat    | lsblk | FSTYPE="vfat" LABEL="boot" | FAT   | boot    | 1
           /mnt/boot        | /dev/mmcblk0p1  | vfat    | lsblk | FSTYPE="vfat" LABEL=""     | FAT   | ''      | 2
           /media/me/boot   | /dev/loop1      | vfat    | lsblk | FSTYPE="" LABEL=""         | FAT   | boot    | 1
+          /mnt/sd          | /dev/sdb1       | vfat    | blkid | SEC_TYPE="msdos" LABEL_FATBOOT="A" LABEL="B" TYPE="vfat" PARTLABEL="C" | FAT | B | 1
           /media/me/A      | /dev/sdb1       | fuseblk | lsblk | FSTYPE="exfat" LABEL="A"   | exFAT | A       | 1
           /Volumes/BOOT 1  | /dev/disk4s1    | msdos   | none  | ''                         | FAT   | BOOT    | 1
           /Volumes/NO NAME | msdos://disk5s2/NO%20NAME | lifs | none | ''                   | FAT   | NO NAME | 2
