@@ -44,6 +44,7 @@ disconnect_kernel() {
 		link del tap0
 		link set eth0 address $mac
 		addr add $address brd + dev eth0
+		route add default via 192.168.7.1
 	END
 }
 

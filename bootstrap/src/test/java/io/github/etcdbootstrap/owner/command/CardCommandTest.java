@@ -62,7 +62,7 @@ class CardCommandTest {
         .contains(
             ran.out()
                 .replace(same, "")
-                .replace(top.resolve("1").toString(), "/media/me/PIBOOT")
+                .replace(top.resolve("1").toString(), "/media/me/CARD")
                 .indent(4));
     assertThat(card(TestMedium.make(top.resolve("3")), "x-k3s-m-3=192.168.7.13/16").out())
         .endsWith(" x-k3s-m-4=192.168.7.14/16\n");
