@@ -63,6 +63,12 @@ final class CardYear {
     return this;
   }
 
+  /** Lets more be written from a day on, and flushes slow down by another factor. */
+  CardYear writesHarderFrom(int begin, double more, double slower) {
+    wear = day -> day < begin ? 1 : slower / more;
+    return writesMoreFrom(begin, more);
+  }
+
   /** Returns the first day on which one flush in a hundred takes longer than etcd's heartbeat. */
   LocalDate tooSlow() {
     int day = 0;

@@ -7,8 +7,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -16,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the script that cron runs every hour to notice a card that wears out. */
@@ -178,6 +181,8 @@ class DiskScriptTest {
     assertThat(text("written")).isEqualTo("/etcd-bootstrap/disk/x-k3s-m-3 " + warning + "\n");
 
     put(CARD + "device/cid", "0x27504853\n");
+    put("kernel", "");
+
     hours(1, 5);
     assertThat(text("warning")).isEmpty();
     assertThat(text(RECORD)).isEqualTo("card 0x27504853\n");
@@ -198,11 +203,8 @@ class DiskScriptTest {
 
   @Test
   void keepsTheLastThreeYears() throws Exception {
-    String days =
-        IntStream.range(0, 1100)
-            .mapToObj(day -> LocalDate.of(2024, 1, 12).plusDays(day) + " 5.0 2000 0\n")
-            .collect(Collectors.joining());
-    put(RECORD, "card 0x1b534d45\n" + days);
+    put(RECORD, "card 0x1b534d45\n" + days(1100, day -> "5.0 2000"));
+
     hours(24, 5);
     assertThat(text(RECORD))
         .startsWith("card 0x1b534d45\n")
@@ -233,6 +235,76 @@ class DiskScriptTest {
               ".* the card of x-k3s-m-3 takes [345] times as long to write as in \\w+ 2027: .*");
       LocalDate warned = LocalDate.parse(warnings.get(0).substring(0, 10));
       assertThat(warned).isBefore(card.tooSlow().minusWeeks(2));
+    }
+  }
+
+  @Test
+  void keepsErrorsOverARestart() throws Exception {
+    for (int day = 0; day < 2; day++) {
+      put("kernel", "[  900.1] I/O error, dev mmcblk0, sector 2048 op 0x1:(WRITE) flags 0x800\n");
+      hours(1, 5);
+      Files.move(root.resolve("run/etcd-bootstrap/disk"), root.resolve("lost-" + day));
+      now += 23 * HOUR;
+    }
+
+    assertThat(text("warning")).contains("has had errors since 2027-01-15");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "2027-02-20, 2027-03-19, true",
+    "2027-02-20, 2027-03-20, false",
+    "2026-12-31, 2027-01-01, true",
+    "2026-01-10, 2027-02-14, false",
+    "2027-01-10, 2027-01-10, false"
+  })
+  void errorsCountIfTheyAreOnTwoDaysWithinFourWeeks(String first, String second, boolean isWorn)
+      throws Exception {
+    String record = "card 1\n%s - - 1\n%s - - 2\n".formatted(first, second);
+
+    assertThat(run(record, "judge").contains("has had errors")).isEqualTo(isWorn);
+  }
+
+  @Test
+  void aWarningOutlastsGoodDaysAndTheEndOfTheRecord() throws Exception {
+    put(
+        RECORD,
+        "card 0x1b534d45\n2024-01-01 - - 1\n2024-01-02 - - 1\n" + days(1100, day -> "5.0 2000"));
+
+    hours(48, 5);
+
+    assertThat(text("warning")).contains("has had errors since 2024-01-01");
+  }
+
+  /** No earlier week had a load like the present one. */
+  @Test
+  void aCardThatIsTooSlowIsNamedWhateverItsPast() throws Exception {
+    String days =
+        days(
+            1090,
+            day ->
+                String.format(
+                    Locale.ROOT,
+                    "%.1f %.0f",
+                    6 * Math.pow(2, day / 263.0),
+                    2000 * Math.pow(2, day / 300.0)));
+
+    assertThat(run("card 1\n" + days, "judge")).containsPattern("takes 8\\d ms to write");
+  }
+
+  private static String days(int count, Function<Integer, String> figures) {
+    return IntStream.range(0, count)
+        .mapToObj(
+            day -> LocalDate.of(2024, 1, 12).plusDays(day) + " " + figures.apply(day) + " 0\n")
+        .collect(Collectors.joining());
+  }
+
+  @Test
+  void anApplicationThatWritesInASlowerWayIsNoWear() throws Exception {
+    for (int seed = 0; seed < YEARS; seed++) {
+      CardYear card = new CardYear(seed, 5).writesHarderFrom(120, 1.8, 4);
+
+      assertThat(run(card.record(), "judge")).as("%s", seed).isEmpty();
     }
   }
 
