@@ -155,6 +155,7 @@ class ArchitectureTest {
       knowsOnlyOf(
           UP,
           UP + ".stolen",
+          UP + ".settings",
           UP + ".login",
           UP + ".agent",
           UP + ".k3s",
@@ -232,6 +233,14 @@ class ArchitectureTest {
   @ArchTest
   static final ArchRule etcdStepsDependencies =
       knowsOnlyOf(UP, UP + ".etcd", UP + ".restore", UP_STEP, UP_SEED, UP_HOST, SSH);
+
+  @ArchTest
+  static final ArchRule settingsDependencies =
+      knowsOnlyOf(UP, UP + ".settings", UP + ".k3s", GATE, UP_STEP, UP_SEED, UP_HOST, SSH);
+
+  @ArchTest
+  static final ArchRule statusDependencies =
+      knowsOnly(CORE + ".status", MESSAGE, PORT, MODEL, TEXT);
 
   @ArchTest
   static final ArchRule alertDependencies =

@@ -36,7 +36,7 @@ class CommandLineTest {
       --k3s-channel --k3s-extra-args --k3s-version --key --member --members --name
       --new-keys --no-snapshot --passphrase --passphrase-file --plan --prefix --root
       --seed --seed-place --service --to --unattended --update --validity --verbose --version --volume-copies
-      --wait --within -V -h apply bake card certs check defrag init k3s lab list plan
+      --again --alpine --mirror --wait --watch --within -V -h apply bake card certs check defrag init k3s lab list plan
       cluster copy host update volume refused renew report rotate save seed snapshot status up verify
       """;
 

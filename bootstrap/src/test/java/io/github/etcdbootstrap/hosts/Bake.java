@@ -60,13 +60,13 @@ final class Bake {
   }
 
   /**
-   * Returns the files for the first host that docs/development.md lists.
+   * Returns the files for the first host that docs/bake.md lists.
    *
    * @param sign a pattern for the sign before each: `+` for what only a baked card has, `=` for
    *     what every host gets
    */
   static List<String> listedFiles(String sign) throws IOException {
-    return Files.readAllLines(Path.of("..", "docs", "development.md")).stream()
+    return Files.readAllLines(Path.of("..", "docs", "bake.md")).stream()
         .filter(line -> line.matches(" {4}" + sign + " /.*"))
         .map(line -> line.strip().split(" +")[1].replace("NAME", TestHosts.name(1)))
         .toList();

@@ -255,7 +255,7 @@ class BakeHostsTest {
     return idOfLost();
   }
 
-  /** docs/development.md lists the remaining differences. */
+  /** docs/bake.md lists the remaining differences. */
   @Tag("cards")
   @Test
   void afterItsFirstBootABakedCardHasTheFilesOfApply() throws IOException {

@@ -34,6 +34,7 @@ class K3sCardHostsTest {
   private static final int AGENT = 4;
 
   private static final String ETCDCTL = ". /etc/profile; etcdctl ";
+  private static final String REGISTRIES = "/etc/rancher/k3s/registries.yaml";
   private static final String FIRST = "v1.33.1+k3s1";
   private static final String NEXT = "v1.34.3+k3s1";
   private static final String LAST = "v1.35.1+k3s1";
@@ -117,9 +118,9 @@ class K3sCardHostsTest {
     laptop.seedWithRelease(3);
     for (int host : ALL) {
       connect(host);
-      // The new card of a host lacks it.
+
       String token = "echo 'agent-token: drawn-by-the-owner' >/etc/rancher/k3s/config.yaml";
-      laptop.hosts.shell(host, token).expect(0);
+      laptop.hosts.shell(host, token + "; echo 'mirrors: {}' >" + REGISTRIES).expect(0);
     }
     laptop
         .up("--k3s", "--yes", "--k3s-version", FIRST, "--k3s-extra-args", "'--disable runtimes'")
@@ -191,6 +192,8 @@ class K3sCardHostsTest {
             .map(volume -> new K3sPod(laptop.hosts, 3, volume));
     pod.ifPresentOrElse(writer -> writer.freezable(() -> copyVolumes(3)), () -> copyVolumes(3));
     listVolume(3, "movies");
+    // The token of agents then has to come from another server.
+    Files.delete(laptop.seed("pi-settings/x-k3s-m-3/current/files/etc/rancher/k3s/config.yaml"));
 
     laptop.newPreparedCard(3);
     connect(3);
@@ -202,7 +205,9 @@ class K3sCardHostsTest {
         .contains("root@192.168.7.13: home/photos is restored as it was on ")
         .contains("warning: root@192.168.7.13: these volumes of K3s have no copy, and begin empty")
         .contains("  home/movies: " + STORAGE + MOVIES)
+        .containsSubsequence("is up (", "Lost:\n  all files of the volume home/movies on x-k3s-m-3")
         .doesNotContain("  home/photos: ", "Its application wrote meanwhile");
+    assertThat(laptop.hosts.exec(3, "cat", REGISTRIES).out()).isEqualTo("mirrors: {}\n");
     assertThat(laptop.hosts.exec(3, "cat", STORAGE + PHOTOS + "/1.jpg").out()).isEqualTo("tree\n");
     allAreReady(FIRST);
     pod.ifPresent(K3sPod::goesOn);
@@ -337,6 +342,9 @@ class K3sCardHostsTest {
         AGENT, "mkdir -p %s; echo la >%s".formatted(Path.of(song).getParent(), song));
     laptop.up("--replace", TestHosts.name(AGENT), "--yes").expect(0);
 
+    // Without its file, the option has to come from K3s' list of nodes.
+    Files.delete(
+        laptop.seed("pi-settings/x-k3s-m-4/current/files/etc/rancher/k3s/config.yaml.d/room.yaml"));
     laptop.newPreparedCard(AGENT);
     connect(AGENT);
     assertThat(laptop.up().expect(0).out())

@@ -152,7 +152,9 @@ class PlanHostsTest {
     Result result = cluster.run(2, "status", "--json").expect(0);
     JsonObject status = JsonParser.parseString(result.out()).getAsJsonObject();
 
-    assertThat(status.keySet()).containsExactly("cluster", "members");
+    assertThat(status.keySet())
+        .containsExactly(
+            "cluster", "members", "allIsWell", "verdict", "pis", "problems", "notes", "facts");
     assertThat(status.getAsJsonObject("cluster").keySet()).containsExactly("id", "name");
     assertThat(new Members(status).all()).hasSize(3);
     for (JsonObject member : new Members(status).all()) {
@@ -177,7 +179,9 @@ class PlanHostsTest {
     String listedByEtcd = cluster.etcdctl(1, "member list").out();
     new Members(status).idsByName().values().forEach(id -> assertThat(listedByEtcd).contains(id));
     assertThat(result.err()).isEmpty();
-    assertThat(cluster.run(3, "status").expect(0).lines()).hasSize(9);
+    assertThat(cluster.run(3, "status").expect(0).out())
+        .startsWith("All is well")
+        .contains("| x-k3s-m-3 |");
   }
 
   /** Returns the changes that `apply` printed, without its first line and its summary. */

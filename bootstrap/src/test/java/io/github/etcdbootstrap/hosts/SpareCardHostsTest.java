@@ -89,6 +89,12 @@ class SpareCardHostsTest {
     String card =
         "mkdir -p /etc/network; echo '%s' >/etc/network/interfaces; cp -a /opt/ssh/ifup/. /";
     laptop.hosts.shell(OLD, card.formatted(INTERFACES.formatted(13))).expect(0);
+    laptop
+        .hosts
+        .shell(
+            OLD,
+            "mkdir -p /boot; echo fan=1 | tee /etc/msmtprc >/boot/usercfg.txt; touch -t 202001010000 /boot/usercfg.txt")
+        .expect(0);
     laptop.up("--k3s", "--yes", "--agent", Laptop.login(AGENT)).expect(0);
     photos = new WritingPod(laptop, OLD, "photos");
     String photo = "mkdir -p %1$s; echo tree >%1$s/1.jpg".formatted(photos.folder);
@@ -130,7 +136,10 @@ class SpareCardHostsTest {
         .contains(Laptop.login(OLD) + ": erasing the card and installing Alpine")
         .contains(Laptop.login(OLD) + ": home/photos is restored as it was on ")
         .contains("3 of 3 members")
+        .contains("/boot/usercfg.txt: this is another Pi. It had: fan=1")
         .doesNotContain("its clock is behind");
+    assertThat(laptop.hosts.shell(NEW, "cat /etc/msmtprc /boot/usercfg.txt").out())
+        .isEqualTo("fan=1\n");
     assertThat(laptop.hosts.exec(NEW, "cat", photos.folder + "/1.jpg").out()).isEqualTo("tree\n");
   }
 

@@ -54,7 +54,7 @@ class UpAgentHostsTest {
     laptop.forget();
     laptop.up(Laptop.login(1)).expect(0);
     laptop.hosts.shell(AGENT, "rc-service k3s-agent status").expect(0);
-    assertThat(laptop.run("status").expect(0).out()).contains("K3s agents: x-k3s-m-2.");
+    assertThat(laptop.run("status").expect(0).out()).containsPattern("(?m)^x-k3s-m-2 +- +ready v");
 
     laptop.up("--remove", "x-k3s-m-2", "--yes").expect(0);
     assertThat(nodes()).contains("x-k3s-m-1").doesNotContain("x-k3s-m-2");

@@ -9,6 +9,8 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -68,11 +70,30 @@ class UpHostsTest {
                 .out())
         .contains("192.168.7.13:2379 is healthy");
     DiskSnapshot before = DiskSnapshot.ofAllButLogsAndData(laptop.hosts.disk(1));
-    Result second = laptop.up(ALL).expect(0);
+
+    Result second = countingJvms(() -> laptop.up(ALL).expect(0));
+
     assertThat(second.out()).contains(Laptop.login(2) + ": nothing to change");
     assertThat(DiskSnapshot.ofAllButLogsAndData(laptop.hosts.disk(1)).changesSince(before))
         .isEmpty();
     System.out.printf("up: %.1f s, then %.1f s%n", first.seconds(), second.seconds());
+  }
+
+  /** Runs a command, and asserts that it has started one JVM on each host. */
+  private Result countingJvms(Supplier<Result> command) {
+    // The files are in memory, so that the card stays as it is.
+    String count =
+        """
+        cp $(command -v java) /run/java
+        sed -i '1a echo >>/run/jvms' /run/java; mount --bind /run/java $(command -v java)
+        """;
+    IntStream.rangeClosed(1, ALL.length).forEach(host -> laptop.hosts.shell(host, count).expect(0));
+    Result result = command.get();
+    for (int host = 1; host <= ALL.length; host++) {
+      assertThat(laptop.hosts.shell(host, "umount $(command -v java); wc -l </run/jvms").out())
+          .isEqualTo("1\n");
+    }
+    return result;
   }
 
   /** The host on the line answers, but the members come from etcd's own list. */
@@ -88,6 +109,7 @@ class UpHostsTest {
     assertThat(refused.out()).contains("it stays on, since x-k3s-m-3 is down");
     laptop.hosts.shell(2, ". /etc/profile; etcdctl member list").expect(0);
     laptop.hosts.boot(3);
+    laptop.letIn(3);
   }
 
   /** Tries each option that changes something. */

@@ -206,6 +206,9 @@ class UpInstallHostsTest {
     Path image = blankCard(1);
     byte[] overlay = Files.readAllBytes(image.resolve("x-k3s-m-1.apkovl.tar.gz"));
     write(image.resolve("usercfg.txt"), "dtoverlay=disable-wifi");
+    write(
+        image.resolve("cmdline.txt"),
+        "usb-storage.quirks=152d:0578:u modules=loop,squashfs quiet\r\nunread=1\r\n");
     write(host(1).resolve("card/ubdb1/me.jpg"), "me");
     laptop.hosts.boot(1);
 
@@ -215,6 +218,9 @@ class UpInstallHostsTest {
 
     assertThat(photo("ubdb")).isEqualTo("me");
     assertThat(boot(1, "usercfg.txt")).hasContent("dtoverlay=disable-wifi");
+    assertThat(Files.readAllLines(boot(1, "cmdline.txt")).get(0))
+        .contains(" usb-storage.quirks=152d:0578:u ")
+        .doesNotContain("squashfs", "unread");
 
     Files.write(laptop.hosts.blankCard(1, CARD).resolve("x-k3s-m-1.apkovl.tar.gz"), overlay);
     laptop.hosts.boot(1);

@@ -76,10 +76,10 @@ class UpInterruptedHostsTest {
 
   @Test
   void theNextRunContinuesAfterAHostWasUnreachable() throws IOException {
-    cutOffAt("3 of 4: copying ");
+    cutOffAt("copying ");
     assertThat(laptop.hosts.shell(1, "ls /var/lib/etcd/member").exit()).isNotZero();
     // Its card dies while the others wait for it.
-    cutOffAt("4 of 4: setting up etcd");
+    cutOffAt(" setting up etcd");
     laptop.newCards(2);
     laptop.up().expect(0);
 

@@ -124,7 +124,7 @@ class UpdateHostsTest {
     laptop.onTerminal("no", "up", "--update").expect(0);
     assertThat(kernels()).isEqualTo(all("6.1-rpi"));
     assertThat(laptop.run("status").expect(0).out())
-        .containsPattern("Alpine has had no updates on .*" + TestHosts.name(AGENT) + " since ");
+        .containsPattern("it has had none on .*" + TestHosts.name(AGENT) + " since ");
 
     WriteLoad.Acknowledged written;
     WriteLoad.Acknowledged byKubectl;

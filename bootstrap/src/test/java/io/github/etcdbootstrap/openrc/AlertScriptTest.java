@@ -62,6 +62,20 @@ class AlertScriptTest {
         .containsExactly("k3s: all is well again\nno longer: x-k3s-m-3 is down");
   }
 
+  @Test
+  void reportsAWeakPowerSupply() throws Exception {
+    cluster.sender.command("dmesg", "cat \"$ETCD_ALERT_ROOT/kernel\"");
+    cluster.put(2, "kernel", "[  31.1] hwmon hwmon1: Undervoltage detected!\n".repeat(3));
+    cluster.put(2, "proc/uptime", "40.0 1.0\n");
+
+    cluster.runAll(2, 1, 3);
+
+    assertThat(cluster.messages())
+        .singleElement()
+        .asString()
+        .startsWith("k3s: the power supply of x-k3s-m-2 is too weak, which ruins cards: use the");
+  }
+
   /** The clock of these members says January 2027. */
   @Test
   void remindsOfUpdatesAfterTwoMonths() throws Exception {

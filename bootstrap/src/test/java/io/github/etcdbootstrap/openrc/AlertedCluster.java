@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.openrc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.core.program.Program;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -35,6 +36,7 @@ final class AlertedCluster implements AutoCloseable {
     sender.command(
         "date", "exec %s/date -d @$(cat %s/now) \"$@\"".formatted(sender.commands, root));
     sender.command("sleep", "");
+    sender.command("dmesg", "");
     sender.command("etcdctl", etcdctl());
     sender.command("etcd-bootstrap", "cat \"$ETCD_ALERT_ROOT/findings\" 2>/dev/null");
     for (int member = 1; member <= 3; member++) {
@@ -153,7 +155,9 @@ final class AlertedCluster implements AutoCloseable {
             .mapToObj(m -> "x-k3s-m-%d=https://192.168.7.1%d:2379".formatted(m, m))
             .collect(Collectors.joining(" "));
     String script =
-        Files.readString(Path.of("src/main/sh/cron/etcd-alert"))
+        Program.serviceFiles()
+            .alert()
+            .text()
             .replace("@CLUSTER@", "k3s")
             .replace("@MEMBER@", "x-k3s-m-" + member)
             .replace("@MEMBERS@", members)

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.core.command;
 
 import io.github.etcdbootstrap.core.message.CommandNames;
 import io.github.etcdbootstrap.core.message.Message;
+import io.github.etcdbootstrap.core.text.Terminal;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -29,7 +30,12 @@ public final class MessageStream extends PrintStream {
 
   /** Adapts the commands in a text. The names in JSON stay: `up` adapts them. */
   public void print(Message.Kind kind, String text) {
-    super.print(isJson ? new Message(kind, text).json() + "\n" : commandNames.rewrite(text));
+    super.print(isJson ? new Message(kind, text).json() + "\n" : forPeople(text));
+  }
+
+  private String forPeople(String text) {
+    String typed = commandNames.rewrite(text);
+    return Terminal.current().map(size -> size.wrap(typed)).orElse(typed);
   }
 
   /** Prints a text that is meant for other programs. */

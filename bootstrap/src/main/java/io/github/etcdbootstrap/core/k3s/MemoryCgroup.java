@@ -5,6 +5,7 @@ import io.github.etcdbootstrap.core.text.Problem;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The kernel's memory cgroup, which each K3s server and agent needs. On a Pi it may be off.
@@ -16,6 +17,7 @@ public record MemoryCgroup(Function<HostPath, String> reader) {
   private static final HostPath CONTROLLERS = HostPath.of("/sys/fs/cgroup/cgroup.controllers");
   private static final HostPath KERNEL_LINE = HostPath.of("/proc/cmdline");
   private static final String TURNS_IT_ON = "cgroup_enable=memory";
+  private static final String TURNS_IT_OFF = "cgroup_disable=memory";
   private static final String WORDS = "cgroup_memory=1 " + TURNS_IT_ON;
 
   /**
@@ -49,22 +51,33 @@ public record MemoryCgroup(Function<HostPath, String> reader) {
     }
     String controllers = reader.apply(CONTROLLERS);
     return controllers.isBlank()
-        ? !reader
-            .apply(KERNEL_LINE)
-            .matches("(?s).*\\bcgroup_disable=memory\\b(?!.*\\b" + TURNS_IT_ON + "\\b).*")
+        ? !lastSetting(reader.apply(KERNEL_LINE)).equals(TURNS_IT_OFF)
         : List.of(controllers.split("\\s+")).contains("memory");
+  }
+
+  /** Returns the option that decides. A Pi's firmware reads only the first line of its file. */
+  private static String lastSetting(String text) {
+    return text.lines()
+        .limit(1)
+        .flatMap(line -> Stream.of(line.split("\\s+")))
+        .filter(word -> word.equals(TURNS_IT_ON) || word.equals(TURNS_IT_OFF))
+        .reduce("", (earlier, later) -> later);
   }
 
   private String remedy() {
     Optional<HostPath> file =
         LINES.stream().filter(line -> !reader.apply(line).isEmpty()).findFirst();
-    if (reader.apply(KERNEL_LINE).contains(TURNS_IT_ON)) {
+    if (lastSetting(reader.apply(KERNEL_LINE)).equals(TURNS_IT_ON)) {
       return "install a kernel that supports it, such as Alpine's linux-rpi";
     } else if (file.isEmpty()) {
       return "add %s to the kernel's command line, and reboot".formatted(TURNS_IT_ON);
-    } else if (reader.apply(file.get()).contains(TURNS_IT_ON)) {
+    }
+    String text = reader.apply(file.get());
+    if (lastSetting(text).equals(TURNS_IT_ON)) {
       return "reboot, since %s turns it on".formatted(file.get());
     }
-    return "sed -i '1s/$/ %s/' %s; reboot".formatted(WORDS, file.get());
+    // Words after the carriage return of a file from Windows would not be on the first line.
+    String end = text.contains("\r") ? "\\r*$" : "$";
+    return "sed -i '1s/%s/ %s/' %s; reboot".formatted(end, WORDS, file.get());
   }
 }

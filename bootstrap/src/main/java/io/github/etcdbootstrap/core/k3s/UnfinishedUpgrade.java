@@ -34,11 +34,14 @@ public record UnfinishedUpgrade(K3sVersion version, List<K3sNode> behind) {
    * @param up the command `up`
    */
   public String words(String up) {
-    String older =
-        behind.stream()
-            .map(server -> server.name() + " runs " + server.version().orElseThrow())
-            .collect(Collectors.joining(", "));
-    return "K3s: %s, the others %s. To continue the upgrade:\n  %s --k3s --k3s-version %s"
-        .formatted(older, version, up, version);
+    return "K3s: %s. To continue the upgrade:\n  %s --k3s --k3s-version %s"
+        .formatted(versions(), up, version);
+  }
+
+  /** Says which server runs what. */
+  public String versions() {
+    return behind.stream()
+        .map(server -> server.name() + " runs " + server.version().orElseThrow())
+        .collect(Collectors.joining(", ", "", ", the others " + version));
   }
 }

@@ -33,10 +33,10 @@ public record CardAdvice(List<String> spares, String seed) {
         names.stream()
             .map(name -> "  etcd-bootstrap card " + name + seed + "\n")
             .collect(Collectors.joining());
-    return "%swrite Alpine's image to %s and run:\n%sThen put %s in, switch %s on"
+    return "%splug %s into this machine and run:\n%sThen put %s in, switch %s on"
         .formatted(
             spares.isEmpty() ? "" : "put in " + Enumeration.and(spares) + ", or ",
-            one ? "a new one" : "new ones",
+            one ? "a blank card" : "blank cards",
             commands,
             one ? "it" : "them",
             pis);

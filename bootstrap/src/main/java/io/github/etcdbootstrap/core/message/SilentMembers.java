@@ -22,10 +22,14 @@ public record SilentMembers(List<String> names, int members) {
     return up() >= majority();
   }
 
+  /** Says who does not answer. */
+  public String silence() {
+    return Enumeration.and(names) + (names.size() == 1 ? " does" : " do") + " not answer";
+  }
+
   /** Says whether K3s still works, and how many more members may fail. */
   public String state() {
-    String silent =
-        Enumeration.and(names) + (names.size() == 1 ? " does" : " do") + " not answer. ";
+    String silent = silence() + ". ";
     if (!hasMajority()) {
       return silent
           + "K3s cannot work now: %d of %d members %s up, and %d are needed."

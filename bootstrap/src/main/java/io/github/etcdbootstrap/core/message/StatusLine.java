@@ -15,7 +15,7 @@ import java.util.OptionalLong;
 public class StatusLine extends LiveLines {
   private static final long NANOS_BETWEEN_PLAIN_LINES = 10_000_000_000L;
   private static final long NANOS_BETWEEN_BARS = 100_000_000L;
-  private static final int BAR = 30;
+  private static final int BAR = 20;
   private static final double MEGABYTE = 1_000_000;
 
   private String shown = "";
@@ -23,6 +23,11 @@ public class StatusLine extends LiveLines {
 
   public StatusLine(PrintStream out, boolean terminal) {
     super(out, terminal);
+  }
+
+  @Override
+  protected final String printed(String line) {
+    return CommandNames.here().rewrite(line);
   }
 
   public final void show(String line) {

@@ -15,6 +15,8 @@ import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -201,6 +203,19 @@ public record CertificateCheck(SmallFiles seed, Clock clock) implements Certific
                     what,
                     "issue it again (etcd-bootstrap seed init on the machine with the CA key), then"
                         + " run etcd-bootstrap on its host before you upgrade etcd here"));
+  }
+
+  @Override
+  public Optional<End> firstToEnd(Collection<String> files) {
+    return files.stream()
+        .flatMap(
+            file ->
+                seed
+                    .read(file)
+                    .flatMap(PemFile::leaf)
+                    .map(leaf -> new End(file, leaf.getNotAfter().toInstant()))
+                    .stream())
+        .min(Comparator.comparing(End::time));
   }
 
   @Override

@@ -6,8 +6,11 @@ import io.github.etcdbootstrap.core.model.Sha256;
 import io.github.etcdbootstrap.core.port.Certificates;
 import io.github.etcdbootstrap.core.port.Clock;
 import java.time.Instant;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * All certificates that can end under a cluster: those of etcd, and the one with which this machine
@@ -27,6 +30,13 @@ public record ClusterCertificates(
         .filter(certificate -> certificate.endsSoon(now))
         .map(its -> verdict.andExpiring(its.warning(now), its.hasEnded(now)))
         .orElse(verdict);
+  }
+
+  @Override
+  public Optional<End> firstToEnd(Collection<String> files) {
+    return Stream.of(etcd.firstToEnd(files), k3s.get().map(own -> new End(own.file(), own.end())))
+        .flatMap(Optional::stream)
+        .min(Comparator.comparing(End::time));
   }
 
   @Override

@@ -6,6 +6,7 @@ import io.github.etcdbootstrap.core.model.Sha256;
 import io.github.etcdbootstrap.core.text.Problem;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -24,6 +25,14 @@ public interface Certificates {
    * and whether the certificate covers the member's address and advertised names.
    */
   Verdict check(NodeConfig config, Depth depth);
+
+  /** The end of a certificate in a file. */
+  record End(String file, Instant time) {}
+
+  /** Returns the certificate that ends first, among these files of the seed and that of K3s. */
+  default Optional<End> firstToEnd(Collection<String> files) {
+    return Optional.empty();
+  }
 
   /** How much has to be checked. */
   enum Depth {

@@ -1,7 +1,9 @@
 package io.github.etcdbootstrap.core.port;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * The keys in the cluster's database, as a client of a single URL sees them. Throws {@link
@@ -13,6 +15,13 @@ public interface Keys {
 
   /** Returns the value of a key; empty if there is no such key. */
   Optional<String> value(String name);
+
+  /** Returns the text of each key that starts with {@code prefix}, by its name. */
+  default Map<String, String> texts(String prefix) {
+    Map<String, String> texts = new TreeMap<>();
+    names(prefix).forEach(name -> value(name).ifPresent(text -> texts.put(name, text)));
+    return texts;
+  }
 
   /** Returns the values of all keys that start with {@code prefix}, which need not be text. */
   List<byte[]> values(String prefix);

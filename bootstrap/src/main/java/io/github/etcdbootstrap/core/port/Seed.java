@@ -39,6 +39,9 @@ public interface Seed extends SmallFiles {
   /** The folder with the passwords of the copies of K3s' volumes: a file for each node. */
   String VOLUME_KEYS = "volume-keys";
 
+  /** The folder on the owner's machine with a copy of what the owner has set on each Pi. */
+  String PI_SETTINGS = "pi-settings";
+
   /** The stolen ssh keys that `up` removes from each host. */
   String STOLEN_SSH_KEYS = "stolen-ssh-keys";
 

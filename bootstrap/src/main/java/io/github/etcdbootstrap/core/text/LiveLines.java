@@ -59,17 +59,28 @@ public class LiveLines {
     }
   }
 
+  /** Returns a line as it will be printed, which decides how many rows it takes. */
+  protected String printed(String line) {
+    return line;
+  }
+
   /**
-   * Draws the lines and lets the terminal cut off what is too long. A wrapped line could not be
-   * erased completely.
+   * Draws the lines, each on as many rows as fit. The terminal must not wrap or scroll them itself,
+   * or they could not be erased.
    */
   private void draw() {
+    drawn = 0;
     if (!lines.isEmpty()) {
+      Terminal size = Terminal.current().orElse(Terminal.USUAL);
+      int most = Math.max(1, (size.rows() - 1) / lines.size());
       out.print(NO_WRAP);
-      lines.forEach(out::println);
+      for (String line : lines) {
+        List<String> rows = size.split(printed(line)).stream().limit(most).toList();
+        rows.forEach(out::println);
+        drawn += rows.size();
+      }
       out.print(WRAP);
     }
-    drawn = lines.size();
     out.flush();
   }
 }

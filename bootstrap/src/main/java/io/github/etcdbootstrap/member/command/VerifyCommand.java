@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.member.command;
 
 import com.google.gson.JsonObject;
 import io.github.etcdbootstrap.core.k3s.Agent;
+import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.model.NodeConfig;
 import io.github.etcdbootstrap.core.port.AlertState;
 import io.github.etcdbootstrap.core.port.Cluster;
@@ -11,6 +12,7 @@ import io.github.etcdbootstrap.core.port.MessageText;
 import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.port.World;
+import io.github.etcdbootstrap.core.status.OwnersCommands;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.member.facts.SnapshotAge;
 import io.github.etcdbootstrap.member.k3s.AddressHolder;
@@ -61,6 +63,7 @@ public final class VerifyCommand extends MemberCommand implements Callable<Integ
       if (!unattended) {
         session.warnings(plan).forEach(console::warning);
         session.remarks().leftOut().ifPresent(console::note);
+        warnOfPowerAndHeat(console, session.config().self());
         Agent.on(session.world().host())
             .ifPresent(
                 agent -> {
@@ -111,6 +114,23 @@ public final class VerifyCommand extends MemberCommand implements Callable<Integ
       boolean good = findings.hasNoProblems() && alerts.trouble().isEmpty() && disk.isEmpty();
       return good ? ExitCode.OK : ExitCode.FAILED;
     }
+  }
+
+  /** Neither is a failure of the member. Cron's own script sends a message about them. */
+  private void warnOfPowerAndHeat(MemberConsole console, Member self) {
+    sessions
+        .ownVitals(self)
+        .read(
+            self.name().value(),
+            false,
+            reading ->
+                reading.vitals().stream()
+                    .flatMap(vitals -> vitals.powerAndHeat(new OwnersCommands("", true)).stream())
+                    .forEach(
+                        finding -> {
+                          console.warning(finding.text());
+                          console.toDo(finding.remedy());
+                        }));
   }
 
   private void print(

@@ -7,20 +7,17 @@ import io.github.etcdbootstrap.member.k3s.VolumeStatus;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
-/** Draws the table of K3s' volumes with their copies, and lists what is wrong below it. */
+/** Draws the table of K3s' volumes with their copies, and the remarks on them. */
 final class VolumesTable {
-  /** A longer reason would make the table too wide. It is among the lines below it. */
+  /** A longer reason would make the table too wide. It is among the problems or the remarks. */
   private static final int LONGEST_REASON = 70;
 
   private VolumesTable() {}
 
   static String of(VolumeStatus volumes) {
     String lines =
-        Stream.concat(volumes.problems().stream(), volumes.remarks().stream())
-            .map(line -> line + "\n")
-            .collect(Collectors.joining());
+        volumes.remarks().stream().map(line -> line + "\n").collect(Collectors.joining());
     if (volumes.rows().isEmpty()) {
       return lines;
     }
@@ -36,7 +33,7 @@ final class VolumesTable {
   }
 
   private static List<String> cells(VolumeStatus.Row row, Instant now) {
-    String why = row.trouble().length() > LONGEST_REASON ? "see below" : row.trouble();
+    String why = row.trouble().length() > LONGEST_REASON ? "see the text" : row.trouble();
     return List.of(
         row.claim(),
         row.node().isEmpty() ? "any" : row.node(),

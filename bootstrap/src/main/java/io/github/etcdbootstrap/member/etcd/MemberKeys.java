@@ -12,10 +12,13 @@ import io.etcd.jetcd.api.RequestOp;
 import io.etcd.jetcd.api.TxnRequest;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.Keys;
+import io.github.etcdbootstrap.owner.up.host.Summary;
 import io.grpc.StatusRuntimeException;
 import java.net.URI;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 
 /** The database's keys, read and written through one member at one of its URLs. */
@@ -34,6 +37,17 @@ record MemberKeys(GrpcChannels channels, URI url) implements Keys {
     return ask(keys -> keys.range(get)).getKvsList().stream()
         .map(key -> key.getValue().toStringUtf8())
         .findFirst();
+  }
+
+  /** Needs one request, and so one TLS handshake. */
+  @Override
+  public Map<String, String> texts(String prefix) {
+    RangeRequest all = under(prefix).build();
+    Map<String, String> texts = new TreeMap<>();
+    ask(keys -> keys.range(all))
+        .getKvsList()
+        .forEach(key -> texts.put(key.getKey().toStringUtf8(), key.getValue().toStringUtf8()));
+    return texts;
   }
 
   @Override

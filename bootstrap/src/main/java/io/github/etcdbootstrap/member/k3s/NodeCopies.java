@@ -82,7 +82,7 @@ record NodeCopies(
 
   private String trouble(Listed<LocalVolume> volume, Optional<VolumeReport.Volume> entry) {
     if (choices.isEmpty()) {
-      return "copies are off";
+      return VolumeStatus.OFF;
     }
     if (!isCopied(volume)) {
       return "it was made by hand, and `also` in volumes.yml does not list it";

@@ -31,6 +31,11 @@ import java.util.function.Predicate;
  * @param written the bytes that the last night's copies have added
  */
 public record VolumeStatus(List<Row> rows, List<Finding> findings, long written, Instant now) {
+  /** The trouble of each volume while copies are off. */
+  public static final String OFF = "copies are off";
+
+  private static final String UNREADABLE = "the copies of K3s' volumes cannot be checked: ";
+
   public static final VolumeStatus NONE = new VolumeStatus(List.of(), List.of(), 0, Instant.EPOCH);
 
   /**
@@ -74,7 +79,7 @@ public record VolumeStatus(List<Row> rows, List<Finding> findings, long written,
           new CopyPlaces(config.members(), keys::value),
           world.clock().now());
     } catch (HostFailure | BadInput e) {
-      String text = "the copies of K3s' volumes cannot be checked: " + e.getMessage();
+      String text = UNREADABLE + e.getMessage();
       Finding unknown = new Finding("", SafeText.text(text, NodeCopies.LONGEST_TEXT), true);
       return new VolumeStatus(List.of(), List.of(unknown), 0, world.clock().now());
     }
@@ -175,6 +180,11 @@ public record VolumeStatus(List<Row> rows, List<Finding> findings, long written,
                     .filter(member -> node.isOn(member.name().value(), member.address().value())))
         .findFirst()
         .orElse(config.members().get(0));
+  }
+
+  /** Returns false if the volumes could not be read. */
+  public boolean isKnown() {
+    return findings.stream().noneMatch(finding -> finding.text.startsWith(UNREADABLE));
   }
 
   public List<String> problems() {

@@ -2,11 +2,13 @@ package io.github.etcdbootstrap.member.wiring;
 
 import io.github.etcdbootstrap.core.host.RunLock;
 import io.github.etcdbootstrap.core.model.Content;
+import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.port.Host;
 import io.github.etcdbootstrap.core.port.Report;
 import io.github.etcdbootstrap.core.port.RunOptions;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.program.Program;
+import io.github.etcdbootstrap.core.status.PiProbe;
 import io.github.etcdbootstrap.member.plan.Session;
 import java.time.Duration;
 import java.util.List;
@@ -57,6 +59,11 @@ public interface Sessions {
    */
   default Optional<Session> fromOutside(RunRequest request, Report report) {
     return Optional.empty();
+  }
+
+  /** Returns a probe that reads the vitals of this host, and of no other. */
+  default PiProbe ownVitals(Member self) {
+    return PiProbe.NONE;
   }
 
   Session open(RunRequest request, Purpose purpose, Report report);

@@ -7,6 +7,7 @@ import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.Folder;
+import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.program.Program;
 import io.github.etcdbootstrap.core.program.SystemClock;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
@@ -19,12 +20,14 @@ import io.github.etcdbootstrap.owner.up.seed.PreparedHosts;
 import io.github.etcdbootstrap.owner.up.seed.SshLogins;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
+import io.github.etcdbootstrap.owner.up.ssh.HostTasks;
 import io.github.etcdbootstrap.owner.up.ssh.Ssh;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -49,11 +52,21 @@ public final class ReportCommand extends Subcommand implements Callable<Integer>
       description = "A host as ssh knows it (default: all members and agents in the seed).")
   private List<String> hosts = List.of();
 
+  private final Supplier<String> overview;
+
+  /**
+   * @param overview returns what `status` shows, beginning with its verdict
+   */
+  public ReportCommand(Supplier<String> overview) {
+    this.overview = overview;
+  }
+
   @Override
   public Integer call() {
     Instant now = new SystemClock().now().truncatedTo(ChronoUnit.SECONDS);
     OwnersFolder seed = options.ownersSeed();
-    ClusterReport report = new ClusterReport(seed, heading(now));
+    ClusterReport report =
+        new ClusterReport(seed, HostTasks.start(this::verdict)::join, heading(now));
     List<Destination> wanted = hosts.isEmpty() ? known(seed) : typed();
     String text =
         wanted.isEmpty() && Program.isOnHost()
@@ -65,6 +78,14 @@ public final class ReportCommand extends Subcommand implements Callable<Integer>
       console.result("written: " + file + "\n  Read it, then attach it to your question.\n");
     }
     return ExitCode.OK;
+  }
+
+  private String verdict() {
+    try {
+      return overview.get();
+    } catch (BadInput | HostFailure e) {
+      return "Unknown: %s\n".formatted(e.getMessage());
+    }
   }
 
   private static String heading(Instant now) {

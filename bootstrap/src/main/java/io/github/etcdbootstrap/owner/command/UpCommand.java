@@ -274,6 +274,8 @@ public final class UpCommand extends Subcommand implements Callable<Integer> {
           .orElseGet(() -> planOnly ? run.plan(work) : run.run(work));
     } finally {
       onSignal.disarm();
+      // A run that ends with an error has not shown its summary.
+      view.summary().show(view::say);
     }
   }
 

@@ -4,6 +4,7 @@ import io.github.etcdbootstrap.core.command.Console;
 import io.github.etcdbootstrap.core.message.StatusLine;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.host.Summary;
 import io.github.etcdbootstrap.owner.up.host.UpStage;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import io.github.etcdbootstrap.owner.up.ssh.HostTasks;
@@ -22,11 +23,13 @@ public final class UpView extends StatusLine implements Progress {
 
   private final Map<Destination, String> steps = new LinkedHashMap<>();
   private final Map<Destination, Stage> stages = new HashMap<>();
+  private final Map<String, Boolean> answers = new HashMap<>();
+  private final Summary summary = new Summary();
   private boolean ended;
   private boolean paused;
 
   /** A long step that a host is in. */
-  private record Stage(String position, long start) {
+  private record Stage(String title, long start) {
     long seconds() {
       return (System.nanoTime() - start) / 1_000_000_000;
     }
@@ -71,8 +74,8 @@ public final class UpView extends StatusLine implements Progress {
 
   @Override
   public synchronized void begin(Destination host, UpStage stage, String what) {
-    stages.put(host, new Stage(stage.position(), System.nanoTime()));
-    step(host, isTerminal() ? what : stage.position() + ": " + what);
+    stages.put(host, new Stage(stage.title(), System.nanoTime()));
+    step(host, what);
   }
 
   @Override
@@ -103,18 +106,32 @@ public final class UpView extends StatusLine implements Progress {
   }
 
   private List<String> lines() {
+    int width = steps.keySet().stream().mapToInt(host -> host.login().length()).max().orElse(1);
+    String form = "%-" + width + "s  %s%s";
     return steps.entrySet().stream()
-        .map(
-            host ->
-                "%-24s %s%s"
-                    .formatted(host.getKey().login(), position(host.getKey()), host.getValue()))
+        .map(host -> form.formatted(host.getKey().login(), stage(host.getKey()), host.getValue()))
         .toList();
   }
 
-  /** Returns the number and duration of a long step. They come first, since long lines are cut. */
-  private String position(Destination host) {
+  /** Returns the name and duration of a long step. */
+  private String stage(Destination host) {
     Stage stage = ended ? null : stages.get(host);
-    return stage == null ? "" : "%s, %d s: ".formatted(stage.position(), stage.seconds());
+    return stage == null ? "" : "%s, %d s: ".formatted(stage.title(), stage.seconds());
+  }
+
+  @Override
+  public Summary summary() {
+    return summary;
+  }
+
+  @Override
+  public boolean hasAsked(String question) {
+    return answers.containsKey(question);
+  }
+
+  @Override
+  public boolean confirmOnce(String question) {
+    return answers.computeIfAbsent(question, this::confirm);
   }
 
   @Override

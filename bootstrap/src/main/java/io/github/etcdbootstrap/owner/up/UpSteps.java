@@ -10,6 +10,7 @@ import io.github.etcdbootstrap.owner.up.alert.SendFirstMessage;
 import io.github.etcdbootstrap.owner.up.alert.ShareTimeZone;
 import io.github.etcdbootstrap.owner.up.alpine.InstallAlpine;
 import io.github.etcdbootstrap.owner.up.alpine.Installation;
+import io.github.etcdbootstrap.owner.up.alpine.NoteAlpineRelease;
 import io.github.etcdbootstrap.owner.up.certs.NameExpiringCertificates;
 import io.github.etcdbootstrap.owner.up.certs.ReplaceAuthority;
 import io.github.etcdbootstrap.owner.up.certs.TellOfOldAuthority;
@@ -21,6 +22,7 @@ import io.github.etcdbootstrap.owner.up.etcd.FindLeader;
 import io.github.etcdbootstrap.owner.up.etcd.LockHosts;
 import io.github.etcdbootstrap.owner.up.etcd.LookAtHosts;
 import io.github.etcdbootstrap.owner.up.etcd.ShareSeed;
+import io.github.etcdbootstrap.owner.up.etcd.ShowEtcdProblems;
 import io.github.etcdbootstrap.owner.up.etcd.ShrinkDatabases;
 import io.github.etcdbootstrap.owner.up.etcd.TakeNewerSeed;
 import io.github.etcdbootstrap.owner.up.etcd.UpdateSeed;
@@ -28,6 +30,7 @@ import io.github.etcdbootstrap.owner.up.host.OwnersTimeZone;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import io.github.etcdbootstrap.owner.up.k3s.AskAboutExistingK3s;
+import io.github.etcdbootstrap.owner.up.k3s.AskAboutK3s;
 import io.github.etcdbootstrap.owner.up.k3s.CheckFilesForK3s;
 import io.github.etcdbootstrap.owner.up.k3s.CheckK3sAddress;
 import io.github.etcdbootstrap.owner.up.k3s.RestartExpiringK3s;
@@ -46,6 +49,8 @@ import io.github.etcdbootstrap.owner.up.restore.RestoreDecision;
 import io.github.etcdbootstrap.owner.up.restore.RestoreOnFirstHost;
 import io.github.etcdbootstrap.owner.up.restore.UnlessRestoring;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
+import io.github.etcdbootstrap.owner.up.settings.FetchSettings;
+import io.github.etcdbootstrap.owner.up.settings.RestoreSettings;
 import io.github.etcdbootstrap.owner.up.spare.AdoptSpareCards;
 import io.github.etcdbootstrap.owner.up.step.SkipIfUnanswered;
 import io.github.etcdbootstrap.owner.up.step.Step;
@@ -79,7 +84,7 @@ record UpSteps(UpContext context, Installation alpine, OwnersFolder work, System
             changeHosts(options, restore),
             check(options, restore),
             saveSeed(options),
-            etcd(options, installK3s),
+            etcd(options),
             k3s(options, installK3s),
             finish(options))
         .flatMap(List::stream)
@@ -103,6 +108,7 @@ record UpSteps(UpContext context, Installation alpine, OwnersFolder work, System
         new RemoveHost(context, options.remove(), options.yes(), clock),
         new SetAgentsApart(context),
         new AdoptSpareCards(context, options.spare(), options.stolen(), clock),
+        new AskAboutK3s(context, options.k3s(), /* isBeforeAlpine= */ true),
         new InstallAlpine(alpine),
         new DropOutdatedRestore(restore),
         new UnlessRestoring(
@@ -119,6 +125,7 @@ record UpSteps(UpContext context, Installation alpine, OwnersFolder work, System
         new CheckHosts(context),
         new CheckK3sAddress(context, options.k3sAddress()),
         new AskAboutExistingK3s(options.k3s(), view()),
+        new AskAboutK3s(context, options.k3s(), /* isBeforeAlpine= */ false),
         new CopyNewestSnapshot(seed().snapshots(), options.isBackupCopied(), clock, view()),
         new ConfirmRestore(context, restore, options.gone(), options.yes()),
         new UnlessRestoring(restore, new RefuseNewCards(advice, view())));
@@ -132,13 +139,14 @@ record UpSteps(UpContext context, Installation alpine, OwnersFolder work, System
         new UpdateSeed(context, clock));
   }
 
-  private List<Step> etcd(UpOptions options, InstallK3s installK3s) {
+  private List<Step> etcd(UpOptions options) {
     return List.of(
+        new RestoreSettings(context, clock),
         new RestoreOnFirstHost(context, clock),
         new ApplyOnHosts(context, clock),
         new ShrinkDatabases(options.defrag(), view()),
         new FindLeader(context),
-        new ShowOutcome(context, installK3s, clock),
+        new ShowEtcdProblems(context),
         ifAnswered(
             "restoring K3s' volumes and starting K3s",
             new RestoreMissingVolumes(context, clock),
@@ -164,9 +172,12 @@ record UpSteps(UpContext context, Installation alpine, OwnersFolder work, System
     return List.of(
         new ShareSeed(context, clock),
         new NameExpiringCertificates(seed(), view()),
+        new FetchSettings(context, clock),
         ifAnswered(
             "finishing updates and restarts",
-            new UpdateSystems(context, options.system(), options.yes(), clock)));
+            new UpdateSystems(context, options.system(), options.yes(), clock)),
+        new FetchAfterRestarts(context, options.system(), clock),
+        new NoteAlpineRelease(seed().folder()));
   }
 
   /** Returns the steps after the last pass, also after one that refused to go on. */
@@ -174,7 +185,8 @@ record UpSteps(UpContext context, Installation alpine, OwnersFolder work, System
     AgentRun agents = new AgentRun(context, alpine, options.k3s());
     return List.of(
         new TellOfOldAuthority(seed().maker(), view()),
-        new FinishLockout(context, clock, members -> agents.run(options.agents(), members)));
+        new FinishLockout(context, clock, members -> agents.run(options.agents(), members)),
+        new ShowSummary(context, clock));
   }
 
   /** Returns the steps of `cluster destroy`. */

@@ -29,7 +29,7 @@ class SilentMembersTest {
             """
             If only power or network failed, fix that, then run:
               etcd-bootstrap up --seed s
-            If the card is dead, write Alpine's image to a new one and run:
+            If the card is dead, plug a blank card into this machine and run:
               etcd-bootstrap card a --seed s
             Then put it in, switch the Pi on, and run:
               etcd-bootstrap up --seed s\
@@ -51,7 +51,7 @@ class SilentMembersTest {
     assertThat(new SilentMembers(List.of("a", "b"), 3).remedies(UP, cards))
         .contains("put in spare-1 and spare-2, switch the Pis on, wait a minute, and restore");
     assertThat(new SilentMembers(List.of("a", "b", "c"), 7).remedies(UP, cards))
-        .contains("put in spare-1 and spare-2, or write Alpine's image to new ones and run:")
+        .contains("put in spare-1 and spare-2, or plug blank cards into this machine and run:")
         .contains("  etcd-bootstrap card c\nThen put them in, switch the Pis on, and run:");
   }
 }

@@ -85,7 +85,7 @@ class StatusLineTest {
       download.arrived(10_000_000);
     }
     assertThat(printed())
-        .contains("etcd.tar.gz [===============               ] 10.0 of 20.0 MB, ")
+        .contains("etcd.tar.gz [==========          ] 10.0 of 20.0 MB, ")
         .endsWith("\u001b[1F\u001b[J");
   }
 
@@ -94,7 +94,7 @@ class StatusLineTest {
     try (Report.Download download = download(true, OptionalLong.of(10))) {
       download.arrived(20);
     }
-    assertThat(printed()).contains("[==============================]");
+    assertThat(printed()).contains("[====================]");
   }
 
   private Report.Download download(boolean terminal, OptionalLong total) {

@@ -134,7 +134,7 @@ class ReadOnlyCommandsTest extends ReadOnlyCommandFixture {
     Ran ran = sessions.run("status");
 
     assertThat(ran.err()).contains("it was locked out as stolen, or has missed a new CA");
-    assertThat(ran.out()).doesNotContain("Next: run etcd-bootstrap on x-k3s-m-2");
+    assertThat(ran.out()).doesNotContain("run etcd-bootstrap on x-k3s-m-2");
   }
 
   @ParameterizedTest
@@ -180,16 +180,15 @@ class ReadOnlyCommandsTest extends ReadOnlyCommandFixture {
 
     assertThat(ran.exit()).isZero();
     assertThat(ran.out())
-        .isEqualTo(
-            MembersTable.of(sessions.world.cluster.statuses)
-                + "Next: run etcd-bootstrap on x-k3s-m-2.\n"
-                + "etcd 3.5.2 has bugs that can lose data. To upgrade, on the machine that has the"
-                + " seed: java -jar etcd-bootstrap.jar up --etcd "
-                + PinnedReleases.load().recommended()
-                + "\nSnapshots on x-k3s-m-1: none yet, the first is taken within an"
-                + " hour.\n");
+        .startsWith("Outage: etcd has no majority.\n")
+        .contains(
+            "x-k3s-m-2 does not answer. K3s cannot work now",
+            "note: etcd 3.5.2 has bugs that can lose data\n  do: on your own machine: etcd-bootstrap up --etcd "
+                + PinnedReleases.load().recommended(),
+            "backup       none yet, the first is taken within an hour\n")
+        .endsWith(MembersTable.of(sessions.world.cluster.statuses));
     assertThat(sessions.run("status", "--verbose").out())
-        .startsWith(MembersTable.wide(sessions.world.cluster.statuses));
+        .endsWith(MembersTable.wide(sessions.world.cluster.statuses));
   }
 
   @Test
@@ -225,7 +224,7 @@ class ReadOnlyCommandsTest extends ReadOnlyCommandFixture {
     Ran ran = sessions.run("status");
 
     assertThat(ran.exit()).isZero();
-    assertThat(ran.out()).startsWith(MembersTable.of(sessions.world.cluster.statuses));
+    assertThat(ran.out()).endsWith(MembersTable.of(sessions.world.cluster.statuses));
   }
 
   @Test
@@ -236,9 +235,7 @@ class ReadOnlyCommandsTest extends ReadOnlyCommandFixture {
     }
     assertThat(sessions.run("status").out())
         .contains(
-            "\n"
-                + "A database may grow to 2.1 GB; to shrink it, run `etcd-bootstrap defrag` on"
-                + " x-k3s-m-2.\n");
+            "note: the database of x-k3s-m-2 is mostly free space\n  do: run `etcd-bootstrap defrag` there\n");
   }
 
   private static MemberStatus withInUse(MemberStatus status, long inUse) {

@@ -20,6 +20,8 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -68,6 +70,8 @@ public final class FakeWorld {
     return new World(host, cluster, seed, releases, new Judge(), to, clock);
   }
 
+  public Instant certificatesEnd = Instant.parse("2036-01-01T00:00:00Z");
+
   /** The depth of the last check of the certificates. */
   public Certificates.Depth depth = Certificates.Depth.FULL;
 
@@ -84,6 +88,11 @@ public final class FakeWorld {
     public Verdict check(NodeConfig checked, Depth wanted) {
       depth = wanted;
       return certificates;
+    }
+
+    @Override
+    public Optional<End> firstToEnd(Collection<String> files) {
+      return files.stream().sorted().findFirst().map(file -> new End(file, certificatesEnd));
     }
 
     @Override

@@ -36,7 +36,7 @@ class UpViewTest {
   void showsHowFarAHostIs() {
     view.begin(List.of(PI));
     view.begin(PI, UpStage.JAVA, "installing Java");
-    assertThat(shown()).contains("2 of 4, 0 s: installing Java");
+    assertThat(shown()).contains("root@pi1  Java, 0 s: installing Java");
     view.finish(PI, "Java installed");
     assertThat(shown()).contains("root@pi1: Java installed (0 s)");
   }

@@ -257,6 +257,9 @@ public final class FakeRemote implements RemoteHost {
 
   private Commands.Outcome run(CommandInput input, OutputListener heard, String line) {
     return switch (RemoteTask.of(line)) {
+      case PACK_SETTINGS -> result("pack-settings", says.getOrDefault("pack-settings", ""));
+      case UNPACK_SETTINGS -> runScript("unpack-settings", "", heard);
+      case VITALS -> answer("vitals");
       case ROUTES -> answer("routes");
       case REPORT -> answer("report");
       case ROTATE_K3S -> rotateK3s(line);

@@ -1,15 +1,19 @@
 package io.github.etcdbootstrap.owner.up;
 
 import io.github.etcdbootstrap.owner.up.host.Progress;
+import io.github.etcdbootstrap.owner.up.host.Summary;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** Records the progress messages. */
 public final class RecordedProgress implements Progress {
   public final List<String> said = new ArrayList<>();
+
+  private final Summary summary = new Summary();
 
   /** The answer to each yes-or-no question. */
   public boolean yes;
@@ -59,6 +63,27 @@ public final class RecordedProgress implements Progress {
   @Override
   public synchronized void say(String line) {
     said.add(line);
+  }
+
+  @Override
+  public boolean confirmOnce(String question) {
+    return hasAsked(question) ? yes : confirm(question);
+  }
+
+  @Override
+  public boolean hasAsked(String question) {
+    return said.contains(question);
+  }
+
+  @Override
+  public Summary summary() {
+    return summary;
+  }
+
+  /** Tests of a single step have no end of a run. */
+  @Override
+  public void sayLast(Supplier<String> text) {
+    say(text.get());
   }
 
   @Override

@@ -8,6 +8,9 @@ import java.util.stream.Stream;
  * first one that fits counts. All other lines run `etcd-bootstrap`.
  */
 enum RemoteTask {
+  PACK_SETTINGS("is_older_than_boot"),
+  UNPACK_SETTINGS("is_away"),
+  VITALS("heat_problem"),
   ROUTES("ip route get \\$to"),
   REPORT("part hardware"),
   ROTATE_K3S("certificate rotate-ca"),

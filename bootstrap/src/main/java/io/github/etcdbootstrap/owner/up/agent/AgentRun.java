@@ -25,6 +25,8 @@ import io.github.etcdbootstrap.owner.up.login.StolenKeys;
 import io.github.etcdbootstrap.owner.up.seed.AgentList;
 import io.github.etcdbootstrap.owner.up.seed.MacAddresses;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
+import io.github.etcdbootstrap.owner.up.settings.FetchSettings;
+import io.github.etcdbootstrap.owner.up.settings.RestoreSettings;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import io.github.etcdbootstrap.owner.up.ssh.HostTasks;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
@@ -34,6 +36,7 @@ import io.github.etcdbootstrap.owner.up.volumes.LostVolumes;
 import io.github.etcdbootstrap.owner.up.volumes.VolumeCopies;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Adds K3s agents to the cluster, and repairs those that it has. */
@@ -75,7 +78,10 @@ public final class AgentRun {
     List<HostResult> planned =
         HostTasks.map(survey.hosts(), host -> pending(host, change(host, setup, members)));
     MissingAgents missing = new MissingAgents(context, survey.missing(), added);
-    Plan installed = Plan.changes(alpine.plan(survey), now);
+    Plan installed =
+        Plan.changes(alpine.plan(survey), now)
+            .and(new RestoreSettings(context, new SystemClock()).plan(survey.hosts(), now))
+            .and(new FetchSettings(context, new SystemClock()).plan(survey.hosts(), now));
     return installed.and(
         Plan.of(new UpOutcome(missing.wanted(), List.of(), planned, seed.place()), now));
   }
@@ -150,7 +156,7 @@ public final class AgentRun {
     }
     AgentSetup setup = prepared.get();
     view.begin(agents);
-    HostSurvey survey =
+    HostSurvey checked =
         context.closeProgressOnError(
             () -> {
               HostSurvey found =
@@ -158,6 +164,10 @@ public final class AgentRun {
               check(List.of(), setup.nodes()).requireGood(found.hosts());
               return found;
             });
+    Fleet restored =
+        new RestoreSettings(context, new SystemClock())
+            .on(Fleet.unknown().with(checked), members, /* areAgents= */ true);
+    HostSurvey survey = restored.survey();
     boolean letsInStolenKeys =
         !new StolenKeys(seed.folder(), view, context.terminal()).removeFrom(survey.hosts());
     survey.hosts().forEach(host -> list.add(host.name(), host.destination()));
@@ -172,6 +182,7 @@ public final class AgentRun {
             .onNodes(
                 results.stream().filter(HostResult::succeeded).map(HostResult::host).toList(),
                 () -> K3sNodes.of(members.get(0)).all());
+    new FetchSettings(context, new SystemClock()).from(survey.hosts());
     view.end();
     MissingAgents missing = new MissingAgents(context, survey.missing(), added);
     UpOutcome outcome = new UpOutcome(missing.wanted(), List.of(), results, seed.place());
@@ -182,7 +193,7 @@ public final class AgentRun {
           "Some agents of K3s need attention. Once that is fixed:\n  " + context.line().next());
     }
     int exit = letsInStolenKeys && outcome.succeeded() ? ExitCode.CHANGES_PENDING : outcome.exit();
-    return Math.max(exit, Math.max(renewed, copied));
+    return IntStream.of(exit, renewed, copied, restored.exit()).max().orElseThrow();
   }
 
   private List<Member> allMembers() {

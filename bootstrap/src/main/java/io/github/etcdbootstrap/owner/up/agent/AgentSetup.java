@@ -26,6 +26,7 @@ import io.github.etcdbootstrap.owner.up.volumes.LostVolumes;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Makes a host a K3s agent, or repairs one.
@@ -52,6 +53,8 @@ record AgentSetup(
   /** K3s reads these settings by itself, so that the token is in no command line. */
   static final HostPath SETTINGS = ServerSettings.MORE.child("agent.yaml");
 
+  static final HostPath HEAT_SCRIPT = Layout.ALERT_SCRIPT.parent().child("pi-heat");
+
   private static final Duration SHORT = Duration.ofMinutes(1);
 
   /** Says what {@link #run} would do; empty if nothing. */
@@ -61,7 +64,7 @@ record AgentSetup(
       return Optional.of("install the K3s agent (%s)".formatted(version));
     }
     return hasSettings(host)
-        ? missingAddressCheck(host).map(file -> "write " + file.path())
+        ? missingScripts(host).stream().map(file -> "write " + file.path()).findFirst()
         : Optional.of("restart the K3s agent with new settings");
   }
 
@@ -86,19 +89,21 @@ record AgentSetup(
 
   /** Returns the command that remains to be run, or an empty text if there is none. */
   private String prepare(ReachedHost host, boolean isInstalled) {
-    missingAddressCheck(host)
-        .ifPresent(file -> host.receive(new HostFiles(List.of(file), List.of())));
+    host.receive(new HostFiles(missingScripts(host), List.of()));
     return isInstalled ? restart(host) : install(host);
   }
 
   /**
-   * Returns the script by which this host notices that another machine has its address, if it lacks
-   * that.
+   * Returns those of the agent's scripts that a host lacks. By one it notices that another machine
+   * has its address, and by the other that it is too hot.
    */
-  private static Optional<NodeFile> missingAddressCheck(ReachedHost host) {
-    Content script = Program.serviceFiles().addressCheck();
-    return Optional.of(new NodeFile(Layout.ADDRESS_CHECK, script, Ownership.root(0755)))
-        .filter(file -> !host.report().has(file));
+  private static List<NodeFile> missingScripts(ReachedHost host) {
+    return Stream.of(
+            new NodeFile(
+                Layout.ADDRESS_CHECK, Program.serviceFiles().addressCheck(), Ownership.root(0755)),
+            new NodeFile(HEAT_SCRIPT, Program.script("cron/pi-heat"), Ownership.root(0755)))
+        .filter(file -> !host.report().has(file))
+        .toList();
   }
 
   /**

@@ -103,7 +103,8 @@ public record Installation(
     HostTasks.map(hosts, this::install);
     HostSurvey installed =
         looking.apply(diskless.stream().map(ReachedHost::destination).toList()).locked(view);
-    return noted(new HostSurvey(onDisk(survey).toList(), survey.missing()).plus(installed));
+    // The reports of the other hosts are minutes old by now, above all their clocks.
+    return noted(new HostSurvey(onDisk(survey).toList(), survey.missing()).again().plus(installed));
   }
 
   /** Returns a line for each card that would be erased. */
@@ -232,6 +233,7 @@ public record Installation(
                 .problem(cause, "check which disk it boots from, then run the same command again"));
       }
       view.finish(host.host().destination(), "Alpine installed");
+      view.summary().done("installing Alpine", host.host());
       return started;
     } catch (HostFailure e) {
       view.step(host.host().destination(), "installation failed");

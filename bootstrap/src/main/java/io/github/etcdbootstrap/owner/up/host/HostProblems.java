@@ -123,7 +123,7 @@ public record HostProblems(ReachedHost host, HostReport report) {
             system ->
                 host.problem(
                     "runs %s, and this program needs Alpine Linux".formatted(SafeText.text(system)),
-                    "write Alpine's image to its card, and prepare that on this machine:"
+                    "erase its card with Raspberry Pi Imager, and prepare it on this machine:"
                         + " etcd-bootstrap card NAME="
                         + host.address().map(IpAddress::value).orElse("ADDRESS")));
   }
@@ -133,7 +133,7 @@ public record HostProblems(ReachedHost host, HostReport report) {
       return Optional.of(
           new Problem(
               "Alpine's installation was interrupted there, and files may be missing",
-              "write Alpine's image to its card again, and run `card` for it on this machine"));
+              "erase its card with Raspberry Pi Imager, and run `card` for it on this machine"));
     } else if (report.value("overlaytmpfs").isPresent()) {
       return Optional.of(
           new Problem(

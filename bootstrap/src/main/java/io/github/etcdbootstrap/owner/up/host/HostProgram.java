@@ -4,7 +4,6 @@ import io.github.etcdbootstrap.core.host.CommandInput;
 import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.host.OutputListener;
 import io.github.etcdbootstrap.core.message.Message;
-import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.seed.SeedPlaces;
 import io.github.etcdbootstrap.owner.up.ssh.HostScript;
@@ -65,18 +64,5 @@ public record HostProgram(ReachedHost host) {
   private Message read(String line) {
     Message message = Message.read(line);
     return new Message(message.kind(), host.commandNames().rewrite(message.text()));
-  }
-
-  /**
-   * Returns the table of members from `status` on this host; empty if that fails. It is tried
-   * twice, since members that have just started may answer late.
-   */
-  public String membersTable() {
-    try {
-      HostResult status = ask("status");
-      return (status.succeeded() ? status : ask("status")).text();
-    } catch (HostFailure e) {
-      return "";
-    }
   }
 }

@@ -42,7 +42,7 @@ public final class HostReport {
   private final Map<String, List<String>> values = new HashMap<>();
   private final Map<String, Content> files;
 
-  private HostReport(String text) {
+  HostReport(String text) {
     this.files = files(text);
     for (String line : text.lines().toList()) {
       int space = line.indexOf(' ');
@@ -260,7 +260,7 @@ public final class HostReport {
   }
 
   /** Reads a metric whose value is a number such as 2.4576e+07; 0 if it is missing. */
-  private long metric(String name) {
+  long metric(String name) {
     return value("etcd_" + name)
         .filter(text -> text.matches("\\d{1,20}(\\.\\d+)?(e\\+\\d{1,2})?"))
         .map(text -> new BigDecimal(text).longValue())

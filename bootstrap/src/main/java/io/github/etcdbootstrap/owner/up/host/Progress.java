@@ -10,6 +10,7 @@ import java.net.URI;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Shows the owner how far each host is, asks questions, and prints messages. */
 public interface Progress extends Report {
@@ -24,9 +25,9 @@ public interface Progress extends Report {
   /** Shows the current step of a host in place of the last one. In a log, each step has a line. */
   void step(Destination host, String what);
 
-  /** Shows that a host begins one of the long steps, with its number. */
+  /** Shows that a host begins one of the long steps. */
   default void begin(Destination host, UpStage stage, String what) {
-    step(host, stage.position() + ": " + what);
+    step(host, what);
   }
 
   /** Prints a line that stays after one of the long steps. */
@@ -79,6 +80,20 @@ public interface Progress extends Report {
   default void waiting(String forWhat) {
     say("waiting " + forWhat);
   }
+
+  /** Returns the summary with which the run ends. */
+  Summary summary();
+
+  /** Prints a text at the end of the run, where the owner looks for what comes next. */
+  default void sayLast(Supplier<String> text) {
+    summary().add(text);
+  }
+
+  /** Asks a yes-or-no question, unless this run has already asked the same one. */
+  boolean confirmOnce(String question);
+
+  /** Returns whether {@link #confirmOnce} has the answer to this question. */
+  boolean hasAsked(String question);
 
   /** Stops updating the hosts, and leaves the last step of each on the screen. */
   void end();

@@ -5,7 +5,6 @@ import io.github.etcdbootstrap.core.message.CardAdvice;
 import io.github.etcdbootstrap.core.message.CommandNames;
 import io.github.etcdbootstrap.core.message.Message;
 import io.github.etcdbootstrap.core.message.SilentMembers;
-import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.port.AlertState;
 import io.github.etcdbootstrap.core.port.ExitCode;
@@ -35,16 +34,6 @@ public record UpOutcome(
     String place) {
   private static final Duration ALERT_TIMEOUT = Duration.ofMinutes(2);
 
-  /** Returns the table of members from a healthy host, or otherwise from one that answers. */
-  public String table() {
-    return Stream.concat(
-            results.stream().filter(HostResult::succeeded),
-            results.stream().filter(end -> end.failure().isEmpty()))
-        .findFirst()
-        .map(end -> end.host().program().membersTable())
-        .orElse("");
-  }
-
   public boolean succeeded() {
     return missing.isEmpty() && results.stream().allMatch(HostResult::succeeded);
   }
@@ -72,54 +61,22 @@ public record UpOutcome(
   }
 
   /**
-   * Shows the problems, the table of members and the next command.
+   * Says what to do after a run that has not succeeded.
    *
-   * @param suggestions what the owner may do next, once all is well
    * @param cards how Pis get new cards
    */
-  public void show(
-      Progress view,
-      ClusterSpec spec,
-      String table,
-      List<String> suggestions,
-      Duration took,
-      SuggestedCommand next,
-      CardAdvice cards) {
-    showProblems(view);
-    if (!table.isBlank()) {
-      view.say(table.stripTrailing());
-    }
-    long seconds = Math.max(1, Math.round(took.toMillis() / 1000.0));
-    if (succeeded()) {
-      view.say(
-          "The etcd cluster \"%s\" is up (%d s): %s."
-              .formatted(spec.cluster(), seconds, tolerance(spec.members().size())));
-      if (!suggestions.isEmpty()) {
-        view.say(
-            "  %s\n  see how it is:               %s"
-                .formatted(String.join("\n  ", suggestions), next.status()));
-      }
-    } else if (silent().filter(SilentMembers::hasMajority).isPresent()) {
-      view.say(silent().get().remedies(next.again(Stream.of()), cards));
-    } else {
-      Stream<Destination> unknown =
-          missing.stream()
-              .map(HostSurvey.Missing::destination)
-              .filter(host -> members.stream().noneMatch(host::leadsTo));
-      view.say(
-          "Some hosts need attention, see above (%d s). Once that is fixed:\n  %s"
-              .formatted(seconds, next.again(unknown)));
-    }
-  }
-
-  /** Says how many members are up, and how many of them may fail without an outage. */
-  private String tolerance(int members) {
-    long up = results.stream().map(result -> result.host().name()).distinct().count();
-    long mayFail = Math.max(0, up - (members / 2 + 1));
-    return members == 1
-        ? "its only member must not fail"
-        : "%d of %d members, and %s of them may fail"
-            .formatted(up, members, mayFail == 0 ? "none" : mayFail);
+  public String advice(SuggestedCommand next, CardAdvice cards) {
+    Stream<Destination> unknown =
+        missing.stream()
+            .map(HostSurvey.Missing::destination)
+            .filter(host -> members.stream().noneMatch(host::leadsTo));
+    return silent()
+        .filter(SilentMembers::hasMajority)
+        .map(off -> off.state() + "\n" + off.remedies(next.again(Stream.of()), cards))
+        .orElseGet(
+            () ->
+                "Some hosts need attention, see above. Once that is fixed:\n  "
+                    + next.again(unknown));
   }
 
   /** Returns the members that were not reached, if that is the only problem. */

@@ -5,13 +5,20 @@ package io.github.etcdbootstrap.owner.up.host;
  * step skips it.
  */
 public enum UpStage {
-  ALPINE,
-  JAVA,
-  FILES,
-  ETCD;
+  ALPINE("Alpine"),
+  JAVA("Java"),
+  FILES("files"),
+  SETTINGS("your settings"),
+  ETCD("etcd"),
+  K3S("K3s");
 
-  /** Returns the position among all stages, such as `3 of 4`. */
-  public String position() {
-    return "%d of %d".formatted(ordinal() + 1, values().length);
+  private final String title;
+
+  UpStage(String title) {
+    this.title = title;
+  }
+
+  public String title() {
+    return title;
   }
 }

@@ -12,6 +12,7 @@ import io.github.etcdbootstrap.owner.up.host.HostResult;
 import io.github.etcdbootstrap.owner.up.host.K3sService;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.host.UpStage;
 import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -105,8 +106,13 @@ public record K3sInstallation(Progress progress, String activity, String version
   }
 
   private HostResult run(ReachedHost host, String line) {
-    progress.step(host.destination(), line.isEmpty() ? "K3s is already installed" : activity);
-    return finish(host, line);
+    progress.begin(
+        host.destination(), UpStage.K3S, line.isEmpty() ? "K3s is already installed" : activity);
+    HostResult result = finish(host, line);
+    if (result.succeeded() && !line.isEmpty()) {
+      progress.summary().done(activity, host);
+    }
+    return result;
   }
 
   /** Waits until the node of K3s on a machine that was restarted is ready. */

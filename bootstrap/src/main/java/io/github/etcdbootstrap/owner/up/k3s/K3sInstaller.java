@@ -45,6 +45,10 @@ public record K3sInstaller(
     IntSupplier agents,
     Progress view,
     SuggestedCommand nextUp) {
+  static final String COPIES =
+      "K3s' volumes will then be copied to other Pis every night. To do without, add: --volume-copies off";
+  static final String QUESTION = "Install K3s now, on one Pi at a time?";
+
   private static final String UPGRADES = "https://docs.k3s.io/upgrades/manual";
 
   /**
@@ -120,11 +124,9 @@ public record K3sInstaller(
     boolean beginsCopies =
         isNext && nodes.all().isEmpty() && VolumeSettings.isOpen(seed.folder(), members.size());
     if (beginsCopies) {
-      view.say(
-          "K3s' volumes will then be copied to other Pis every night. To do without, add:"
-              + " --volume-copies off");
+      view.say(COPIES);
     }
-    if (isNext && (order.agreed() || view.confirm("Install K3s now, on one Pi at a time?"))) {
+    if (isNext && (order.agreed() || view.confirmOnce(QUESTION))) {
       if (beginsCopies) {
         VolumeSettings.save(seed.folder(), VolumeSettings.Copies.ON);
       }

@@ -15,26 +15,32 @@ record NodeTable(OwnersFolder seed, Progress view) {
   private static final String NODES =
       "sh -c 'PATH=$PATH:/usr/local/bin; command -v k3s && k3s kubectl get nodes'";
 
-  /** Prints the nodes as this server sees them, if it answers, and the command that lists them. */
+  /** Ends the run with the nodes as this server sees them, and the command that lists them. */
   void show(ReachedHost server) {
+    view.sayLast(() -> text(server));
+  }
+
+  private String text(ReachedHost server) {
     String said = "";
+    String unknown = "";
     try {
       said = server.ask("the nodes of K3s", NODES);
     } catch (HostFailure e) {
-      view.say("The nodes of K3s are unknown: " + e.problem().cause());
+      unknown = "The nodes of K3s are unknown: " + e.problem().cause() + "\n";
     }
     String nodes =
-        said.lines().dropWhile(l -> !l.startsWith("NAME ")).collect(Collectors.joining("\n"));
-    if (!nodes.isEmpty()) {
-      view.say(nodes);
-    }
+        said.lines()
+            .dropWhile(l -> !l.startsWith("NAME "))
+            .map(line -> line + "\n")
+            .collect(Collectors.joining());
     String program = said.lines().filter(l -> l.matches("/\\S+/k3s")).findFirst().orElse("k3s");
     boolean hasKubectl = Commands.ofUser(System.getenv()).has("kubectl");
-    view.say(
-        "To list the nodes of K3s:\n  "
-            + (hasKubectl
-                ? "export KUBECONFIG=%s; kubectl get nodes"
-                    .formatted(ShellWord.of(seed.nameOf(Seed.KUBECONFIG)))
-                : server.remote().rootCommand() + " " + program + " kubectl get nodes"));
+    return unknown
+        + nodes
+        + "To list the nodes of K3s:\n  "
+        + (hasKubectl
+            ? "export KUBECONFIG=%s; kubectl get nodes"
+                .formatted(ShellWord.of(seed.nameOf(Seed.KUBECONFIG)))
+            : server.remote().rootCommand() + " " + program + " kubectl get nodes");
   }
 }

@@ -10,6 +10,7 @@ import io.github.etcdbootstrap.owner.up.ssh.HostTasks;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -18,9 +19,10 @@ import java.util.stream.Stream;
  * to pass {@link PublicText} as well.
  *
  * @param seed has secrets that must not be in the report
- * @param heading the first lines
+ * @param overview returns the first lines: the verdict, and what else `status` shows
+ * @param heading says which program has written the report, and when
  */
-public record ClusterReport(Folder seed, String heading) {
+public record ClusterReport(Folder seed, Supplier<String> overview, String heading) {
   /** The script runs `plan` and `status`, which wait for members that are off. */
   private static final Duration LIMIT = Duration.ofMinutes(3);
 
@@ -38,12 +40,16 @@ public record ClusterReport(Folder seed, String heading) {
                     host.name() + " (" + host.login() + ")",
                     line -> host.remote().run(LIMIT, line)))
             .stream();
-    return heading + Stream.concat(missing, reached).collect(Collectors.joining());
+    return Stream.concat(missing, reached).collect(Collectors.joining("", beginning(), ""));
   }
 
   /** Returns the report on this host alone. */
   public String ofThisHost(Commands commands) {
-    return heading + part("this host", line -> commands.run(LIMIT, "sh", "-c", line));
+    return beginning() + part("this host", line -> commands.run(LIMIT, "sh", "-c", line));
+  }
+
+  private String beginning() {
+    return PublicText.of(seed).of(overview.get()) + "\n" + heading;
   }
 
   private String part(String host, Function<String, Commands.Outcome> shell) {

@@ -20,10 +20,12 @@ record PublicText(List<String> chosen) {
 
   /**
    * A part of a word that may be shown: a word of some language, a number with its unit, an ID of
-   * etcd, or a short mixture such as in the name of a pod.
+   * etcd, a short mixture such as in the name of a pod, or words as in the name of a source file.
    */
   private static final Pattern PUBLIC =
-      Pattern.compile("\\p{L}{1,24}\\d{0,3}|\\d{1,19}\\p{L}{0,3}|[0-9a-f]{1,16}|\\w{1,10}");
+      Pattern.compile(
+          "\\p{L}{1,24}\\d{0,3}|\\d{1,19}\\p{L}{0,3}|[0-9a-f]{1,16}|\\w{1,10}"
+              + "|[a-z]{1,12}\\d?(?:_[a-z]{1,12}){1,3}");
 
   private static final Pattern PART =
       Pattern.compile("[\\p{L}\\p{N}_]+(?:[+/=]*[\\p{L}\\p{N}_]+)*");

@@ -33,6 +33,9 @@ public enum HostScript {
   K3S_FOLDER,
   ADDRESS,
   REPORT,
+  VITALS,
+  PACK_SETTINGS,
+  UNPACK_SETTINGS,
   UPDATE,
   GATE,
   NODE;
@@ -44,12 +47,16 @@ public enum HostScript {
         + arguments.stream().map(ShellWord::of).collect(Collectors.joining(" ", " up ", ""));
   }
 
-  /** Returns the script without comments, since dropbear accepts at most 9,000 bytes. */
+  /**
+   * Returns the script without comments and indentation, since dropbear accepts at most 9,000
+   * bytes.
+   */
   String text() {
     return Program.script("ssh/" + name().toLowerCase(Locale.ROOT).replace('_', '-'))
         .text()
         .lines()
-        .filter(line -> !line.isBlank() && !line.stripLeading().startsWith("#"))
+        .map(String::stripLeading)
+        .filter(line -> !line.isEmpty() && !line.startsWith("#"))
         .collect(Collectors.joining("\n"));
   }
 }

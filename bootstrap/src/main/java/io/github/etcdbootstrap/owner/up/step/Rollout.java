@@ -234,7 +234,11 @@ public final class Rollout {
     OutputListener listener =
         new OutputListener(step -> progress.step(to, step), detail -> progress.detail(to, detail));
     HostResult result = run(host, listener, command.toArray(String[]::new));
-    if (!result.succeeded()) {
+    if (result.succeeded()) {
+      progress
+          .summary()
+          .done(host.report().isHealthy() ? "applying the seed" : "setting up etcd", host);
+    } else {
       progress.step(to, "failed");
     }
     return result;

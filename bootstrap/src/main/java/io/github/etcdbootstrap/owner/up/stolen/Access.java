@@ -44,6 +44,9 @@ enum Access {
   /** Only the owner can change the login for his own place of the copies. */
   VOLUME_STORE("volume-store", RemainingAccess::volumeStore),
 
+  /** The passwords and keys in the owner's own files on the Pis. */
+  PI_SETTINGS("pi-settings", RemainingAccess::piSettings),
+
   /** They may be the last backup, so only the owner deletes them. */
   SNAPSHOTS("snapshots", RemainingAccess::snapshots),
 

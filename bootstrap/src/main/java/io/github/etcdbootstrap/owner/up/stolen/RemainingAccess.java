@@ -9,6 +9,7 @@ import io.github.etcdbootstrap.core.text.ShellWord;
 import io.github.etcdbootstrap.owner.up.host.K3sNodes;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.settings.SettingsFolder;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 import io.github.etcdbootstrap.owner.up.volumes.OwnStore;
 import java.time.Instant;
@@ -37,7 +38,7 @@ record RemainingAccess(UpContext context, Theft theft, List<ReachedHost> members
         "Locked out: all %d members refuse the old keys, on ports 2379 and 2380%s."
             .formatted(members.size(), theft.isK3sHere() ? ", and K3s has new ones" : ""));
     saveSnapshot();
-    view.say(rest);
+    view.sayLast(() -> rest);
   }
 
   /** Saves a snapshot, so that the old ones can be deleted at once. */
@@ -124,6 +125,14 @@ record RemainingAccess(UpContext context, Theft theft, List<ReachedHost> members
                 "change the login for the place where K3s' volumes are copied, and write it into "
                     + ShellWord.of(context.seed().folder().nameOf(Seed.VOLUME_STORE))
                     + (files.isEmpty() ? "" : keys + String.join(", ", files)));
+  }
+
+  Optional<String> piSettings() {
+    List<String> files = SettingsFolder.secrets(context.seed().folder(), theft.host());
+    return Optional.of(
+            "change the passwords and keys in your own files on the Pis: "
+                + String.join(", ", files))
+        .filter(any -> !files.isEmpty());
   }
 
   Optional<String> snapshots() {

@@ -10,6 +10,7 @@ import io.github.etcdbootstrap.core.seed.SpareCards;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.YamlFields;
 import io.github.etcdbootstrap.core.text.YamlString;
+import io.github.etcdbootstrap.owner.up.settings.SettingsFolder;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -87,6 +88,7 @@ record Theft(
             name -> folder.replace(name, seed.read(name).orElseThrow(), Folder.Access.OWNER_ALONE));
     folder.replace(
         K3S_TOKENS, Content.of(String.join("\n", k3sTokens) + "\n"), Folder.Access.OWNER_ALONE);
+    host().ifPresent(name -> new SettingsFolder(seed, name).markStolen());
     // The thief may have a spare card, or an ssh key that one accepts. Only their names are kept.
     seed.read(SpareCards.FILE)
         .ifPresent(
@@ -161,6 +163,11 @@ record Theft(
 
   /** Returns the stolen member, or a description of the thief, for messages. */
   String words() {
-    return member.map(m -> m.name().value()).or(() -> node).orElse("anybody who has the old keys");
+    return host().orElse("anybody who has the old keys");
+  }
+
+  /** Returns the name of the stolen member or agent; empty if something else was stolen. */
+  Optional<String> host() {
+    return member.map(m -> m.name().value()).or(() -> node);
   }
 }

@@ -91,7 +91,7 @@ final class MachineRound {
       tasks.stream()
           .filter(task -> task.work() == Work.REPLACE)
           .map(task -> CardReplacement.farewell(task.machine().name(), context))
-          .forEach(view::say);
+          .forEach(text -> view.sayLast(() -> text));
       return ExitCode.OK;
     } catch (HostFailure e) {
       view.end();

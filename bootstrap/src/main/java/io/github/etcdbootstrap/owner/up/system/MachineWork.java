@@ -78,6 +78,7 @@ record MachineWork(
     SystemNote done = before.with(State.CURRENT);
     notes.save(task.update().isPresent() ? done.updatedOn(today()) : done, now.memberBeside(after));
     view().step(after.destination(), isUpdate ? "updated" : "healthy");
+    view().summary().done(isUpdate ? "updating Alpine" : "a restart", after.host());
     return now;
   }
 

@@ -72,7 +72,7 @@ public record UpdateSystems(UpContext context, SystemRequest request, boolean ye
     MaintenanceRecords notes = MaintenanceRecords.of(member).withReports(now.usable(), member);
     Optional<String> away = awaitingCard(now, notes);
     if (away.isPresent()) {
-      context.view().say(CardReplacement.farewell(away.get(), context));
+      context.view().sayLast(() -> CardReplacement.farewell(away.get(), context));
       return now;
     } else if (!request.isWanted() && !notes.areUnfinished()) {
       return now;

@@ -69,6 +69,13 @@ public record LastCopy(ReachedHost host) {
     if (!view.ask("To switch it off all the same, type %s:".formatted(LOSE)).strip().equals(LOSE)) {
       throw failure(String.join("; ", lines));
     }
+    failed
+        .keySet()
+        .forEach(
+            volume ->
+                view.summary()
+                    .lost(
+                        "what was written to %s since its last good copy".formatted(name(volume))));
   }
 
   private static String name(LocalVolume volume) {

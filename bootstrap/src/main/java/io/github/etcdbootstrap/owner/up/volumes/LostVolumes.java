@@ -103,6 +103,12 @@ public record LostVolumes(
     }
     folders.create(Stream.concat(withoutCopy.stream(), failed.keySet().stream()).toList());
     tellOfEmpty(host, withoutCopy, copies);
+    Stream.concat(withoutCopy.stream(), failed.keySet().stream())
+        .forEach(
+            volume ->
+                view.summary()
+                    .lost(
+                        "all files of the volume %s on %s".formatted(volume.claim(), host.name())));
     keys().replaceIfLost(node.name());
   }
 

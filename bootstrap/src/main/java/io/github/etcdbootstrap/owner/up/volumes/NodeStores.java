@@ -112,6 +112,8 @@ record NodeStores(UpSeed seed, List<Member> members, ReachedHost host, String no
     String store = lines(ended, RESTORED).findFirst().orElse("").replace(RESTORED, "");
     view.say(
         "%s is restored %s, from %s%s".formatted(prefix, copy.words(now), store, copy.caution()));
+    view.summary()
+        .done("restoring the volume %s %s,".formatted(volume.claim(), copy.words(now)), host);
     lines(ended, "what was there").forEach(line -> view.say(prefix + ": " + line));
     return Optional.empty();
   }

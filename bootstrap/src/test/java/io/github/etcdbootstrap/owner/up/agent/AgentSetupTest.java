@@ -96,6 +96,9 @@ class AgentSetupTest {
 
     assertThat(agent.given).singleElement().asString().contains(script.substring(1));
     agent.look.add("sum %s  %s".formatted(Program.serviceFiles().addressCheck().sum(), script));
+    agent.look.add(
+        "sum %s  %s".formatted(Program.script("cron/pi-heat").sum(), AgentSetup.HEAT_SCRIPT));
+
     assertThat(setup().plan(agent.reached())).isEmpty();
     setUp();
     assertThat(agent.given).hasSize(1);

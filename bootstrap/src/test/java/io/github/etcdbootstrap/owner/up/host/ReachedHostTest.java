@@ -42,7 +42,8 @@ class ReachedHostTest {
         .singleElement()
         .extracting(Problem::remedy)
         .asString()
-        .isEqualTo("write Alpine's image to its card again, and run `card` for it on this machine");
+        .isEqualTo(
+            "erase its card with Raspberry Pi Imager, and run `card` for it on this machine");
   }
 
   /** Behind a router, the host is reached by an address that is not its own. */

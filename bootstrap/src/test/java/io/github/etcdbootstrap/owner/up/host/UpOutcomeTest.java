@@ -14,7 +14,6 @@ import io.github.etcdbootstrap.owner.up.RecordedProgress;
 import io.github.etcdbootstrap.owner.up.alert.FirstMessage;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -101,26 +100,12 @@ class UpOutcomeTest {
   void suggestsWholeCommands() {
     SuggestedCommand next = new SuggestedCommand(" --seed other", " --defrag");
     ClusterSpec spec = ExampleCluster.spec(1);
-    Duration took = Duration.ofSeconds(7);
-    new UpOutcome(List.of(OFF), spec.members(), List.of(QUIET), "seed")
-        .show(view, spec, "", List.of("install K3s"), took, next, new CardAdvice(List.of(), ""));
-    assertThat(view.said)
-        .last()
-        .isEqualTo(
-            "Some hosts need attention, see above (7 s). Once that is fixed:\n  etcd-bootstrap up"
-                + " --seed other --defrag root@off");
 
-    new UpOutcome(List.of(), spec.members(), List.of(QUIET), "seed")
-        .show(view, spec, "", List.of("install K3s"), took, next, new CardAdvice(List.of(), ""));
-    assertThat(view.said)
-        .endsWith(
-            "The etcd cluster \"k3s-edge\" is up (7 s): its only member must not fail.",
-            """
-            install K3s
-            see how it is:               etcd-bootstrap status --seed other\
-            """
-                .indent(2)
-                .stripTrailing());
+    assertThat(
+            new UpOutcome(List.of(OFF), spec.members(), List.of(QUIET), "seed")
+                .advice(next, new CardAdvice(List.of(), "")))
+        .isEqualTo(
+            "Some hosts need attention, see above. Once that is fixed:\n  etcd-bootstrap up --seed other --defrag root@off");
   }
 
   /** The address was saved by an earlier `up` that failed. */

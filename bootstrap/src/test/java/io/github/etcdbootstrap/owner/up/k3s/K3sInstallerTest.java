@@ -121,10 +121,9 @@ class K3sInstallerTest {
             "x-k3s-m-3 runs 'install it'");
     assertThat(view.said)
         .contains("x-k3s-m-2: Using v1.34", "x-k3s-m-3: its node is ready")
-        .contains("NAME  STATUS\none   Ready")
         .doesNotContain(AGAIN);
     assertThat(view.said.get(view.said.size() - 1))
-        .startsWith("To list the nodes of K3s:\n  ")
+        .startsWith("NAME  STATUS\none   Ready\nTo list the nodes of K3s:\n  ")
         .endsWith(" get nodes");
     assertThat(view.passed).contains("x-k3s-m-2: waiting for its node to be ready (5 s)");
     assertThat(seed.resolve("kubeconfig")).exists();

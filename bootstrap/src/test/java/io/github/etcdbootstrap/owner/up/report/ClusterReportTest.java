@@ -34,9 +34,13 @@ class ClusterReportTest {
                     Destination.of("root@192.168.7.13"),
                     new Problem("192.168.7.13 does not answer", "switch it on"))));
 
-    assertThat(new ClusterReport(OwnersFolder.at(seed.toString()), "Report\n").of(survey))
+    assertThat(
+            new ClusterReport(OwnersFolder.at(seed.toString()), () -> "All is well.\n", "Report\n")
+                .of(survey))
         .isEqualTo(
             """
+            All is well.
+
             Report
 
 

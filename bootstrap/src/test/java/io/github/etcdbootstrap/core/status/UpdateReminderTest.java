@@ -1,30 +1,36 @@
-package io.github.etcdbootstrap.core.message;
+package io.github.etcdbootstrap.core.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.etcdbootstrap.core.model.SystemNote;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 class UpdateReminderTest {
   private static String words(String value) {
     return new UpdateReminder(
-            List.of(SystemNote.read("pi", value)), LocalDate.parse("2026-12-31"), "up")
-        .words();
+            List.of(SystemNote.read("pi", value)),
+            LocalDate.parse("2026-12-31"),
+            new OwnersCommands("", false))
+        .findings().stream().map(Finding::toString).collect(Collectors.joining());
   }
 
   @Test
   void namesWhatIsToBeDone() {
     assertThat(words("2026-12-01 current")).isEmpty();
     assertThat(words("2026-11-30 current"))
-        .isEqualTo("Alpine has had no updates on pi since 2026-11-30. To get them: host update\n");
+        .isEqualTo(
+            "note: Alpine lacks updates: it has had none on pi since 2026-11-30\n  do: etcd-bootstrap host update");
+    assertThat(words("2026-10-31 current")).startsWith("warning: Alpine lacks updates");
     assertThat(words("2026-12-30 outdated"))
-        .isEqualTo("pi runs older programs than are installed. To restart it: host update\n");
+        .startsWith("note: pi runs older programs than are installed\n");
     assertThat(words("2026-12-30 updating 3.23"))
-        .isEqualTo("An update or restart was interrupted on pi. To finish it: up\n");
+        .isEqualTo("warning: An update or restart was interrupted on pi\n  do: etcd-bootstrap up");
     assertThat(words("2026-12-30 awaiting-card"))
-        .isEqualTo("pi was switched off for a new card. Once that is in: up\n");
+        .isEqualTo(
+            "warning: pi was switched off for a new card\n  do: once that is in: etcd-bootstrap up");
   }
 
   @Test

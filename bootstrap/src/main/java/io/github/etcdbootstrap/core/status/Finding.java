@@ -1,0 +1,47 @@
+package io.github.etcdbootstrap.core.status;
+
+import io.github.etcdbootstrap.core.port.MessageText;
+import java.util.Locale;
+
+/**
+ * Something that is wrong, unknown or worth knowing.
+ *
+ * @param text the cause; its first sentence has to make sense alone
+ * @param remedy what to do, with one command; empty if there is nothing to do
+ */
+public record Finding(Severity severity, String text, String remedy) {
+  /** The kinds of findings, the worst first. */
+  public enum Severity {
+    /** The cluster cannot be used. */
+    OUTAGE,
+    /** A part has failed, and the rest works. */
+    FAILURE,
+    WARNING,
+    UNKNOWN,
+    /** Advice, which does not change the verdict. */
+    NOTE;
+
+    /** Returns the word at the start of a line. */
+    public String label() {
+      return this == OUTAGE || this == FAILURE ? "error" : name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  public boolean isProblem() {
+    return severity != Severity.NOTE;
+  }
+
+  /** Returns the cause without its details. */
+  public String headline() {
+    return text.replaceFirst("(?s)(\\. |(?<= .{1,200}): |\\.$).*", "");
+  }
+
+  /** Returns the cause and the remedy, each on a line. */
+  @Override
+  public String toString() {
+    return severity.label()
+        + ": "
+        + text
+        + (remedy.isEmpty() ? "" : "\n" + MessageText.toDo(remedy));
+  }
+}

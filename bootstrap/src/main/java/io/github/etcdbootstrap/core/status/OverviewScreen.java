@@ -1,0 +1,138 @@
+package io.github.etcdbootstrap.core.status;
+
+import io.github.etcdbootstrap.core.message.MembersTable;
+import io.github.etcdbootstrap.core.text.Terminal;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/** Draws an overview for 80 columns. Colours only repeat what the words say. */
+public record OverviewScreen(Overview overview, boolean colors) {
+  private static final int RED = 31;
+  private static final int GREEN = 32;
+  private static final int YELLOW = 33;
+  private static final Set<String> GOOD = Set.of("leader", "follower", "ready", "ok");
+  private static final Set<String> BAD =
+      Set.of("down", "no leader", "not ready", "stopped", "weak");
+
+  public List<String> lines() {
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        painted(overview.worst().map(OverviewScreen::color).orElse(GREEN), overview.verdict()));
+    lines.add("");
+    lines.addAll(table());
+    lines.add("");
+    overview.facts().forEach(fact -> lines.add("%-12s %s".formatted(fact.label(), fact.text())));
+    if (!overview.findings().isEmpty()) {
+      lines.add("");
+    }
+    for (Finding finding : overview.findings()) {
+      String label = finding.severity().label() + ":";
+      String text = finding.toString().substring(label.length());
+      lines.addAll(
+          ((finding.isProblem() ? painted(color(finding), label) : label) + text).lines().toList());
+    }
+    return lines;
+  }
+
+  public String text() {
+    return String.join("\n", lines()) + "\n";
+  }
+
+  private List<String> table() {
+    boolean hasHeat = vitals().anyMatch(one -> one.celsius().isPresent());
+    boolean hasPower = vitals().anyMatch(one -> one.power().isPresent());
+    List<List<String>> rows = new ArrayList<>();
+    rows.add(
+        List.of(
+            "PI",
+            "ETCD",
+            "K3S",
+            "UP",
+            "CPU",
+            "MEM",
+            "FREE",
+            hasHeat ? "TEMP" : "",
+            hasPower ? "POWER" : ""));
+    overview.pis().forEach(pi -> rows.add(cells(pi)));
+    return rows.stream().map(row -> line(row, rows)).toList();
+  }
+
+  private Stream<Vitals> vitals() {
+    return overview.pis().stream().flatMap(pi -> pi.reading().vitals().stream());
+  }
+
+  /**
+   * The last cell of a row does not widen its column, so a reason can take the place of figures.
+   */
+  private static String line(List<String> row, List<List<String>> rows) {
+    StringBuilder line = new StringBuilder();
+    for (int i = 0; i < row.size(); i++) {
+      int column = i;
+      int width =
+          rows.stream()
+              .filter(other -> other.size() > column + 1)
+              .mapToInt(other -> Terminal.width(other.get(column)))
+              .max()
+              .orElse(0);
+      line.append(row.get(i))
+          .append(" ".repeat(width == 0 ? 0 : Math.max(0, width + 2 - Terminal.width(row.get(i)))));
+    }
+    return line.toString().stripTrailing();
+  }
+
+  private List<String> cells(Overview.Pi pi) {
+    String version = pi.k3sVersion().replaceFirst("\\+k3s\\d+$", "");
+    List<String> cells =
+        new ArrayList<>(
+            List.of(name(pi), state(pi.etcd()), (state(pi.k3s()) + " " + version).strip()));
+    cells.addAll(
+        pi.reading()
+            .vitals()
+            .map(this::figures)
+            .orElse(List.of(pi.reading().isSilent() ? "unknown" : "not asked")));
+    return cells;
+  }
+
+  /** Leaves out the domain, unless Pis differ only in that. */
+  private String name(Overview.Pi pi) {
+    UnaryOperator<String> label = name -> name.replaceFirst("\\..*", "");
+    long labels = overview.pis().stream().map(Overview.Pi::name).map(label).distinct().count();
+    return labels == overview.pis().size() ? label.apply(pi.name()) : pi.name();
+  }
+
+  private List<String> figures(Vitals vitals) {
+    return List.of(
+        vitals.uptime().map(OverviewScreen::span).orElse("?"),
+        vitals.cpuPercent().map("%d%%"::formatted).orElse("?"),
+        vitals.memoryPercent().map("%d%%"::formatted).orElse("?"),
+        vitals.freeBytes().map(MembersTable::size).orElse("?"),
+        vitals.celsius().map("%d C"::formatted).orElse(""),
+        vitals.power().map(this::state).orElse(""));
+  }
+
+  /** Returns a length of time in its largest unit, such as `3 h`. */
+  public static String span(Duration time) {
+    if (time.toHours() == 0) {
+      return time.toMinutes() + " min";
+    }
+    return time.toHours() < 48 ? time.toHours() + " h" : time.toDays() + " d";
+  }
+
+  private String state(String word) {
+    return word.isEmpty()
+        ? "-"
+        : painted(GOOD.contains(word) ? GREEN : BAD.contains(word) ? RED : YELLOW, word);
+  }
+
+  private static int color(Finding finding) {
+    return finding.severity().compareTo(Finding.Severity.FAILURE) <= 0 ? RED : YELLOW;
+  }
+
+  private String painted(int color, String text) {
+    return colors ? "\u001b[%dm%s\u001b[0m".formatted(color, text) : text;
+  }
+}

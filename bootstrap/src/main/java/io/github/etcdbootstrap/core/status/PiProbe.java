@@ -1,0 +1,25 @@
+package io.github.etcdbootstrap.core.status;
+
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Asks Pis for their vitals. It asks the owner nothing, and takes no lock. */
+@FunctionalInterface
+public interface PiProbe extends AutoCloseable {
+  PiProbe NONE = (name, isWatching, receiver) -> receiver.accept(PiReading.NOT_ASKED);
+
+  /**
+   * Asks a member or a K3s agent, and passes on at least one reading.
+   *
+   * @param isWatching true to pass on a reading every few seconds, until the connection ends
+   */
+  void read(String name, boolean isWatching, Consumer<PiReading> receiver);
+
+  /** Returns the names of the K3s agents that the owner has added. */
+  default List<String> agents() {
+    return List.of();
+  }
+
+  @Override
+  default void close() {}
+}

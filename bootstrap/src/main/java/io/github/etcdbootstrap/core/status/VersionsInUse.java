@@ -1,0 +1,64 @@
+package io.github.etcdbootstrap.core.status;
+
+import io.github.etcdbootstrap.core.model.EtcdVersion;
+import io.github.etcdbootstrap.core.model.MinorStep;
+import io.github.etcdbootstrap.core.model.VersionNotes;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/** The note about the versions of etcd that the members run. */
+public final class VersionsInUse {
+  /**
+   * How many months before the end of support the note appears: enough to find time for the
+   * upgrade.
+   */
+  private static final int MONTHS_BEFORE = 3;
+
+  private static final EtcdVersion NEXT = new EtcdVersion(3, 6, 0);
+
+  private VersionsInUse() {}
+
+  /**
+   * Returns the note; empty if there is nothing to say.
+   *
+   * @param versions the versions of the members that answer
+   * @param newest returns the newest known release of the same minor version
+   */
+  public static Optional<Finding> note(
+      List<EtcdVersion> versions,
+      int members,
+      UnaryOperator<EtcdVersion> newest,
+      Instant now,
+      OwnersCommands commands) {
+    List<EtcdVersion> running = versions.stream().sorted().toList();
+    List<String> series = running.stream().map(EtcdVersion::series).distinct().toList();
+    if (series.size() > 1) {
+      return note(
+          "Members run etcd %s: you can go back to %s until the last one runs %s"
+              .formatted(
+                  String.join(" and ", series), running.get(0), series.get(series.size() - 1)),
+          "");
+    }
+    Optional<EtcdVersion> lossy =
+        running.stream().filter(version -> VersionNotes.canLoseData(version, members)).findFirst();
+    if (lossy.isPresent()) {
+      return note(
+          "etcd %s has bugs that can lose data".formatted(lossy.get()),
+          commands.of("up --etcd " + newest.apply(lossy.get())));
+    }
+    LocalDate today = LocalDate.ofInstant(now, ZoneOffset.UTC);
+    return series.contains(EtcdVersion.DEFAULT.series())
+            && today.isAfter(MinorStep.END_OF_3_5.minusMonths(MONTHS_BEFORE))
+        ? note(
+            "etcd 3.5 gets fixes until July 2027", commands.of("up --etcd " + newest.apply(NEXT)))
+        : Optional.empty();
+  }
+
+  private static Optional<Finding> note(String text, String command) {
+    return Optional.of(new Finding(Finding.Severity.NOTE, text, command));
+  }
+}

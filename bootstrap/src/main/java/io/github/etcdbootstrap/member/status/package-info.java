@@ -1,0 +1,2 @@
+/** Asks etcd and the Pis whether all is well, once or again and again. */
+package io.github.etcdbootstrap.member.status;

@@ -1,0 +1,42 @@
+package io.github.etcdbootstrap.member.wiring;
+
+import io.github.etcdbootstrap.core.host.CommandInput;
+import io.github.etcdbootstrap.core.host.Commands;
+import io.github.etcdbootstrap.core.host.OutputListener;
+import io.github.etcdbootstrap.core.port.HostFailure;
+import io.github.etcdbootstrap.core.program.Program;
+import io.github.etcdbootstrap.core.status.PiProbe;
+import io.github.etcdbootstrap.core.status.PiReading;
+import io.github.etcdbootstrap.core.status.Vitals;
+import java.time.Duration;
+import java.util.function.Consumer;
+
+/** Reads the vitals of the member on this host. Other Pis are not asked. */
+record LocalProbe(String self) implements PiProbe {
+  private static final Duration LONGEST = Duration.ofHours(2);
+
+  @Override
+  public void read(String name, boolean isWatching, Consumer<PiReading> receiver) {
+    if (!name.equals(self)) {
+      receiver.accept(PiReading.NOT_ASKED);
+      return;
+    }
+    try {
+      new Commands(Commands.PATH)
+          .run(
+              isWatching ? LONGEST : Duration.ofMinutes(1),
+              CommandInput.NONE,
+              new OutputListener(
+                  Vitals.listener(name, vitals -> receiver.accept(PiReading.of(vitals))),
+                  line -> {}),
+              "sh",
+              "-c",
+              Program.script("ssh/vitals").text(),
+              "vitals",
+              name,
+              isWatching ? Vitals.WATCH : "");
+    } catch (HostFailure e) {
+      receiver.accept(PiReading.notAsked(e.problem().cause()));
+    }
+  }
+}

@@ -1,0 +1,28 @@
+package io.github.etcdbootstrap.owner.up;
+
+import io.github.etcdbootstrap.core.port.Clock;
+import io.github.etcdbootstrap.core.port.ExitCode;
+import io.github.etcdbootstrap.owner.up.settings.FetchSettings;
+import io.github.etcdbootstrap.owner.up.step.Fleet;
+import io.github.etcdbootstrap.owner.up.step.Plan;
+import io.github.etcdbootstrap.owner.up.step.Step;
+import io.github.etcdbootstrap.owner.up.step.UpContext;
+import io.github.etcdbootstrap.owner.up.system.SystemRequest;
+
+/** Fetches the owner's settings again after restarts, which prove that the Pis boot with them. */
+record FetchAfterRestarts(UpContext context, SystemRequest request, Clock clock) implements Step {
+  @Override
+  public Plan plan(Fleet now) {
+    return Plan.nothing(now);
+  }
+
+  @Override
+  public Fleet run(Fleet now) {
+    if (now.exit() == ExitCode.OK
+        && request.isWanted()
+        && request.work() != SystemRequest.Work.REPLACE) {
+      new FetchSettings(context, clock).from(now.survey().plus(context.surveyAgents()).hosts());
+    }
+    return now;
+  }
+}

@@ -1,0 +1,36 @@
+package io.github.etcdbootstrap.owner.up.alpine;
+
+import io.github.etcdbootstrap.core.port.Folder;
+import io.github.etcdbootstrap.core.seed.CardRelease;
+import io.github.etcdbootstrap.owner.up.step.Fleet;
+import io.github.etcdbootstrap.owner.up.step.Plan;
+import io.github.etcdbootstrap.owner.up.step.Step;
+import java.util.Comparator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Notes the oldest release of Alpine that the members run, which `card` takes for a new card. */
+public record NoteAlpineRelease(Folder seed) implements Step {
+
+  private static final Pattern RELEASE = Pattern.compile("Alpine Linux v(\\d{1,3})\\.(\\d{1,3})");
+
+  @Override
+  public Plan plan(Fleet now) {
+    return Plan.nothing(now);
+  }
+
+  @Override
+  public Fleet run(Fleet now) {
+    now.hosts().stream()
+        .filter(any -> !now.succeeded().isEmpty())
+        .flatMap(host -> host.report().value("system").stream())
+        .map(RELEASE::matcher)
+        .filter(Matcher::matches)
+        .min(
+            Comparator.comparing(
+                found ->
+                    1000 * Integer.parseInt(found.group(1)) + Integer.parseInt(found.group(2))))
+        .ifPresent(oldest -> new CardRelease(seed).write(oldest.group(1) + "." + oldest.group(2)));
+    return now;
+  }
+}

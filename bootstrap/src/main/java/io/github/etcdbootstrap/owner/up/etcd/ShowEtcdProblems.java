@@ -1,0 +1,52 @@
+package io.github.etcdbootstrap.owner.up.etcd;
+
+import io.github.etcdbootstrap.core.port.ExitCode;
+import io.github.etcdbootstrap.core.port.MessageText;
+import io.github.etcdbootstrap.owner.up.host.HostSurvey;
+import io.github.etcdbootstrap.owner.up.host.Progress;
+import io.github.etcdbootstrap.owner.up.host.UpOutcome;
+import io.github.etcdbootstrap.owner.up.step.Fleet;
+import io.github.etcdbootstrap.owner.up.step.Plan;
+import io.github.etcdbootstrap.owner.up.step.Step;
+import io.github.etcdbootstrap.owner.up.step.UpContext;
+import java.util.List;
+
+/** Shows what has gone wrong with etcd, before the steps for K3s begin. */
+public record ShowEtcdProblems(UpContext context) implements Step {
+  /** The plans of the other steps show all there is. */
+  @Override
+  public Plan plan(Fleet now) {
+    return Plan.nothing(now);
+  }
+
+  @Override
+  public Fleet run(Fleet now) {
+    Progress view = context.view();
+    UpOutcome outcome = context.outcome(now.survey(), now.results());
+    view.end();
+    showHostsThatAreOff(now.survey().missing());
+    if (now.isLastPass() && outcome.succeeded() && !now.hasLeader()) {
+      view.say(
+          new LeaderCheck(outcome.members(), now.succeeded())
+              .problem(context.line().next(), context.cardAdvice()));
+      return now.withExit(ExitCode.FAILED);
+    } else if (now.isLastPass()) {
+      outcome.showProblems(view);
+    }
+    return now;
+  }
+
+  /** Names the members that were not reached but are not needed for what was typed. */
+  private void showHostsThatAreOff(List<HostSurvey.Missing> missing) {
+    missing.stream()
+        .filter(host -> !context.requested(missing).contains(host))
+        .map(HostSurvey.Missing::problem)
+        .forEach(
+            problem ->
+                context
+                    .view()
+                    .say(
+                        "%s; the next `up` brings it up to date\n%s"
+                            .formatted(problem.cause(), MessageText.toDo(problem.remedy()))));
+  }
+}

@@ -1,0 +1,62 @@
+package io.github.etcdbootstrap.owner.up.host;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Collects what a run has done and lost, and what the owner does next, until the run ends. */
+public final class Summary {
+  private final Map<String, Set<String>> done = new LinkedHashMap<>();
+  private final Set<String> lost = new LinkedHashSet<>();
+  private final List<Supplier<String>> last = new ArrayList<>();
+
+  /**
+   * Notes finished work.
+   *
+   * @param work such as `installing K3s`
+   */
+  public synchronized void done(String work, ReachedHost host) {
+    done.computeIfAbsent(work, any -> new TreeSet<>()).add(host.name());
+  }
+
+  /**
+   * Notes data that is gone. The step that finds this out says so too, in case the run is killed.
+   */
+  public synchronized void lost(String what) {
+    lost.add(what);
+  }
+
+  /** Adds a text that follows the lists. */
+  public synchronized void add(Supplier<String> text) {
+    last.add(text);
+  }
+
+  /** Prints what was collected, and forgets it. */
+  public synchronized void show(Consumer<String> out) {
+    list(
+            "Done:",
+            done.entrySet().stream()
+                .map(work -> work.getKey() + " on " + String.join(", ", work.getValue()))
+                .toList())
+        .ifPresent(out);
+    list("Lost:", lost).ifPresent(out);
+    last.stream().map(Supplier::get).forEach(out);
+    Stream.of(done.keySet(), lost, last).forEach(Collection::clear);
+  }
+
+  /** Returns a title with indented lines; empty if there are none. */
+  public static Optional<String> list(String title, Collection<String> lines) {
+    return lines.isEmpty()
+        ? Optional.empty()
+        : Optional.of(title + "\n  " + String.join("\n  ", lines));
+  }
+}

@@ -1,0 +1,56 @@
+package io.github.etcdbootstrap.owner.up.k3s;
+
+import io.github.etcdbootstrap.core.k3s.SecretOptions;
+import io.github.etcdbootstrap.owner.up.host.Progress;
+import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.step.Fleet;
+import io.github.etcdbootstrap.owner.up.step.Plan;
+import io.github.etcdbootstrap.owner.up.step.Step;
+import io.github.etcdbootstrap.owner.up.step.UpContext;
+import io.github.etcdbootstrap.owner.up.volumes.VolumeSettings;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * Asks the questions of `--k3s` before the long steps, so that the owner can walk away. {@link
+ * K3sInstaller} uses the answer.
+ *
+ * @param isBeforeAlpine true to ask only if Alpine is about to be installed; false to ask after the
+ *     hosts were checked
+ */
+public record AskAboutK3s(UpContext context, K3sRequest k3s, boolean isBeforeAlpine)
+    implements Step {
+  @Override
+  public Plan plan(Fleet now) {
+    return Plan.nothing(now);
+  }
+
+  @Override
+  public Fleet run(Fleet now) {
+    boolean isDue =
+        !isBeforeAlpine || now.hosts().stream().anyMatch(host -> host.report().isInMemory());
+    List<ReachedHost> lacking =
+        now.hosts().stream().filter(host -> !host.report().runsK3s()).toList();
+    Progress view = context.view();
+    if (isDue
+        && k3s.isWanted()
+        && !k3s.agreed()
+        && context.terminal()
+        && !lacking.isEmpty()
+        && !view.hasAsked(K3sInstaller.QUESTION)) {
+      view.end();
+      view.say(
+          "Once etcd is up, this installs K3s on %s:\n  %s"
+              .formatted(
+                  lacking.stream().map(ReachedHost::name).collect(Collectors.joining(", ")),
+                  SecretOptions.hide(k3s.line().toString())));
+      if (lacking.size() == now.hosts().size()
+          && VolumeSettings.isOpen(context.seed().folder(), lacking.size())) {
+        view.say(K3sInstaller.COPIES);
+      }
+      view.confirmOnce(K3sInstaller.QUESTION);
+      view.resume(now.hosts());
+    }
+    return now;
+  }
+}

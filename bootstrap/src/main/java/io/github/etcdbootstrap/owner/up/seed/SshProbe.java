@@ -1,0 +1,105 @@
+package io.github.etcdbootstrap.owner.up.seed;
+
+import io.github.etcdbootstrap.core.host.CommandInput;
+import io.github.etcdbootstrap.core.host.Commands;
+import io.github.etcdbootstrap.core.host.OutputListener;
+import io.github.etcdbootstrap.core.model.ClusterSpec;
+import io.github.etcdbootstrap.core.port.HostFailure;
+import io.github.etcdbootstrap.core.seed.ClusterFile;
+import io.github.etcdbootstrap.core.seed.OwnersFolder;
+import io.github.etcdbootstrap.core.seed.PreparedCards;
+import io.github.etcdbootstrap.core.status.PiProbe;
+import io.github.etcdbootstrap.core.status.PiReading;
+import io.github.etcdbootstrap.core.status.Vitals;
+import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.core.text.SafeText;
+import io.github.etcdbootstrap.owner.up.ssh.Destination;
+import io.github.etcdbootstrap.owner.up.ssh.HostScript;
+import io.github.etcdbootstrap.owner.up.ssh.RemoteHost;
+import io.github.etcdbootstrap.owner.up.ssh.Ssh;
+import io.github.etcdbootstrap.owner.up.ssh.SshException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+
+/** Reads the vitals of the members and agents in a seed over ssh, with one connection to each. */
+public final class SshProbe implements PiProbe {
+  /** The script ends by itself before that. */
+  private static final Duration LONGEST = Duration.ofHours(2);
+
+  private final OwnersFolder seed;
+  private final Ssh ssh;
+  private final Map<String, RemoteHost> connections = new ConcurrentHashMap<>();
+
+  private SshProbe(OwnersFolder seed, Ssh ssh) {
+    this.seed = seed;
+    this.ssh = ssh;
+  }
+
+  /** Returns the probe for a seed. It asks nobody if this machine has no ssh. */
+  public static PiProbe of(OwnersFolder seed) {
+    try {
+      return new SshProbe(
+          seed, Ssh.create(System.getenv()).withKnownHosts(new PreparedCards(seed).knownHosts()));
+    } catch (BadInput | HostFailure e) {
+      return PiProbe.NONE;
+    }
+  }
+
+  /** A damaged list is left to `up`, which names the line. K3s lists the agents too. */
+  @Override
+  public List<String> agents() {
+    try {
+      return List.copyOf(new AgentList(seed).all().keySet());
+    } catch (BadInput e) {
+      return List.of();
+    }
+  }
+
+  @Override
+  public void read(String name, boolean isWatching, Consumer<PiReading> receiver) {
+    try {
+      RemoteHost host =
+          connections.containsKey(name) ? connections.get(name) : ssh.connect(login(name), false);
+      connections.put(name, host);
+      Commands.Outcome ended =
+          host.run(
+              LONGEST,
+              CommandInput.NONE,
+              new OutputListener(
+                  Vitals.listener(name, vitals -> receiver.accept(PiReading.of(vitals))),
+                  line -> {}),
+              HostScript.VITALS.line(List.of(name, isWatching ? Vitals.WATCH : "")));
+      if (!ended.succeeded()) {
+        receiver.accept(PiReading.notAsked(name + ": " + SafeText.text(ended.reason())));
+      }
+    } catch (HostFailure | BadInput e) {
+      boolean wasConnected = connections.remove(name) != null;
+      boolean isSilent =
+          wasConnected || e instanceof SshException failure && failure.mayBeStarting();
+      receiver.accept(
+          isSilent
+              ? PiReading.SILENT
+              : PiReading.notAsked(
+                  e instanceof HostFailure failure ? failure.problem().cause() : e.getMessage()));
+    }
+  }
+
+  private Destination login(String name) {
+    return seed.read(ClusterSpec.FILE).stream()
+        .flatMap(text -> ClusterFile.read(seed.nameOf(ClusterSpec.FILE), text).members().stream())
+        .filter(member -> member.name().value().equals(name))
+        .map(new SshLogins(seed)::destinationOf)
+        .findFirst()
+        .or(() -> Optional.ofNullable(new AgentList(seed).all().get(name)))
+        .orElseThrow(() -> new BadInput(name + " is not in " + seed.place(), "run `up`"));
+  }
+
+  @Override
+  public void close() {
+    ssh.close();
+  }
+}

@@ -1,0 +1,117 @@
+package io.github.etcdbootstrap.hosts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+
+/** `status` from the laptop and on a Pi, once and while it stays open. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("up")
+class StatusHostsTest {
+  private static final Duration PATIENCE = Duration.ofMinutes(2);
+
+  /** Stands for the log of a kernel whose power supply is too weak. */
+  private static final String WEAK_SUPPLY =
+      """
+      rm /bin/dmesg
+      echo '#!/bin/sh
+      for i in 1 2 3; do echo "[ $(cut -d " " -f 1 /proc/uptime)] hwmon hwmon1: Undervoltage detected!"; done' >/bin/dmesg
+      chmod 755 /bin/dmesg
+      """;
+
+  @AutoClose private final Laptop laptop = Laptop.withHosts(StatusHostsTest.class, 3);
+
+  @BeforeAll
+  void up() {
+    laptop.seedWithRelease(3);
+    laptop.up().expect(0);
+  }
+
+  @Test
+  @Order(1)
+  void showsTheVerdictAndTheFiguresOfEachPi() {
+    String shown = laptop.onTerminal("", "status", "--color", "never").expect(0).out();
+
+    System.out.println(shown);
+    assertThat(shown.strip())
+        .startsWith("All is well: etcd runs on 3 Pis.")
+        .containsPattern("x-k3s-m-2 +(leader|follower) +- +\\d+ \\w+ +\\d+% +\\d+% +[\\d.]+ GB")
+        .containsPattern("certificate +\\S+[.]pem ends on \\d{4}-")
+        .doesNotContain("| NAME");
+    assertThat(laptop.run("status", "--json").expect(0).out())
+        .contains("\"allIsWell\": true")
+        .doesNotContain("\"freeBytes\": null");
+  }
+
+  @Test
+  @Order(2)
+  void showsAFailureAndItsRepairWhileItStaysOpen() {
+    Path log = laptop.seed("../log");
+    Folder.remove(log);
+    DiskSnapshot before = DiskSnapshot.ofAllButLogsAndData(laptop.hosts.disk(1));
+    Background<Result> watch =
+        Background.begin(() -> laptop.onTerminal("", "status", "--watch", "--color", "never"));
+    awaitScreen(log, "All is well");
+    assertThat(laptop.hosts.exec(1, "pidof", "java").out()).isEmpty();
+
+    laptop.hosts.powerCut(3);
+    awaitScreen(log, "x-k3s-m-3 does not answer");
+    assertThat(DiskSnapshot.ofAllButLogsAndData(laptop.hosts.disk(1)).changesSince(before))
+        .isEmpty();
+    laptop.hosts.boot(3);
+    laptop.letIn(3);
+    laptop.up().expect(0);
+    awaitScreen(log, "All is well");
+
+    LocalCommand.run(
+            Map.of(),
+            PATIENCE,
+            List.of("kill", "-TERM", Laptop.text(laptop.seed("../pid")).strip()))
+        .expect(0);
+    assertThat(watch.end().out())
+        .containsSubsequence("\u001b[?1049h", "Ctrl-C ends this", "\u001b[?1049l");
+  }
+
+  private static void awaitScreen(Path log, String text) {
+    long start = System.nanoTime();
+    Wait.until(
+        "the screen shows " + text,
+        PATIENCE,
+        () -> {
+          String all = Laptop.text(log);
+          return all.substring(all.lastIndexOf("\u001b[H") + 1).contains(text);
+        });
+    System.out.printf("%s: after %.1f s%n", text, (System.nanoTime() - start) / 1e9);
+  }
+
+  @Test
+  @Order(3)
+  void aWeakSupplyIsNamedEverywhereAndFailsNothing() {
+    laptop.hosts.shell(2, WEAK_SUPPLY).expect(0);
+    String weak = "the power supply of x-k3s-m-2 is too weak";
+
+    assertThat(laptop.run("status").expect(0).out()).startsWith("Warning: " + weak);
+    assertThat(laptop.hosts.exec(2, "etcd-bootstrap", "status").expect(0).out())
+        .startsWith("Warning: " + weak);
+    assertThat(laptop.hosts.exec(2, "etcd-bootstrap", "verify").expect(0).err())
+        .contains("warning: " + weak);
+    assertThat(laptop.up().expect(0).out()).contains("warning: " + weak);
+    String name = laptop.run("report").expect(0).out().lines().findFirst().orElseThrow();
+    assertThat(Laptop.text(laptop.seed("..").resolve(name.replace("written: ", ""))))
+        .startsWith("Warning: " + weak)
+        .containsOnlyOnce("Undervoltage detected!")
+        .contains("detected! (3 times)");
+  }
+}

@@ -1,0 +1,150 @@
+package io.github.etcdbootstrap.owner.up.settings;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.etcdbootstrap.core.model.Content;
+import io.github.etcdbootstrap.core.seed.OwnersFolder;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class SettingsRulesTest {
+  @TempDir private Path seed;
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "/etc/shadow",
+        "/etc/passwd-",
+        "/etc/ssh/sshd_config.d/a.conf",
+        "/home/pi/.ssh/authorized_keys",
+        "/etc/network/interfaces",
+        "/etc/fstab",
+        "/boot/config.txt",
+        "/etc/etcd/ca.pem",
+        "/etc/etcd-bootstrap/seed/client-key.pem",
+        "/var/lib/etcd/member/wal/0.wal",
+        "/etc/rancher/node/password",
+        "/etc/rancher/k3s/k3s.yaml",
+        "/etc/rancher/k3s/config.yaml.d/etcd.yaml",
+        "/mnt/k3s/server/manifests/coredns.yaml",
+        "/mnt/k3s/server/token",
+        "/var/lib/rancher/k3s/agent/etc/containerd/config.toml",
+        "/usr/local/bin/etcd-bootstrap",
+        "/etc/periodic/hourly/etcd-snapshot",
+        "/etc/rancher/../shadow",
+        "etc/motd",
+        "/etc//shadow"
+      })
+  void neverKeeps(String path) {
+    assertThat(SettingsRules.mayKeep(path)).isFalse();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "/etc/rancher/k3s/registries.yaml",
+        "/etc/rancher/k3s/config.yaml.d/own.yaml",
+        "/etc/sshguard.conf",
+        "/usr/local/bin/tell-me",
+        "/var/lib/rancher/k3s/server/manifests/traefik-config.yaml",
+        "/var/lib/rancher/k3s/server/manifests/traefik.yaml.skip",
+        "/var/lib/rancher/k3s/agent/etc/containerd/config.toml.tmpl",
+        "/root/my $(notes)"
+      })
+  void keeps(String path) {
+    assertThat(SettingsRules.mayKeep(path)).isTrue();
+  }
+
+  @Test
+  void readsTheOwnersListAsWindowsSavesIt() throws IOException {
+    String list =
+        "\uFEFF# mine\r\n/etc/motd\r\n \"/opt/my tools/\" \r\n/etc/shadow\r\n~/.profile\r\n/etc/fstab\r\n";
+    Files.write(seed.resolve("pi-files"), list.getBytes(StandardCharsets.UTF_16LE));
+    Files.writeString(seed.resolve("alert"), "/usr/local/bin/tell-me --loud\n");
+    Files.writeString(
+        seed.resolve("volume-store"),
+        "/mnt/nas\nexport RESTIC_CACERT='/root/nas.pem'\nAWS_SECRET_ACCESS_KEY=x\n");
+    List<String> warnings = new ArrayList<>();
+
+    List<String> paths = SettingsRules.paths(OwnersFolder.at(seed.toString()), warnings::add);
+
+    assertThat(paths)
+        .endsWith("/usr/local/bin/tell-me", "/root/nas.pem", "/etc/motd", "/opt/my tools");
+    assertThat(warnings)
+        .satisfiesExactly(
+            first ->
+                assertThat(first).contains("pi-files: /etc/shadow is not kept, since it belongs"),
+            second ->
+                assertThat(second).contains("~/.profile is not kept, since it is not the full"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "nas:/pis /mnt/nas nfs rw,fg 0 0 | nas:/pis /mnt/nas nfs rw,nofail,bg 0 0",
+        "LABEL=ssd\t/var/lib/etcd ext4 noatime 0 2 | LABEL=ssd /var/lib/etcd ext4 noatime,nofail 0 0",
+        "/dev/sda1 /mnt/my\\040disk ext4 | /dev/sda1 /mnt/my\\040disk ext4 defaults,nofail 0 0",
+        "/dev/sda1 /var ext4 defaults 0 0 |",
+        "/dev/sda1 /home ext4 defaults 0 0 |",
+        "/dev/sda1 / ext4 defaults 0 0 |",
+        "/dev/mmcblk0p3 /data ext4 defaults 0 0 |",
+        "/swapfile none swap sw 0 0 |"
+      })
+  void aMountCannotHoldUpTheBoot(String line, String safe) {
+    assertThat(SettingsRules.safeMount(line)).isEqualTo(Optional.ofNullable(safe));
+  }
+
+  @Test
+  void alpinesOwnRepositoriesAreNotTheOwners() {
+    List<String> own =
+        List.of(
+            "@testing http://mirror.lan/alpine/edge/testing", "https://example.org/own/v1.0/main");
+    List<String> alpines =
+        List.of(
+            "/media/mmcblk0p1/apks",
+            "http://mirror.lan/v3.20/main",
+            "http://mirror.lan/v3.20/community",
+            "http://other.lan/alpine/edge/main");
+
+    assertThat(
+            SettingsRules.ownersRepositories(
+                Stream.concat(alpines.stream(), own.stream()).toList()))
+        .isEqualTo(own);
+  }
+
+  @Test
+  void tokensBecomeTheCurrentOnes() {
+    Content file =
+        Content.of("token: old\r\nagent-token-file: /root/x\nnode-label:\n  token: mine\n");
+    String path = "/etc/rancher/k3s/config.yaml";
+
+    assertThat(
+            SettingsRules.withCurrentTokens(
+                    path, file, isAgents -> Optional.of(isAgents ? "a$1" : "s"))
+                .text())
+        .isEqualTo("token: \"s\"\r\nagent-token: \"a$1\"\nnode-label:\n  token: mine\n");
+    assertThat(SettingsRules.withCurrentTokens(path, file, isAgents -> Optional.empty()).text())
+        .doesNotContain("old", "/root/x");
+    assertThat(SettingsRules.withCurrentTokens("/etc/own.yaml", file, any -> Optional.of("s")))
+        .isEqualTo(file);
+  }
+
+  @Test
+  void usercfgNamesNoKernelThatTheNewCardLacks() {
+    assertThat(
+            SettingsRules.safeUserConfig(Content.of("dtoverlay=gpio-fan\nkernel=own.img\n")).text())
+        .isEqualTo("dtoverlay=gpio-fan\n# The old card had: kernel=own.img\n");
+  }
+}
