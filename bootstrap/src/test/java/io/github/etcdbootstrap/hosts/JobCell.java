@@ -24,8 +24,8 @@ final class JobCell {
           "(?m)etcd-bootstrap(?:[.]jar)?(?: up(?= )|(?= (?:host|cluster) ))"
               + "((?: (?:host|cluster) [-a-z]+)?(?: (?:--|root@|x-k3s|v?\\d)[-a-z0-9@.+]*)*) *$");
 
-  /** The lines of tips that `up` prints on a good day too. */
-  private static final String TIPS = ".*(get a message if|has bugs that).*";
+  /** The notes and the last list of tips, which `up` prints on a good day too. */
+  private static final String TIPS = "(?m)^note: .*|^Next:$(?s:.*)";
 
   private static final Pattern SAME_COMMAND = Pattern.compile("same command|run it again");
   private static final int MOST_REPAIRS = 3;

@@ -44,7 +44,7 @@ final class K3sJobs {
         new Job("volume-copies", "--volume-copies on")
             .after(cluster -> cluster.laptop.up("--volume-copies", "off").expect(0))
             .changingCluster()
-            .middle("3 of 3 members")
+            .middle("7[.]14: its node is ready")
             .doneOn(NODES, "grep '^store ' /etc/etcd-bootstrap/volumes/settings"),
         new Job("restore-volume", "--restore-volume home/photos --yes")
             .after(cluster -> cluster.on(THIRD, "echo spoiled tree >$(ls %s)".formatted(PHOTO)))

@@ -219,26 +219,28 @@ class VolumesHostsTest {
     return status.split(", ")[6];
   }
 
-  /** The copies of both are on the third member. The agent's volume was deleted meanwhile. */
+  /**
+   * The second member has copies of both, and of the agent's volume, which was deleted meanwhile.
+   */
   @Test
   @Order(5)
   void aRestoreBringsBackTheVolumesOfTwoDeadCards() {
-    for (int host : new int[] {1, 2}) {
+    for (int host : new int[] {1, 3, AGENT}) {
       pod(host).copy();
     }
     pod(AGENT).stop();
     laptop.hosts.shell(AGENT, "mv %1$s %1$s2".formatted(pod(AGENT).folder)).expect(0);
-    laptop.newCards(1, 2);
+    laptop.newCards(1, 3);
     connect(1);
-    connect(2);
+    connect(3);
 
     assertThat(laptop.up("--restore", "--yes").expect(0).out())
-        .contains("home/albums is restored as it was on ", "home/movies is restored as it was on ")
+        .contains("home/albums is restored as it was on ", "home/photos is restored as it was on ")
         .contains("home/assist is restored as it was on ")
         .containsSubsequence("K3s no longer knows these volumes", pod(AGENT).folder + "2");
 
     laptop.hosts.shell(AGENT, "rm -r %s2".formatted(pod(AGENT).folder)).expect(0);
-    for (int host : new int[] {1, 2, AGENT}) {
+    for (int host : new int[] {1, 3, AGENT}) {
       assertThat(pod(host).rows(pod(host).folder)).isPositive();
       pod(host).start();
     }
