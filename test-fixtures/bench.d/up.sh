@@ -16,7 +16,9 @@ measure_up() { # SIDE SIDE
         cp -r "$work/stick/of-3" "$work/laptop/seed" && rm "$work/laptop/seed/"{etcd-bootstrap.jar,birth.yml}
         timed_way "$way" first
         timed_way "$way" again
-        [[ $way != loops ]] || timed_way login again
+                [[ $way != loops ]] || timed_way login again
+        [[ $way != up ]] || timed_way status again
+
     done
 }
 
@@ -31,6 +33,8 @@ timed_way() { # WAY WHAT
             note "up-$2-loops" jar "$took" && note "up-$2-copies" jar "$took"
             [[ $2 != again ]] || note up-again-login jar "$took"
             ;;
+                status) note up-status jar "$took" ;;
+        login) note up-again-login shell "$took" && note up-status shell "$took" ;;
         *) note "up-$2-$1" shell "$took" ;;
     esac
 }
@@ -90,10 +94,13 @@ first_by_up() {
 
 again_by_up() { first_by_up; }
 
+again_by_status() { on_laptop java -jar "$jar" status; }
+
 rows_of_measure_up() {
     row "three bare hosts to healthy, beside loops of ssh" up-first-loops
     row "the same, beside copies of seed and JAR" up-first-copies
     row "nothing to do, beside loops of ssh" up-again-loops
     row "the same, beside a run on each" up-again-copies
     row "the same, beside \`ssh HOST true\` on all at once" up-again-login
+    row "\`status\`, beside \`ssh HOST true\` on all at once" up-status
 }

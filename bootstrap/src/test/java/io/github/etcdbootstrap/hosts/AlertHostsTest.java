@@ -137,6 +137,7 @@ class AlertHostsTest {
    * so the script is told that it is one of this machine's.
    */
   @Test
+  @Tag("up")
   void aCardThatWearsOutIsShownAndReportedOnce() {
     String days =
         """

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Order(1)
+@Tag("up")
 class StolenHostsTest {
   private static final int STOLEN = 3;
   private static final String SERVER = "/var/lib/rancher/k3s/server/";
@@ -70,7 +71,6 @@ class StolenHostsTest {
   /** The thief's card still has all old keys. */
   @Test
   @Order(2)
-  @Tag("up")
   void aStolenPiThatIsFoundAgainGetsNewKeys() {
     laptop.hosts.cableIn(STOLEN);
     String status = "/usr/local/bin/etcd-bootstrap status 2>&1";
@@ -116,7 +116,6 @@ class StolenHostsTest {
 
   @Test
   @Order(3)
-  @Tag("up")
   void anOptionThatK3sRefusesAtItsFirstStartCanBeCorrected() {
     k3sFiles = K3sOnLaptop.files(StolenHostsTest.class);
     String files = k3sFiles.toString();
@@ -136,7 +135,6 @@ class StolenHostsTest {
 
   @Test
   @Order(4)
-  @Tag("up")
   void theKeysOfK3sBecomeUselessToo() throws IOException {
     allRunK3s();
     Path stolen = keysOfToday("pi-with-k3s");
@@ -172,7 +170,6 @@ class StolenHostsTest {
 
   @Test
   @Order(5)
-  @Tag("up")
   void theNextUpContinuesAfterAnyInterruption() throws IOException {
     allRunK3s();
     Path stolen = keysOfToday("laptop");
@@ -189,7 +186,6 @@ class StolenHostsTest {
   /** The failed read must not count as "K3s has no keys". */
   @Test
   @Order(6)
-  @Tag("up")
   void noLockoutBeginsWhileEtcdGivesNoAnswer() {
     allRunK3s();
     String stall =

@@ -1,8 +1,10 @@
 package io.github.etcdbootstrap.hosts;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 
 /** The programs are in /usr/local/bin, and the members keep their names. */
+@Tag("clusters")
 class TakeOverHostsTest extends TakeOver {
   static final List<String> GIVES_WAY =
       List.of(

@@ -93,6 +93,18 @@ class ServerSetupTest {
     }
   }
 
+  @Test
+  void wordsForTheKernelBelongOnTheFirstLine() {
+    file("/proc/cgroups", "memory\t0\t71\t0\n");
+    String cause = "the kernel's memory cgroup is off, and K3s needs it";
+
+    file("/boot/cmdline.txt", "root=/dev/mmcblk0p2\ncgroup_enable=memory\n");
+    refuses(cause, SED);
+
+    file("/boot/cmdline.txt", "root=/dev/mmcblk0p2\r\n");
+    refuses(cause, SED.replace("1s/$", "1s/\\r*$"));
+  }
+
   @ParameterizedTest
   @CsvSource({
     "'rc_cgroup_mode=\"hybrid\"', true",
