@@ -155,7 +155,7 @@ class HostScriptsTest {
         script
             .line(List.of(arguments))
             .replaceAll("(?m)PATH=/.*$", "")
-            .replaceAll("(?<=[ =\"])/(?=(etc|lib|proc|run|sbin|sys|usr|var)/)", root + "/");
+            .replaceAll("(?<=[ =\"]|:-})/(?=(etc|lib|proc|run|sbin|sys|usr|var)[/\"])", root + "/");
     return new Commands(root + "/stubs:/usr/bin:/bin").run(Duration.ofMinutes(1), "sh", "-c", line);
   }
 }
