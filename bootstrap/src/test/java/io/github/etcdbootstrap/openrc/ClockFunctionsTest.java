@@ -36,7 +36,7 @@ class ClockFunctionsTest {
         host.file("file"), FileTime.from(Instant.now().plus(Duration.ofDays(daysAhead))));
     host.program(
         "ask",
-        "#!/bin/sh\nROOT=%s\n. ${0%%/*}/clock-functions\nclock_is_set $ROOT/file".formatted(root));
+        "#!/bin/sh\nROOT=%s\n. ${0%%/*}/volume-functions\nclock_is_set $ROOT/file".formatted(root));
     assertThat(host.runProgram("ask")).isEqualTo(isSet ? 0 : 1);
   }
 }

@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.openrc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.etcdbootstrap.core.k3s.VolumeReport;
+import io.github.etcdbootstrap.core.program.Program;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -62,10 +63,11 @@ final class VolumeHost {
             .orElseGet(() -> Assumptions.abort("no busybox: test-fixtures/hosts build makes it"));
     try (DirectoryStream<Path> scripts = Files.newDirectoryStream(Path.of("src/main/sh/volumes"))) {
       for (Path script : scripts) {
-        program(script.getFileName().toString(), Files.readString(script));
+        String name = script.getFileName().toString();
+        program(name, Program.script("volumes/" + name).text());
       }
     }
-    program("clock-functions", Files.readString(Path.of("src/main/sh/lib/clock-functions")));
+
     put("proc/self/mountinfo", CARD);
     Files.createDirectories(file("run"));
     Files.createDirectories(folder());

@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.owner.up.volumes;
 import io.github.etcdbootstrap.core.host.CommandInput;
 import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.host.OutputListener;
+import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.model.NodeFile;
 import io.github.etcdbootstrap.core.model.Ownership;
@@ -30,12 +31,10 @@ enum VolumeScript {
       "volume-backup",
       "volume-thinning",
       "volume-checks",
-      "volume-report",
-      "clock-functions"),
+      "volume-report"),
 
   /** Stores the copies of other hosts on a member. */
-  VOLUME_STORE(
-      Layout.SERVICES, "volume-store", "volume-store.initd", "volume-functions", "clock-functions");
+  VOLUME_STORE(Layout.SERVICES, "volume-store", "volume-store.initd", "volume-functions");
 
   private final HostPath shows;
   private final List<String> files;
@@ -53,16 +52,15 @@ enum VolumeScript {
     return Layout.RUNNER.parent().child(file);
   }
 
-  private static String source(String file) {
-    if (file.endsWith(".initd")) {
-      return "/openrc/" + file;
-    }
-    return (file.equals("clock-functions") ? "/sh/lib/" : "/sh/volumes/") + file;
+  private static Content content(String file) {
+    return file.endsWith(".initd")
+        ? Program.resource("/openrc/" + file)
+        : Program.script("volumes/" + file);
   }
 
   List<NodeFile> files() {
     return files.stream()
-        .map(file -> new NodeFile(path(file), Program.resource(source(file)), Ownership.root(0755)))
+        .map(file -> new NodeFile(path(file), content(file), Ownership.root(0755)))
         .toList();
   }
 
