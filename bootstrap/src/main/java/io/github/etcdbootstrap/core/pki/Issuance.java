@@ -49,7 +49,25 @@ public record Issuance(
     Authority opened =
         ca.map(file -> authority.open(file).validAt(now))
             .orElseGet(() -> newAuthority(spec.cluster(), now));
-    issue(spec, opened, permittedPairs(spec, opened, incomplete, now), false, now);
+    List<SeedPair> pairs = permittedPairs(spec, opened, incomplete, now);
+    pairs.forEach(pair -> nameOwnersCertificate(spec, pair.profile()));
+    issue(spec, opened, pairs, false, now);
+  }
+
+  /** Warns if the seed has a member's missing certificate under another name. */
+  private void nameOwnersCertificate(ClusterSpec spec, Profile profile) {
+    spec.members().stream()
+        .filter(
+            member ->
+                profile.role() == Role.PEER && profile.hosts().contains(member.address().value()))
+        .filter(member -> seed.read(profile.file()).isEmpty())
+        .flatMap(
+            member -> new CertificateSearch(seed).inPlaceOf(profile.file(), spec, member).stream())
+        .forEach(
+            found ->
+                log.accept(
+                    "warning: %s. A new one is issued; to use yours, put it and its key in place of the new files"
+                        .formatted(found.cause())));
   }
 
   /**

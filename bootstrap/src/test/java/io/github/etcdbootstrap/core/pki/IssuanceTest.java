@@ -40,6 +40,21 @@ class IssuanceTest {
   }
 
   @Test
+  void namesACertificateThatIsThereUnderAnotherName() {
+    useAuthority(root.issue());
+    complete();
+    seed.files().put("first+2.pem", seed.files().remove("x-k3s-m-1.pem"));
+    log.clear();
+
+    complete();
+
+    assertThat(log.get(0))
+        .startsWith(
+            "warning: /seed/x-k3s-m-1.pem is missing, but first+2.pem has a certificate for x-k3s-m-1");
+    assertThat(problems()).isEmpty();
+  }
+
+  @Test
   void keepsWithinNameConstraints() {
     useAuthority(permitting("edge.huatai.me").issue());
     complete();
