@@ -1,6 +1,7 @@
 package io.github.etcdbootstrap.core.seed;
 
 import io.github.etcdbootstrap.core.model.Birth;
+import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.MemberName;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.SmallFiles;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * Finds unknown keys in those files of a seed that are accepted with them, because a newer program
@@ -58,9 +60,19 @@ public final class SeedKeys {
 
   /** Returns the unknown keys of a host in a file as `, key: value`, for its rewritten line. */
   static String otherEntries(SmallFiles seed, String file, MemberName host) {
-    return fields(seed, file)
-        .map(top -> top.fields(host.value()).otherEntries(BELOW_HOST.get(file)))
-        .orElse("");
+    return fields(seed, file).stream()
+        .flatMap(top -> top.fields(host.value()).otherEntries(BELOW_HOST.get(file)).stream())
+        .map(", "::concat)
+        .collect(Collectors.joining());
+  }
+
+  /** Returns the new text of a file, followed by the unknown keys of its present one. */
+  public static Content keepingOthers(SmallFiles seed, String file, Content next) {
+    return Content.of(
+        fields(seed, file).stream()
+            .flatMap(top -> top.otherEntries(AT_TOP.get(file)).stream())
+            .map(entry -> entry + "\n")
+            .collect(Collectors.joining("", next.text(), "")));
   }
 
   /** Returns nothing for a damaged file, which its own reader reports. */

@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /**
  * Reads the fields of a mapping by type, and collects all problems so that they can be reported
@@ -58,14 +57,12 @@ public record YamlFields(
         .toList();
   }
 
-  /**
-   * Returns every other key with its value, as `, key: value`, so that a rewritten line keeps it.
-   */
-  public String otherEntries(Set<String> known) {
+  /** Returns every other key with its value, as `key: value`, so that a rewritten file keeps it. */
+  public List<String> otherEntries(Set<String> known) {
     return mapping.entries().entrySet().stream()
         .filter(entry -> !known.contains(entry.getKey()))
-        .map(entry -> ", " + YamlWriter.inline(entry))
-        .collect(Collectors.joining());
+        .map(YamlWriter::inline)
+        .toList();
   }
 
   public Optional<Yaml> node(String key) {

@@ -28,6 +28,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -238,6 +239,18 @@ class SeveralMachinesTest {
     first.up(all());
     second.up(all());
     assertThat(state()).isEqualTo(before);
+  }
+
+  @Test
+  void aNewRevisionKeepsUnknownKeys() throws IOException {
+    Path revision = first.folder.resolve("revision.yml");
+    Files.writeString(revision, "by: me\n", StandardOpenOption.APPEND);
+    String before = Files.readString(revision);
+
+    first.prepareCard(new Member(new MemberName("x-k3s-m-2"), new IpAddress("192.168.7.12")));
+    first.up(all());
+
+    assertThat(revision).content().isNotEqualTo(before).containsPattern("\nby: \"?me\"?\n$");
   }
 
   @Test

@@ -11,6 +11,7 @@ import io.github.etcdbootstrap.core.port.Folder;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
+import io.github.etcdbootstrap.core.seed.SeedKeys;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.owner.up.host.ListedMembers;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
@@ -194,8 +195,13 @@ public record SeedSync(OwnersFolder folder) {
       merged.files().forEach(sync::write);
       // The revision comes last. If this is interrupted, the seed counts as changed by hand, and is
       // merged again.
-      sync.write(SeedRevision.FILE, merged.revision().toContent());
+      sync.write(merged.revision());
     }
+  }
+
+  private void write(SeedRevision revision) {
+    write(
+        SeedRevision.FILE, SeedKeys.keepingOthers(folder, SeedRevision.FILE, revision.toContent()));
   }
 
   private void write(String name, Content content) {
@@ -210,7 +216,7 @@ public record SeedSync(OwnersFolder folder) {
   public boolean recordRevision() {
     SeedCopy here = here();
     if (here.isChanged()) {
-      write(SeedRevision.FILE, here.revision().next(here.files()).toContent());
+      write(here.revision().next(here.files()));
     }
     return here.isChanged();
   }
