@@ -144,6 +144,7 @@ public record SeedSnapshots(OwnersFolder seed) {
     for (RemoteSnapshot remote : newerThanHere(all, now)) {
       progress.detail(remote.host.destination(), "copying its newest backup to this machine");
       progress.say(fetch(remote, all, now));
+      progress.detail(remote.host.destination(), "reached");
     }
   }
 
