@@ -196,7 +196,8 @@ class ArchitectureTest {
   @ArchTest static final ArchRule k3sDependencies = knowsOnly(K3S, PORT, MODEL, TEXT);
 
   @ArchTest
-  static final ArchRule programDependencies = knowsOnly(PROGRAM, RELEASE, SEED, PORT, MODEL, TEXT);
+  static final ArchRule programDependencies =
+      knowsOnly(PROGRAM, HOST, RELEASE, SEED, PORT, MODEL, TEXT);
 
   @ArchTest
   static final ArchRule messageDependencies = knowsOnly(MESSAGE, PROGRAM, PORT, MODEL, TEXT);

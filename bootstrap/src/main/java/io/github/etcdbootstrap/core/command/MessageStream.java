@@ -2,7 +2,7 @@ package io.github.etcdbootstrap.core.command;
 
 import io.github.etcdbootstrap.core.message.CommandNames;
 import io.github.etcdbootstrap.core.message.Message;
-import io.github.etcdbootstrap.core.text.Terminal;
+import io.github.etcdbootstrap.core.program.TerminalSize;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -35,7 +35,7 @@ public final class MessageStream extends PrintStream {
 
   private String forPeople(String text) {
     String typed = commandNames.rewrite(text);
-    return Terminal.current().map(size -> size.wrap(typed)).orElse(typed);
+    return TerminalSize.current().map(size -> size.wrap(typed)).orElse(typed);
   }
 
   /** Prints a text that is meant for other programs. */

@@ -1,7 +1,6 @@
 package io.github.etcdbootstrap.core.message;
 
 import io.github.etcdbootstrap.core.port.Report;
-import io.github.etcdbootstrap.core.text.LiveLines;
 import java.io.PrintStream;
 import java.net.URI;
 import java.util.List;

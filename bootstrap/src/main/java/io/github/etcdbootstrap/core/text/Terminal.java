@@ -1,56 +1,20 @@
 package io.github.etcdbootstrap.core.text;
 
-import java.io.File;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The size of the terminal on which this program runs. */
+/** The size of a terminal, and how text is wrapped on it. */
 public record Terminal(int columns, int rows) {
   public static final Terminal USUAL = new Terminal(80, 24);
 
-  private static final long NANOS_BETWEEN_QUERIES = 1_000_000_000;
-  private static final int FEWEST_COLUMNS = 20;
-  private static final Pattern SIZE = Pattern.compile("([1-9]\\d{0,3}) ([1-9]\\d{0,3})\\s*");
   private static final Pattern ESCAPE = Pattern.compile("\u001b\\[[?\\d;]*[A-Za-z]");
 
   /** A word with the spaces before it. Spaces within a pair of single quotes belong to the word. */
   private static final Pattern WORD = Pattern.compile("( *)('[^']*'[^ ]*|[^ ]+)");
-
-  private static Optional<Terminal> last;
-  private static long lastQuery;
-
-  /** Returns the present size; empty if there is no terminal, or it does not tell. */
-  public static synchronized Optional<Terminal> current() {
-    if (System.console() == null) {
-      return Optional.empty();
-    }
-    if (last == null || System.nanoTime() - lastQuery > NANOS_BETWEEN_QUERIES) {
-      last = query();
-      lastQuery = System.nanoTime();
-    }
-    return last;
-  }
-
-  private static Optional<Terminal> query() {
-    try {
-      Process stty = new ProcessBuilder("stty", "size").redirectInput(new File("/dev/tty")).start();
-      Matcher size =
-          SIZE.matcher(new String(stty.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
-      return size.matches() && Integer.parseInt(size.group(2)) >= FEWEST_COLUMNS
-          ? Optional.of(
-              new Terminal(Integer.parseInt(size.group(2)), Integer.parseInt(size.group(1))))
-          : Optional.empty();
-    } catch (IOException e) {
-      return Optional.empty();
-    }
-  }
 
   /** Splits a line between words. Only a word that is longer than a row is split itself. */
   public List<String> split(String line) {

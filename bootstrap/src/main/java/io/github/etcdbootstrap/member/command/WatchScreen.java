@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.member.command;
 
 import io.github.etcdbootstrap.core.message.CommandNames;
 import io.github.etcdbootstrap.core.port.Clock;
+import io.github.etcdbootstrap.core.program.TerminalSize;
 import io.github.etcdbootstrap.core.status.Overview;
 import io.github.etcdbootstrap.core.status.OverviewScreen;
 import io.github.etcdbootstrap.core.text.Terminal;
@@ -48,7 +49,9 @@ final class WatchScreen {
               overview.findings(),
               overview.pis().stream().map(pi -> pi.etcd() + pi.k3s()).toList());
       if (isTerminal) {
-        print(frame(lines, time + "  Ctrl-C ends this", Terminal.current().orElse(Terminal.USUAL)));
+        print(
+            frame(
+                lines, time + "  Ctrl-C ends this", TerminalSize.current().orElse(Terminal.USUAL)));
       } else if (!states.equals(shown)) {
         print("--- %s\n%s\n".formatted(time, String.join("\n", lines)));
       }

@@ -7,6 +7,7 @@ import io.github.etcdbootstrap.core.model.Ownership;
 import io.github.etcdbootstrap.core.port.Clock;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.MessageText;
+import io.github.etcdbootstrap.core.seed.SettingsFolder;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Parse;
 import io.github.etcdbootstrap.core.text.Problem;
@@ -52,7 +53,9 @@ public record FetchSettings(UpContext context, Clock clock) implements Step {
         each(
             hosts,
             warnings,
-            (host, copy) -> Optional.of(toFetch(host) + copy.changesSince(folder(host).read())),
+            (host, copy) ->
+                Optional.of(
+                    toFetch(host) + copy.changesSince(folder(host).read().map(SettingsCopy::new))),
             host -> Optional.of(toFetch(host)));
     return Plan.changes(lines, now);
   }
@@ -125,7 +128,7 @@ public record FetchSettings(UpContext context, Clock clock) implements Step {
   }
 
   private Optional<SettingsCopy> changed(ReachedHost host, List<String> arguments) {
-    Optional<SettingsCopy> last = folder(host).read();
+    Optional<SettingsCopy> last = folder(host).read().map(SettingsCopy::new);
     Function<String, Optional<SettingsCopy>> ofCard =
         id -> last.filter(copy -> copy.card().equals(id));
     SettingsCopy found =
@@ -142,10 +145,10 @@ public record FetchSettings(UpContext context, Clock clock) implements Step {
 
   private Optional<String> save(ReachedHost host, SettingsCopy found) {
     SettingsFolder folder = folder(host);
-    Optional<SettingsCopy> last = folder.read();
+    Optional<SettingsCopy> last = folder.read().map(SettingsCopy::new);
     SettingsCopy copy = found.card().isEmpty() ? found.ofCard(giveId(host)) : found;
     boolean isOtherCard = last.filter(old -> !old.card().equals(copy.card())).isPresent();
-    folder.save(copy, isOtherCard, clock.now());
+    folder.save(copy.parts(), isOtherCard, clock.now());
     context.view().summary().done("backing up your settings", host);
     if (!copy.lines(SettingsCopy.TOO_LARGE).isEmpty()) {
       warn(

@@ -5,6 +5,7 @@ import io.github.etcdbootstrap.core.port.Deadline;
 import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.Seed;
+import io.github.etcdbootstrap.core.seed.SettingsFolder;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.owner.up.gate.MemberGate;
@@ -113,7 +114,9 @@ public record RestoreSettings(UpContext context, Clock clock) implements Step {
 
   /** Returns the copy of the card before this one, unless this one has had its turn. */
   private Optional<SettingsCopy> oldCard(ReachedHost host) {
-    return host.report().value("settings-id").isPresent() ? Optional.empty() : folder(host).read();
+    return host.report().value("settings-id").isPresent()
+        ? Optional.empty()
+        : folder(host).read().map(SettingsCopy::new);
   }
 
   private SettingsFolder folder(ReachedHost host) {

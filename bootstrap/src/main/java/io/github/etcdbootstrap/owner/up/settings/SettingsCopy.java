@@ -1,6 +1,8 @@
 package io.github.etcdbootstrap.owner.up.settings;
 
 import io.github.etcdbootstrap.core.model.Content;
+import io.github.etcdbootstrap.core.seed.OwnersFolder;
+import io.github.etcdbootstrap.core.seed.SettingsFolder;
 import io.github.etcdbootstrap.core.text.SafeText;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -23,7 +25,7 @@ import java.util.stream.Stream;
  *
  * @param parts the contents by their paths within that folder
  */
-record SettingsCopy(Map<String, Content> parts) {
+public record SettingsCopy(Map<String, Content> parts) {
   /** The card that the copy is of, and the MAC addresses of its Pi. */
   static final String CARD = "card";
 
@@ -244,5 +246,15 @@ record SettingsCopy(Map<String, Content> parts) {
             .distinct()
             .toList();
     return names.isEmpty() ? "" : ": " + String.join(", ", names);
+  }
+
+  /** Returns the paths on the Pis whose secrets a thief of one Pi has, or a thief of the seed. */
+  public static List<String> stolenSecrets(OwnersFolder seed, Optional<String> stolenHost) {
+    return SettingsFolder.copies(seed, stolenHost)
+        .flatMap(parts -> new SettingsCopy(parts).secrets())
+        .map(SafeText::text)
+        .distinct()
+        .sorted()
+        .toList();
   }
 }

@@ -9,7 +9,7 @@ import io.github.etcdbootstrap.core.text.ShellWord;
 import io.github.etcdbootstrap.owner.up.host.K3sNodes;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
-import io.github.etcdbootstrap.owner.up.settings.SettingsFolder;
+import io.github.etcdbootstrap.owner.up.settings.SettingsCopy;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 import io.github.etcdbootstrap.owner.up.volumes.OwnStore;
 import java.time.Instant;
@@ -128,7 +128,7 @@ record RemainingAccess(UpContext context, Theft theft, List<ReachedHost> members
   }
 
   Optional<String> piSettings() {
-    List<String> files = SettingsFolder.secrets(context.seed().folder(), theft.host());
+    List<String> files = SettingsCopy.stolenSecrets(context.seed().folder(), theft.host());
     return Optional.of(
             "change the passwords and keys in your own files on the Pis: "
                 + String.join(", ", files))

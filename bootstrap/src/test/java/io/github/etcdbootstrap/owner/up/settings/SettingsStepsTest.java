@@ -7,6 +7,7 @@ import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.program.SystemClock;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.seed.SeedMaker;
+import io.github.etcdbootstrap.core.seed.SettingsFolder;
 import io.github.etcdbootstrap.owner.up.FakeRemote;
 import io.github.etcdbootstrap.owner.up.RecordedProgress;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
@@ -179,7 +180,8 @@ class SettingsStepsTest {
     fetch("card a", file("/etc/msmtprc", "my password"));
     OwnersFolder folder = OwnersFolder.at(seed.toString());
     new SettingsFolder(folder, "x-k3s-m-1").markStolen();
-    assertThat(SettingsFolder.secrets(folder, Optional.empty())).containsExactly("/etc/msmtprc");
+    assertThat(SettingsCopy.stolenSecrets(folder, Optional.empty()))
+        .containsExactly("/etc/msmtprc");
 
     assertThat(restore()).isEmpty();
     isTerminal = true;

@@ -1,5 +1,7 @@
-package io.github.etcdbootstrap.core.text;
+package io.github.etcdbootstrap.core.message;
 
+import io.github.etcdbootstrap.core.program.TerminalSize;
+import io.github.etcdbootstrap.core.text.Terminal;
 import java.io.PrintStream;
 import java.util.List;
 
@@ -71,7 +73,7 @@ public class LiveLines {
   private void draw() {
     drawn = 0;
     if (!lines.isEmpty()) {
-      Terminal size = Terminal.current().orElse(Terminal.USUAL);
+      Terminal size = TerminalSize.current().orElse(Terminal.USUAL);
       int most = Math.max(1, (size.rows() - 1) / lines.size());
       out.print(NO_WRAP);
       for (String line : lines) {

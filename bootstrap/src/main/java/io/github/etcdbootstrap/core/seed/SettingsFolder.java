@@ -1,10 +1,8 @@
-package io.github.etcdbootstrap.owner.up.settings;
+package io.github.etcdbootstrap.core.seed;
 
-import io.github.etcdbootstrap.core.host.FileErrors;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.port.Folder;
 import io.github.etcdbootstrap.core.port.Seed;
-import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.text.SafeText;
 import java.io.File;
 import java.io.IOException;
@@ -56,34 +54,35 @@ public record SettingsFolder(OwnersFolder seed, String host) {
         .findFirst();
   }
 
-  String oldCardPlace() {
+  public String oldCardPlace() {
     return path(OLD_CARD).toString();
   }
 
-  String place() {
+  public String place() {
     return path(CURRENT).toString();
   }
 
-  Optional<SettingsCopy> read() {
+  /** Returns the files of the newest copy by their paths in it. */
+  public Optional<Map<String, Content>> read() {
     return newest().map(SettingsFolder::read);
   }
 
-  private static SettingsCopy read(Path copy) {
+  private static Map<String, Content> read(Path copy) {
     Map<String, Content> parts = new TreeMap<>();
     try (Stream<Path> files = Files.walk(copy)) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
         parts.put(copy.relativize(file).toString(), Content.of(Files.readAllBytes(file)));
       }
     } catch (IOException e) {
-      throw FileErrors.of("reading", copy, e);
+      throw SeedFailure.reading(copy.toString(), e);
     }
     // macOS leaves that file in each folder that is looked at.
     parts.keySet().removeIf(name -> name.equals(SAVED) || name.endsWith(".DS_Store"));
-    return new SettingsCopy(parts);
+    return parts;
   }
 
   /** Returns the day on which the copy last changed. */
-  String day() {
+  public String day() {
     return newest()
         .flatMap(copy -> seed.related(copy.toString()).read(SAVED))
         .map(text -> SafeText.text(text.text().split("T")[0]))
@@ -95,7 +94,7 @@ public record SettingsFolder(OwnersFolder seed, String host) {
    *
    * @param isOtherCard true to keep that one until there is yet another card
    */
-  void save(SettingsCopy copy, boolean isOtherCard, Instant now) {
+  public void save(Map<String, Content> parts, boolean isOtherCard, Instant now) {
     seed.related(seed.nameOf(Seed.PI_SETTINGS)).make(Folder.Access.OWNER_ALONE);
     folder("").make(Folder.Access.OWNER_ALONE);
     try {
@@ -103,14 +102,14 @@ public record SettingsFolder(OwnersFolder seed, String host) {
         move(UNFINISHED, CURRENT);
       }
       delete(UNFINISHED);
-      copy.parts().forEach((name, content) -> write(Path.of(UNFINISHED, name), content));
+      parts.forEach((name, content) -> write(Path.of(UNFINISHED, name), content));
       write(Path.of(UNFINISHED, SAVED), Content.of(now + "\n"));
       if (Files.exists(path(CURRENT))) {
         move(CURRENT, isOtherCard ? OLD_CARD : PREVIOUS);
       }
       move(UNFINISHED, CURRENT);
     } catch (IOException e) {
-      throw FileErrors.of("writing", path(CURRENT), e);
+      throw SeedFailure.writing(place(), e);
     }
     if (isOtherCard) {
       folder("").remove(STOLEN);
@@ -145,21 +144,17 @@ public record SettingsFolder(OwnersFolder seed, String host) {
     }
   }
 
-  boolean isStolen() {
+  public boolean isStolen() {
     return folder("").read(STOLEN).isPresent();
   }
 
-  /** Returns the paths on the Pis whose secrets a thief of one Pi has, or a thief of the seed. */
-  public static List<String> secrets(OwnersFolder seed, Optional<String> stolenHost) {
-    return stolenHost.map(List::of).orElseGet(() -> hosts(seed)).stream()
+  /** Returns the files of each copy of one host, or of all hosts. */
+  public static Stream<Map<String, Content>> copies(OwnersFolder seed, Optional<String> onlyHost) {
+    return onlyHost.map(List::of).orElseGet(() -> hosts(seed)).stream()
         .map(host -> new SettingsFolder(seed, host))
         .flatMap(folder -> Stream.of(CURRENT, PREVIOUS, OLD_CARD).map(folder::path))
         .filter(Files::isDirectory)
-        .flatMap(copy -> read(copy).secrets())
-        .map(SafeText::text)
-        .distinct()
-        .sorted()
-        .toList();
+        .map(SettingsFolder::read);
   }
 
   private static List<String> hosts(OwnersFolder seed) {
