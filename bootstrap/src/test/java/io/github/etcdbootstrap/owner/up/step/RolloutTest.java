@@ -113,7 +113,7 @@ class RolloutTest {
     assertThat(done).containsSubsequence("x-k3s-m-2 date", "x-k3s-m-2 take", "founding");
     assertThat(done).hasSize(12);
     assertThat(progress.said)
-        .contains("x-k3s-m-1:  installing Java", "x-k3s-m-1: Java installed")
+        .contains("x-k3s-m-1: installing Java", "x-k3s-m-1: Java installed")
         .contains("x-k3s-m-2: its clock is behind: setting it to " + clock.now());
   }
 
