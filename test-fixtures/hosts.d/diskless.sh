@@ -33,7 +33,7 @@ blank_card() { # HOST [DISK [older|IMAGE]]
 # Unpacks Alpine's own image, as it was downloaded.
 unpack_image() { # FILE FOLDER
     local disk=${2%1}.img
-    gzip --decompress --stdout --force "$1" | cp --sparse=always /dev/stdin "$disk"
+    gzip --decompress --stdout --force "$1" | dd of="$disk" bs=64K conv=sparse iflag=fullblock status=none
     truncate -s ">$((card_sectors * 512))" "$disk"
     mcopy -s -n -i "$disk@@$(start_of 1 "$disk")" '::*' "$2"
 }

@@ -39,9 +39,13 @@ class SharedRulesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"etcd-snapshot, ROOM_FOR_LOG", "etcd-alert, LEAST_FREE"})
-  void theLogGetsTheSameRoom(String script, String variable) {
-    assertThat(Long.parseLong(find("/sh/cron/" + script, "^" + variable + "=(\\d+)")) << 10)
+  @CsvSource({
+    "cron/etcd-snapshot, ^ROOM_FOR_LOG=",
+    "lib/machine-functions, \\$4 <\\s",
+    "volumes/volume-store, ^LEAST_FREE="
+  })
+  void theLogGetsTheSameRoom(String script, String before) {
+    assertThat(Long.parseLong(find("/sh/" + script, before + "(\\d+)")) << 10)
         .isEqualTo(Layout.ROOM_FOR_WAL);
   }
 
