@@ -82,7 +82,8 @@ public final class OwnersFolder implements Folder {
     try {
       Files.createDirectories(folder.getParent());
       if (!Files.isDirectory(folder)) {
-        Files.createDirectory(
+        // Unlike createDirectory, this succeeds if another thread has just created the folder.
+        Files.createDirectories(
             folder, PosixFilePermissions.asFileAttribute(access == Access.ALL ? PUBLIC : PRIVATE));
       }
       if (access == Access.OWNER_ALONE && !Files.getPosixFilePermissions(folder).equals(PRIVATE)) {
