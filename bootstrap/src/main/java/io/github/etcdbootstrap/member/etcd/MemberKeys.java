@@ -12,7 +12,6 @@ import io.etcd.jetcd.api.RequestOp;
 import io.etcd.jetcd.api.TxnRequest;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.Keys;
-import io.github.etcdbootstrap.owner.up.host.Summary;
 import io.grpc.StatusRuntimeException;
 import java.net.URI;
 import java.util.List;
