@@ -141,7 +141,7 @@ public final class StatusCommand extends MemberCommand implements Callable<Integ
         disks.forEach(disk -> worn.addProperty(disk.member(), disk.text()));
         shown.add("wornDisks", worn);
       }
-      overview.addTo(shown);
+      OverviewJson.addTo(shown, overview);
       console.json(shown);
     } else {
       console.result(new OverviewScreen(overview, options.colors()).text());
