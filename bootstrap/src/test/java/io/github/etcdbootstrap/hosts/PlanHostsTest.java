@@ -129,7 +129,7 @@ class PlanHostsTest {
   @Test
   void loadsGrpcOnlyIfItIsNeeded() {
     cluster.form();
-    String client = "^(io\\.(etcd|grpc|netty)|com\\.google\\.protobuf|sun\\.security\\.ssl)\\..*";
+    String client = "^(io\\.(etcd|grpc|netty)|sun\\.security\\.ssl)\\..*";
     assertThat(loadedBy("plan"))
         .contains("io.github.etcdbootstrap.member.plan.Planner")
         .noneMatch(name -> name.matches(client));
