@@ -121,8 +121,8 @@ record DisklessHost(ReachedHost host, HostReport disks) {
     return new Problem(
         host.destination().login() + ": Alpine was not installed: " + outcome.reason(),
         outcome.exit() == ERASED
-            ? "leave it on, fix that, and run the same command again; if it was switched off, write"
-                + " Alpine's image to its card again"
+            ? "leave it on, fix that, and run the same command again; if it was switched off, erase"
+                + " its card with Raspberry Pi Imager, and run `card` again"
             : "nothing was erased: restart it, then run the same command again");
   }
 
@@ -161,7 +161,7 @@ record DisklessHost(ReachedHost host, HostReport disks) {
           case "closed" ->
               new Problem(
                   "%s (%s) cannot be read: nothing was erased".formatted(first, second),
-                  "if you do not need its contents, write Alpine's image to the card again;"
+                  "if you do not need its contents, erase the card with Raspberry Pi Imager, and run `card` again;"
                       + " otherwise use another card");
           case "room" ->
               new Problem("its card is too small for Alpine and etcd", "use one with 8 GB or more");
