@@ -165,6 +165,8 @@ class SpareCardHostsTest {
     String who =
         laptop.hosts.exec(1, "arping", "-b", "-c", "3", "-I", "eth0", "192.168.7.13").out();
     assertThat(who).contains(macAddress(NEW)).doesNotContain(macAddress(OLD));
+    // The laptop may have heard the old Pi before that fell silent, and remembers it for a minute.
+    laptop.hosts.fromOutside("ip", "neighbour", "flush", "all").expect(0);
     assertThat(laptop.up().expect(0).out()).contains("3 of 3 members");
   }
 
