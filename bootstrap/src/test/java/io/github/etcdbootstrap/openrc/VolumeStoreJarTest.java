@@ -77,6 +77,9 @@ class VolumeStoreJarTest {
     host.put("etc/etcd-bootstrap/volume-store/logins", "x-k3s-m-3:{SHA}" + login() + "\n");
     host.put("etc/etcd/conf.yml", CONF_YML);
     host.command("chown", "");
+    // Other tests fill the real disk meanwhile, and a store restarts if its room changes.
+    host.command("df", "echo 'x 100000000 1000000 99000000 1% /'");
+
     host.command("rc-service", "[ \"$3\" = status ] || touch %s/restarted".formatted(root));
   }
 
