@@ -88,7 +88,7 @@ final class EtcdJobs {
                 MEMBERS, OWN + "etcdctl endpoint status | grep -F ', %s,'".formatted(NEXT_VERSION)),
         new Job("new-ca", "--yes")
             .after(EtcdJobs::rotateCa)
-            // It asks about the client that writes, which is no member.
+            // `up` asks about the test's writer, which is not a member.
             .answering("yes")
             .middle("new CA, step 2")
             .done(cluster -> haveNewCa(cluster, MEMBERS)),

@@ -149,7 +149,7 @@ class SettingsHostsTest {
 
   @Test
   @Order(3)
-  void aNewerAlpineKeepsItsRepositoriesAndMayLackAPackage() {
+  void aNewerAlpineKeepsItsRepositoriesAndNamesAMissingPackage() {
     on(
         PI,
         "echo gone >>/etc/apk/world; sed -i s/^tool$/tool=1-r0/ /etc/apk/world; sed -i 's/^token: .*/token: old/' /etc/rancher/k3s/config.yaml");

@@ -1,2 +1,2 @@
-/** What is known about the health of the Pis, and how `status`, `up` and `report` show it. */
+/** The health of the Pis, and how `status`, `up` and `report` show it. */
 package io.github.etcdbootstrap.core.status;

@@ -21,7 +21,7 @@ import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /**
- * What K3s and this program have stored in etcd about the Pis.
+ * The records about the Pis that K3s and this program keep in etcd.
  *
  * @param heard when K3s last heard of each node, by the node's own clock
  * @param disks the warnings about disks of present members

@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * What the members say about themselves.
+ * The status that each member reports.
  *
  * @param forbidden why etcd refuses its clients, if it does
  * @param conflict what to do about two clusters, if there are two

@@ -32,7 +32,7 @@ public final class BlankCard implements MountedCard {
    */
   static final String MARKER = "etcd-bootstrap.unfinished";
 
-  /** What Windows, macOS and Linux desktops leave on an empty drive. */
+  /** Files that Windows, macOS and Linux desktops leave on an empty drive. */
   private static final Pattern SYSTEM_FILE =
       Pattern.compile(
           "(?i)\\._.*|\\.Trash(es|-\\d+)?|\\.fseventsd|\\.Spotlight-.*|\\.DS_Store"

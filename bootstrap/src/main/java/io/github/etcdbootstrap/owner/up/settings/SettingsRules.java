@@ -47,7 +47,7 @@ final class SettingsRules {
               "etc/((conf|init)[.]d/(etcd|etcd-bootstrap|keepalived|volume-store)|periodic/[^/]*/(etcd-.*|pi-heat|k3s-volumes|volume-store))",
               "(usr/local/(bin|lib)/(etcd|etcdctl|etcdutl|etcd-bootstrap)|var/lib/(etcd|etcd-bootstrap|volume-store))",
               "etc/rancher/k3s/config[.]yaml[.]d/(etcd|agent|agent-token|zz-address)[.]yaml.*",
-              // What K3s and its installer write.
+              // Files that K3s and its installer write.
               "etc/(rancher/(node|k3s/(k3s[.]yaml|k3s(-agent)?[.]env))|init[.]d/k3s(-agent)?)",
               "(usr/local/bin/(k3s.*|kubectl|crictl|ctr)|var/lib/kubelet|var/lib/rancher/k3s/(data|storage|agent/(containerd|images|pod-manifests|[^/]*[.][^/]*)))",
               ".*/server/(db|tls|cred|etc|static|(agent-|node-)?token)",
