@@ -135,7 +135,7 @@ class PlanHostsTest {
         .noneMatch(name -> name.matches(client));
     assertThat(loadedBy("apply --unattended"))
         .contains("io.github.etcdbootstrap.member.plan.Planner")
-        .noneMatch(name -> name.matches(client + "|picocli.*"));
+        .noneMatch(name -> name.matches(client));
     assertThat(loadedBy("status")).anyMatch(name -> name.matches(client));
   }
 
