@@ -19,7 +19,8 @@ final class CommandOutput implements ExecuteStreamHandler {
 
   private static final int MAX_ERROR_BYTES = 64 << 10;
   private static final int MAX_LINE_LENGTH = 8 << 10;
-  private static final int PAUSE_NANOS = 5_000_000;
+  private static final long SHORTEST_PAUSE_NANOS = 5_000_000;
+  private static final long LONGEST_PAUSE_NANOS = 100_000_000;
 
   private final Output out;
   private final Output err;
@@ -66,6 +67,8 @@ final class CommandOutput implements ExecuteStreamHandler {
   @Override
   public void stop() {
     ended = true;
+    LockSupport.unpark(pump);
+
     feed.interrupt();
     try {
       stdin.close();
@@ -105,12 +108,14 @@ final class CommandOutput implements ExecuteStreamHandler {
    */
   private void pump() {
     try {
+      long lastOutput = System.nanoTime();
       boolean last;
       do {
         last = ended;
-        boolean available = out.readAvailable() | err.readAvailable();
-        if (!available && !last) {
-          LockSupport.parkNanos(PAUSE_NANOS);
+        if (out.readAvailable() | err.readAvailable()) {
+          lastOutput = System.nanoTime();
+        } else if (!last) {
+          pauseAfter(System.nanoTime() - lastOutput);
         }
       } while (!last);
       out.endLine();
@@ -119,6 +124,12 @@ final class CommandOutput implements ExecuteStreamHandler {
       // The command has closed its output, so everything was read.
       return;
     }
+  }
+
+  /** Pauses longer after a long silence: `up` keeps two silent commands open for each host. */
+  private static void pauseAfter(long silenceNanos) {
+    LockSupport.parkNanos(
+        Math.max(SHORTEST_PAUSE_NANOS, Math.min(LONGEST_PAUSE_NANOS, silenceNanos / 20)));
   }
 
   private static final class Output {
