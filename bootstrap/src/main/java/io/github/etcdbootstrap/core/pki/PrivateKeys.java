@@ -20,6 +20,7 @@ import java.security.spec.PKCS8EncodedKeySpec;
 import java.security.spec.RSAPublicKeySpec;
 import java.security.spec.X509EncodedKeySpec;
 import java.util.Map;
+import java.util.Optional;
 import org.bouncycastle.asn1.ASN1Encodable;
 import org.bouncycastle.asn1.ASN1ObjectIdentifier;
 import org.bouncycastle.asn1.DERNull;
@@ -32,6 +33,7 @@ import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 import org.bouncycastle.asn1.x9.ECNamedCurveTable;
 import org.bouncycastle.asn1.x9.X9ECParameters;
 import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
+import org.bouncycastle.crypto.ec.CustomNamedCurves;
 import org.bouncycastle.math.ec.ECPoint;
 import org.bouncycastle.math.ec.FixedPointCombMultiplier;
 import org.bouncycastle.util.io.pem.PemObject;
@@ -137,8 +139,12 @@ final class PrivateKeys {
   private static ECPublicKey ecPublicKey(ECPrivateKey key)
       throws GeneralSecurityException, IOException {
     var type = PrivateKeyInfo.getInstance(key.getEncoded()).getPrivateKeyAlgorithm();
+    ASN1ObjectIdentifier name = ASN1ObjectIdentifier.getInstance(type.getParameters());
+    // The special code for the usual curves is many times faster than the general one.
     X9ECParameters curve =
-        ECNamedCurveTable.getByOID(ASN1ObjectIdentifier.getInstance(type.getParameters()));
+        Optional.ofNullable(CustomNamedCurves.getByOID(name))
+            .orElseGet(() -> ECNamedCurveTable.getByOID(name));
+
     ECPoint point = new FixedPointCombMultiplier().multiply(curve.getG(), key.getS());
     byte[] encoded = new SubjectPublicKeyInfo(type, point.getEncoded(false)).getEncoded();
     return (ECPublicKey)

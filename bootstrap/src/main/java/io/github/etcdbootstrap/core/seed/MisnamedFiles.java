@@ -61,7 +61,12 @@ final class MisnamedFiles {
   static List<String> of(Path folder, String name) {
     return name.contains("/") || Files.exists(folder.resolve(name), LinkOption.NOFOLLOW_LINKS)
         ? List.of(name)
-        : files(folder).stream().filter(file -> correctName(file).equals(name)).toList();
+        : files(folder).stream().filter(file -> shouldHave(file, name)).toList();
+  }
+
+  /** No rule changes the first letter. Comparing it saves most of the time for a missing file. */
+  private static boolean shouldHave(String file, String name) {
+    return file.regionMatches(true, 0, name, 0, 1) && correctName(file).equals(name);
   }
 
   /**
