@@ -50,7 +50,10 @@ class UpRestoreHostsTest {
       command=/bin/sleep
       command_args=99999
       command_background=yes
-      pidfile=/run/k3s.pid
+            pidfile=/run/k3s.pid
+      # K3s takes some seconds to stop, during which a test can interrupt `up`.
+      stop_pre() { sleep 4; }
+
       END
       chmod 755 /etc/init.d/k3s
       rc-update add k3s default && rc-service k3s start
@@ -308,7 +311,8 @@ class UpRestoreHostsTest {
           Duration.ofMinutes(2),
           () -> laptop.hosts.shell(host, STOP).exit() == 0);
     }
-    assertThat(laptop.up().expect(0).out()).contains("To go back to it:");
+    assertThat(laptop.up().expect(0).out())
+        .contains("To go back to it:", "Lost:\n  what was written to etcd later than the data of ");
     assertRestored();
 
     for (String step :

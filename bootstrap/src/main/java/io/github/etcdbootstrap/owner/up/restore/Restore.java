@@ -103,8 +103,13 @@ public final class Restore {
     }
   }
 
+  /** Returns where the data of a confirmed restore came from, once a host runs with it. */
+  Optional<String> startedFrom() {
+    return confirmed().filter(pending -> pending.hasStarted(records)).map(PendingRestore::from);
+  }
+
   /** Returns whether the other hosts have to join a restored cluster, as the owner has agreed. */
   public boolean isToBeJoined() {
-    return confirmed().isPresent() && notStarted().isEmpty();
+    return startedFrom().isPresent();
   }
 }

@@ -24,15 +24,10 @@ public record RestoreOnFirstHost(UpContext context, Clock clock) implements Step
         restore.run(
             now.hosts(),
             () -> Rollout.to(now.hosts(), context, now.changes().newBirth(), clock).copyFiles());
-    now.changes()
-        .restored()
-        .filter(any -> restored.failed().isEmpty())
-        .ifPresent(
-            data ->
-                context
-                    .view()
-                    .summary()
-                    .lost("what was written to etcd later than the data of " + data.from()));
+    restore
+        .startedFrom()
+        .map("what was written to etcd later than the data of %s"::formatted)
+        .ifPresent(context.view().summary()::lost);
     return now.with(new HostSurvey(restored.hosts(), now.survey().missing()))
         .with(restored.failed());
   }
