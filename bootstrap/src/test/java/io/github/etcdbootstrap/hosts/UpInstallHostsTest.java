@@ -325,7 +325,7 @@ class UpInstallHostsTest {
     laptop.hosts.powerCut(1);
 
     assertThat(laptop.up("--wait", "0", ALL[0]).expect(WRONG_INPUT).err())
-        .contains("Alpine was being installed on its card", "image to its card again");
+        .contains("Alpine was being installed on its card", "erase its card");
 
     blankCard(1);
     laptop.hosts.boot(1);

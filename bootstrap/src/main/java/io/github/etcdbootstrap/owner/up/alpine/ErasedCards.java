@@ -57,8 +57,8 @@ record ErasedCards(Folder seed) {
             missing.destination(),
             new Problem(
                 missing.problem().cause() + "; Alpine was being installed on its card",
-                "if it is on, wait and run the same command again; if it lost power, write Alpine's"
-                    + " image to its card again, and prepare the card with `etcd-bootstrap card`"))
+                "if it is on, wait and run the same command again; if it lost power, erase its card, and"
+                    + " prepare it again with `etcd-bootstrap card`"))
         : missing;
   }
 }
