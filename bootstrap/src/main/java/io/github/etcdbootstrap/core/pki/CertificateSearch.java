@@ -131,6 +131,7 @@ public record CertificateSearch(SmallFiles files) {
                     && !name.startsWith(Seed.KUBECONFIG))
         .flatMap(name -> Stream.concat(Stream.of(name), inFolder(name)))
         .limit(MOST_FILES)
+        .filter(name -> !Seed.isForVolumeStore(files, name))
         .flatMap(
             name ->
                 orNothing(() -> files.read(name).stream()).flatMap(content -> in(name, content)));

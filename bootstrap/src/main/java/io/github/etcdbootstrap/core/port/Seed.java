@@ -4,10 +4,13 @@ import io.github.etcdbootstrap.core.model.AlertAddress;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.model.SharedAddress;
+import io.github.etcdbootstrap.core.text.InputProblems;
+import io.github.etcdbootstrap.core.text.SavedText;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * The seed: a folder that all nodes share, with the inventory, the certificates and the marks of
@@ -79,6 +82,20 @@ public interface Seed extends SmallFiles {
    */
   static Optional<Content> alert(SmallFiles seed) {
     return seed.read(ALERT).map(content -> AlertAddress.read(seed.nameOf(ALERT), content));
+  }
+
+  /** Returns true if a file, such as the certificate of a NAS, is for the owner's own store. */
+  static boolean isForVolumeStore(SmallFiles seed, String name) {
+    String saved = seed.nameOf(name).replaceFirst(".*/", "");
+    Pattern named = Pattern.compile("[=,/\\\\\"'\\s]" + Pattern.quote(saved) + "(?![\\w.@+-])");
+    return new InputProblems()
+        .collect(
+            () ->
+                seed.read(VOLUME_STORE)
+                    .map(file -> SavedText.of(VOLUME_STORE, file.bytes()))
+                    .orElse(""))
+        .filter(named.asPredicate())
+        .isPresent();
   }
 
   /**

@@ -5,6 +5,7 @@ import io.github.etcdbootstrap.core.model.CertificateFiles;
 import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.pki.AuthorityFolder;
 import io.github.etcdbootstrap.core.pki.PackedFile;
+import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Problem;
 import java.util.Locale;
@@ -75,6 +76,7 @@ record ImportedFiles(OwnersFolder folder, OwnersFolder authority) {
   private static Stream<Problem> authorities(OwnersFolder place) {
     return place.names().stream()
         .filter(CERTIFICATE.asMatchPredicate())
+        .filter(name -> !Seed.isForVolumeStore(place, name))
         .filter(name -> place.read(name).filter(AuthorityFolder::isAuthority).isPresent())
         .map(place::nameOf)
         .map(

@@ -209,6 +209,20 @@ class SeedInitCommandTest {
     assertThat(keys).doesNotExist();
   }
 
+  @Test
+  void doesNotTakeTheCaOfTheNasForTheClustersCa() throws IOException {
+    init("--cluster", "x", "--member", "a=10.0.0.1");
+    Path other = Files.createDirectory(top.resolve("other"));
+    Files.copy(seed.resolve("ca.pem"), other.resolve("nas.crt"));
+    Files.writeString(
+        other.resolve("volume-store"), "rest:https://nas/\nRESTIC_CACERT=~/nas.crt\n");
+
+    FakeSessions.Ran ran = init("--dir", "" + other, "--cluster", "y", "--member", "a=10.0.0.1");
+
+    assertThat(ran.exit()).as(ran.err()).isZero();
+    assertThat(Files.mismatch(other.resolve("ca.pem"), other.resolve("nas.crt"))).isNotNegative();
+  }
+
   /** All commands look for the seed in the same way. */
   @Test
   void findsTheSeedOnAStick() {
