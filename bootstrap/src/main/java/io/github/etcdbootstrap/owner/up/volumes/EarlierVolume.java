@@ -31,12 +31,14 @@ import java.util.stream.Stream;
  * that: their controllers start others, which find the restored folder.
  *
  * @param members all members, in the order of the inventory
+ * @param reached the members that answer
  * @param host the node with the volume
  * @param server a server of K3s
  */
 public record EarlierVolume(
     UpSeed seed,
     List<Member> members,
+    List<ReachedHost> reached,
     ReachedHost host,
     ReachedHost server,
     LocalVolume volume,
@@ -127,7 +129,7 @@ public record EarlierVolume(
 
   private List<Offer> copiesOf(String node, List<String> failures) {
     NodeStores stores = new NodeStores(seed, members, host, node, view);
-    CopyList list = stores.list();
+    CopyList list = stores.list(reached);
     if (!list.failed().isEmpty() && !failures.contains(list.failures())) {
       failures.add(list.failures());
       view.say("warning: %s: %s".formatted(host.login(), list.failures()));

@@ -4,13 +4,11 @@ import io.github.etcdbootstrap.core.host.OutputListener;
 import io.github.etcdbootstrap.core.k3s.K3sNode;
 import io.github.etcdbootstrap.core.k3s.LocalVolume;
 import io.github.etcdbootstrap.core.model.HostPath;
-import io.github.etcdbootstrap.core.model.IpAddress;
 import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.model.NodeFile;
 import io.github.etcdbootstrap.core.port.Clock;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.text.Problem;
-import io.github.etcdbootstrap.core.text.ShellWord;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
@@ -46,8 +44,6 @@ public record LostVolumes(
 
   /** The answer that puts the volumes of another disk on the card. */
   private static final String CARD = "card";
-
-  private static final String STORED = "/var/lib/volume-store/copies/";
 
   public LostVolumes(UpSeed seed, List<Member> members, Progress view, Clock clock) {
     this(seed, members, view, clock, List.of());
@@ -139,25 +135,14 @@ public record LostVolumes(
       if (keys().of(node.name()).isPresent()) {
         install(stores.host(), node);
       }
-      CopyList listed = stores.list();
-      Map<String, String> failed = new LinkedHashMap<>(listed.failed());
-      failed.keySet().removeIf(store -> storesNothing(store, node));
-      CopyList copies = new CopyList(listed.all(), failed);
-      if (!failed.isEmpty()) {
+      CopyList copies = stores.list(reached);
+      if (!copies.failed().isEmpty()) {
         view.say("warning: %s: %s".formatted(stores.host().login(), copies.failures()));
       }
       return copies;
     } catch (HostFailure e) {
       return CopyList.unknown(e.problem().cause());
     }
-  }
-
-  /** Returns true if a member has no folder for the node's copies, such as on a new card. */
-  private boolean storesNothing(String store, K3sNode node) {
-    String test = "test -e " + ShellWord.of(STORED + node.name());
-    return reached.stream()
-        .filter(host -> host.address().map(IpAddress::value).equals(Optional.of(store)))
-        .anyMatch(host -> host.question("its store", test).exitCode(host.remote()) == 1);
   }
 
   /**

@@ -4,9 +4,11 @@ import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.host.OutputListener;
 import io.github.etcdbootstrap.core.k3s.LocalVolume;
 import io.github.etcdbootstrap.core.model.Content;
+import io.github.etcdbootstrap.core.model.IpAddress;
 import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.text.SafeText;
+import io.github.etcdbootstrap.core.text.ShellWord;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
@@ -29,14 +31,16 @@ import java.util.stream.Stream;
 record NodeStores(UpSeed seed, List<Member> members, ReachedHost host, String node, Progress view) {
   private static final String FAILED = "failed ";
   private static final String RESTORED = "restored from ";
+  private static final String STORED = "/var/lib/volume-store/copies/";
   private static final int LONGEST_REASON = 400;
 
   /**
    * Lists all copies of the node.
    *
+   * @param reached members that can be asked whether they store any copies, if their store is off
    * @throws HostFailure if the host cannot ask the stores
    */
-  CopyList list() {
+  CopyList list(List<ReachedHost> reached) {
     Commands.Outcome listed =
         run(LostVolumes.LIST_TIMEOUT, OutputListener.NONE, "", Stream.of("list", "--for-up"));
     if (listed.out().lines().noneMatch("end ."::equals)) {
@@ -52,7 +56,19 @@ record NodeStores(UpSeed seed, List<Member> members, ReachedHost host, String no
         .filter(line -> line.startsWith(FAILED) && line.contains("\t"))
         .map(line -> line.substring(FAILED.length()).split("\t", 2))
         .forEach(fields -> failed.put(fields[0], SafeText.text(fields[1], LONGEST_REASON)));
+    failed.keySet().removeIf(store -> storesNothing(store, reached));
     return new CopyList(VolumeCopy.readAll(listed.out()), failed);
+  }
+
+  /**
+   * Returns true if a member has no folder for the node's copies: its card is new, or the copies
+   * only go to the owner's own store.
+   */
+  private boolean storesNothing(String store, List<ReachedHost> reached) {
+    String test = "test -e " + ShellWord.of(STORED + node);
+    return reached.stream()
+        .filter(member -> member.address().map(IpAddress::value).equals(Optional.of(store)))
+        .anyMatch(member -> member.question("its store", test).exitCode(member.remote()) == 1);
   }
 
   /**

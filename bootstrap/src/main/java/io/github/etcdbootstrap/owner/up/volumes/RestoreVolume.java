@@ -55,6 +55,7 @@ public record RestoreVolume(
         new EarlierVolume(
             context.seed(),
             context.seed().spec().orElseThrow().members(),
+            now.usable(),
             host(now.usable(), nodes, node.name()),
             server,
             volume,

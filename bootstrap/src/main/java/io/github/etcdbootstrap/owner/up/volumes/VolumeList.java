@@ -57,7 +57,7 @@ public record VolumeList(String table, List<String> failures) {
               .filter(own -> own.name().equalsIgnoreCase(node))
               .findFirst()
               .orElse(able.get(0));
-      CopyList list = list(new NodeStores(seed, members, host, node, view));
+      CopyList list = list(new NodeStores(seed, members, host, node, view), hosts);
       if (!list.failed().isEmpty()) {
         failures.add(node + ": " + list.failures());
       }
@@ -72,9 +72,9 @@ public record VolumeList(String table, List<String> failures) {
     return new VolumeList(rows.isEmpty() ? "" : Table.of(HEAD, rows), failures);
   }
 
-  private static CopyList list(NodeStores stores) {
+  private static CopyList list(NodeStores stores, List<ReachedHost> reached) {
     try {
-      return stores.list();
+      return stores.list(reached);
     } catch (HostFailure e) {
       return CopyList.unknown(e.problem().cause());
     }

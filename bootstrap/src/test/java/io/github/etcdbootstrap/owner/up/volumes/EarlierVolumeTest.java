@@ -48,6 +48,7 @@ class EarlierVolumeTest {
     return new EarlierVolume(
             seed,
             ExampleCluster.spec().members(),
+            List.of(),
             host.reached(),
             server.reached(),
             PHOTOS,
