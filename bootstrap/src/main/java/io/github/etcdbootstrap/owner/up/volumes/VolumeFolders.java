@@ -15,7 +15,8 @@ import java.util.stream.Stream;
 record VolumeFolders(ReachedHost host) {
   /**
    * Prints a line for each folder without files: `missing` or `empty`, then `card`, `disk` or
-   * `unmounted`. The last means that a link or /etc/fstab leads to a disk that is not there.
+   * `unmounted`. The last means that a link or /etc/fstab leads to a disk that is not there. Lines
+   * with `mounted` and each mount point follow.
    */
   private static final String LOOK =
       """
@@ -35,9 +36,12 @@ record VolumeFolders(ReachedHost host) {
           case $folder/ in "$point"/*) grep -qF " $point " /proc/mounts || place=unmounted ;; esac
         done
         printf '%s %s %s\\n' $state $place "$folder"
-      done 2>/dev/null
-      true
+            done 2>/dev/null
+      awk '{ gsub(/\\\\040/, " ", $2); print "mounted", $2 }' /proc/mounts
+
       """;
+
+  private static final String MOUNTED = "mounted ";
 
   /** K3s keeps the folder of its volumes closed, since each of them has the mode 777. */
   private static final String CREATE =
@@ -62,8 +66,14 @@ record VolumeFolders(ReachedHost host) {
    *
    * @param isOnCard true if the folder would be on the root file system
    * @param isUnmounted true if the host itself shows that its disk is absent
+   * @param mountPoints all mount points of the host
    */
-  record Gap(LocalVolume volume, boolean isMissing, boolean isOnCard, boolean isUnmounted) {
+  record Gap(
+      LocalVolume volume,
+      boolean isMissing,
+      boolean isOnCard,
+      boolean isUnmounted,
+      List<String> mountPoints) {
     /**
      * Returns true if the volume was on a disk that is not mounted now, or may have been. Its
      * copies tell, or those of the volumes beside it. Without any, only K3s' own folder counts as
@@ -83,7 +93,10 @@ record VolumeFolders(ReachedHost host) {
               .findFirst();
       boolean wasOnCard =
           disk.map("/"::equals).orElse(volume.folder().startsWith("/var/lib/rancher/"));
-      return isUnmounted || isOnCard && !wasOnCard;
+      // The mount point of the absent disk may itself be on another disk.
+      boolean isDiskGone =
+          !wasOnCard && disk.filter(point -> !mountPoints.contains(point)).isPresent();
+      return isUnmounted || isDiskGone || isOnCard && !wasOnCard;
     }
   }
 
@@ -94,7 +107,14 @@ record VolumeFolders(ReachedHost host) {
   /** Returns those of these volumes whose folder is missing, empty or half restored. */
   List<Gap> lacking(List<LocalVolume> volumes) {
     List<Gap> gaps = new ArrayList<>();
-    for (String line : ask(LOOK, volumes.stream().map(LocalVolume::folder))) {
+    List<String> lines = ask(LOOK, volumes.stream().map(LocalVolume::folder));
+    List<String> mountPoints =
+        lines.stream()
+            .filter(line -> line.startsWith(MOUNTED))
+            .map(line -> line.substring(MOUNTED.length()))
+            .toList();
+    for (String line : lines.stream().filter(line -> !line.startsWith(MOUNTED)).toList()) {
+
       String[] words = line.split(" ", 3);
       LocalVolume volume =
           volumes.stream()
@@ -110,7 +130,8 @@ record VolumeFolders(ReachedHost host) {
               volume,
               words[0].equals("missing"),
               words[1].equals("card"),
-              words[1].equals("unmounted")));
+              words[1].equals("unmounted"),
+              mountPoints));
     }
     return gaps;
   }

@@ -39,6 +39,8 @@ final class FakeStores implements RemoteHost {
   /** The state of each folder without files, such as `missing card`. */
   final Map<String, String> gaps = new HashMap<>();
 
+  final List<String> mountPoints = new ArrayList<>(List.of("/"));
+
   /** The lines of each node's list. */
   final Map<String, String> lists = new HashMap<>(Map.of("x-k3s-m-3", ""));
 
@@ -121,9 +123,11 @@ final class FakeStores implements RemoteHost {
   private Commands.Outcome look(String line) {
     return outcome(
         0,
-        Stream.of(folders(line))
-            .filter(gaps::containsKey)
-            .map(folder -> gaps.get(folder) + " " + folder)
+        Stream.concat(
+                Stream.of(folders(line))
+                    .filter(gaps::containsKey)
+                    .map(folder -> gaps.get(folder) + " " + folder),
+                mountPoints.stream().map("mounted "::concat))
             .collect(Collectors.joining("\n")));
   }
 

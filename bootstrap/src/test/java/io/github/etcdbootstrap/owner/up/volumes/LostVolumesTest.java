@@ -183,6 +183,18 @@ class LostVolumesTest {
   }
 
   @Test
+  void aVolumeWaitsForItsDiskIfTheMountPointIsOnAnotherDisk() {
+    host.copy(ON_SSD, 22, "good", FakeStores.FIRST, "/mnt/ssd");
+    host.gaps.put(ON_SSD.folder(), "missing disk");
+    host.mountPoints.add("/mnt");
+    refuses("on another disk, which is not mounted", ON_SSD);
+
+    host.mountPoints.add("/mnt/ssd");
+    restore(ON_SSD);
+    assertThat(host.changes()).containsExactly(restored(ON_SSD, 22));
+  }
+
+  @Test
   void aHandMadeVolumeWithoutANodeComesBackWhereItWasCopied() {
     LocalVolume here = new LocalVolume("", "home/wiki", "/srv/wiki/data", true);
     host.copy(new LocalVolume("x-k3s-m-3", here.claim(), here.folder()), 22, "good");
