@@ -59,6 +59,7 @@ part_input() {
 }
 
 part_up() { on_hosts up up; }
+part_volumes() { on_hosts volumes volumes; }
 part_jobs() { on_hosts jobs jobs; }
 
 # `up` finds the image on a card. Stand-ins run there, since the programs in it are for another processor.

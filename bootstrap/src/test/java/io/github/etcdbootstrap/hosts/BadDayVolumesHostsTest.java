@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
  * A card dies on a bad day: one store is damaged and the other is full, one volume was never
  * copied, and one claim was deleted and made again. With `-Dk3s=real`, pods use the volumes.
  */
-@Tag("up")
+@Tag("volumes")
 class BadDayVolumesHostsTest {
   private static final String STORAGE = "/var/lib/rancher/k3s/storage/";
   private static final String UID = "pvc-6f1f4b0e-1111-4222-8333-444455556666";
@@ -53,7 +53,6 @@ class BadDayVolumesHostsTest {
       """;
 
   @AutoClose private final Laptop laptop = Laptop.withHosts(BadDayVolumesHostsTest.class, 3);
-  private String installRestic;
 
   @Test
   void allThatCanBeHadComesBack() throws IOException {
@@ -104,7 +103,7 @@ class BadDayVolumesHostsTest {
 
   private void installK3s() {
     K3sOnLaptop.into(laptop.shared("k3s"), BadDayVolumesHostsTest.class);
-    installRestic = ResticOnLaptop.into(laptop);
+    ResticOnLaptop.into(laptop);
     laptop.seedWithRelease(3);
     Stream.of(1, 2, 3).forEach(this::connect);
     laptop.up("--k3s", "--yes").expect(0);
@@ -112,11 +111,7 @@ class BadDayVolumesHostsTest {
 
   /** Gives a host the part of the Internet that K3s' installer needs, and Alpine's packages. */
   private void connect(int host) {
-    String apk = "echo '#!/bin/sh' >/sbin/apk; chmod 755 /sbin/apk; ";
-    laptop
-        .hosts
-        .shell(host, apk + installRestic + "ln -sf /opt/ssh/k3s/curl /usr/bin/curl")
-        .expect(0);
+    ResticOnLaptop.connect(laptop, host);
     if (K3sOnLaptop.IS_REAL) {
       K3sPod.prepare(laptop.hosts, host);
     }

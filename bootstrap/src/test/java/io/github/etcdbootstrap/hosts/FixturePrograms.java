@@ -20,6 +20,11 @@ final class FixturePrograms {
     copy(to, "hosts", "package", name);
   }
 
+  /** Builds the JAR of an earlier commit, unless the file exists. */
+  static void buildOldJar(String commit, Path jar) {
+    run(List.of("../test-fixtures/old-jar", commit, jar.toString()));
+  }
+
   /** Copies the content of the folder that a script prints. */
   static void copy(Path to, String script, String... arguments) {
     String path = Path.of("..", "test-fixtures", script).toAbsolutePath().normalize().toString();

@@ -37,9 +37,14 @@ final class Laptop implements AutoCloseable {
   private String archiveOption = "";
 
   private Laptop(TestHosts hosts, Path ssh) {
+    this(hosts, ssh, Folder.temporary("laptop"));
+  }
+
+  private Laptop(TestHosts hosts, Path ssh, Path home) {
+
     this.hosts = hosts;
     this.ssh = ssh;
-    this.home = Folder.temporary("laptop");
+    this.home = home;
   }
 
   /** Starts bare hosts without a stick, and a laptop that can log in to them. */
@@ -167,6 +172,13 @@ final class Laptop implements AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** Returns this laptop with another build of the program. Only the original has to be closed. */
+  Laptop with(Path otherJar) {
+    Laptop other = new Laptop(hosts, ssh, home);
+    other.jar = otherJar.toAbsolutePath();
+    return other;
   }
 
   Path seed(String file) {

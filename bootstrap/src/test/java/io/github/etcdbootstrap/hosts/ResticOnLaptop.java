@@ -4,6 +4,8 @@ import java.nio.file.Path;
 
 /** The programs that copy K3s' volumes. They are in Alpine's packages, which test hosts lack. */
 final class ResticOnLaptop {
+  private static final String INSTALL = "cp -a /opt/ssh/restic/. /; ";
+
   private ResticOnLaptop() {}
 
   /**
@@ -15,6 +17,12 @@ final class ResticOnLaptop {
     Path folder = laptop.shared("restic");
     FixturePrograms.copyPackage("jq", folder);
     FixturePrograms.copy(folder.resolve("usr/bin"), "restic/build");
-    return "cp -a /opt/ssh/restic/. /; ";
+    return INSTALL;
+  }
+
+  /** Gives a host these programs, and the part of the Internet that K3s' installer needs. */
+  static void connect(Laptop laptop, int host) {
+    String apk = "echo '#!/bin/sh' >/sbin/apk; chmod 755 /sbin/apk; ";
+    laptop.hosts.shell(host, apk + INSTALL + "ln -sf /opt/ssh/k3s/curl /usr/bin/curl").expect(0);
   }
 }

@@ -267,6 +267,15 @@ final class TestHosts implements AutoCloseable {
     script(TIMEOUT, List.of("plug", "" + host, stick.toString())).expect(0);
   }
 
+  /** Plugs in a second disk, and mounts it at a path below /media. */
+  void plug(int host, Path disk, String mountPoint) {
+    script(TIMEOUT, List.of("plug", "" + host, disk.toString(), mountPoint)).expect(0);
+  }
+
+  void unplug(int host, String mountPoint) {
+    script(TIMEOUT, List.of("unplug", "" + host, mountPoint)).expect(0);
+  }
+
   /** Plugs in a write-protected stick. */
   void plugReadOnly(int host, Path stick) {
     script(TIMEOUT, List.of("plug", "" + host, stick + ":ro")).expect(0);

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 /**
- * Clusters and cards of the oldest supported JAR continue with this one. test-fixtures/first-jar
+ * Clusters and cards of the oldest supported JAR continue with this one. test-fixtures/old-jar
  * builds the old JAR.
  */
 @Tag("upgrades")
@@ -32,11 +32,7 @@ class UpgradeHostsTest {
 
   @BeforeAll
   void up() {
-    LocalCommand.run(
-            Map.of(),
-            Duration.ofMinutes(15),
-            List.of("../test-fixtures/first-jar", Path.of("target", FIRST).toString()))
-        .expect(0);
+    FixturePrograms.buildOldJar("4b5460d", Path.of("target", FIRST));
     cluster = TestCluster.ofBareHosts(UpgradeHostsTest.class, 3, "--manage-hosts");
   }
 

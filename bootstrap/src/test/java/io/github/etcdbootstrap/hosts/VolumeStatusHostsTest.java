@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the messages about copies of volumes while the NAS refuses the login. */
-@Tag("k3s")
+@Tag("volumes")
 class VolumeStatusHostsTest {
   private static final String REFUSED =
       "your own store has had no copies from x-k3s-m-3 for two days: ";
@@ -23,13 +23,8 @@ class VolumeStatusHostsTest {
     K3sOnLaptop.into(laptop.shared("k3s"), VolumeStatusHostsTest.class);
     ResticOnLaptop.into(laptop);
     laptop.seedWithRelease(3);
-    String programs =
-        """
-        echo '#!/bin/sh' >/sbin/apk; chmod 755 /sbin/apk
-        cp -a /opt/ssh/restic/. /; ln -sf /opt/ssh/k3s/curl /usr/bin/curl
-        """;
     for (int host = 1; host <= 3; host++) {
-      laptop.hosts.shell(host, programs).expect(0);
+      ResticOnLaptop.connect(laptop, host);
     }
     Files.writeString(
         laptop.seed("volume-store"), "rest:https://pis:wrong@192.168.7.11:2382/pis\n");

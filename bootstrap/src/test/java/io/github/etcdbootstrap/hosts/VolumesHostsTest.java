@@ -28,7 +28,7 @@ import org.junit.jupiter.api.TestMethodOrder;
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Tag("up")
+@Tag("volumes")
 class VolumesHostsTest {
   private static final int AGENT = 4;
   private static final Duration A_WHILE = Duration.ofMinutes(3);
@@ -85,14 +85,8 @@ class VolumesHostsTest {
     pods.forEach(WritingPod::start);
   }
 
-  /** Gives a host the part of the Internet that K3s' installer needs, and Alpine's packages. */
   private void connect(int host) {
-    String programs =
-        """
-        echo '#!/bin/sh' >/sbin/apk; chmod 755 /sbin/apk
-        cp -a /opt/ssh/restic/. /; ln -sf /opt/ssh/k3s/curl /usr/bin/curl
-        """;
-    laptop.hosts.shell(host, programs).expect(0);
+    ResticOnLaptop.connect(laptop, host);
   }
 
   @AfterAll

@@ -64,15 +64,24 @@ final class WritingPod {
    * @param name the name of the claim, which has six letters
    */
   WritingPod(Laptop laptop, int host, String name) {
+    this(laptop, host, name, STORAGE);
+  }
+
+  /**
+   * @param storage the folder of the volume's folder, whose path is as long as the default one
+   */
+  WritingPod(Laptop laptop, int host, String name, String storage) {
+
     this.laptop = laptop;
     this.host = host;
     this.claim = "home/" + name;
-    this.folder = STORAGE + "pvc-6f1f4b0e-1111-4222-8333-444455556666_home_" + name;
+    this.folder = storage + "pvc-6f1f4b0e-1111-4222-8333-444455556666_home_" + name;
     try {
       byte[] photos = Base64.getDecoder().decode(Files.readString(VOLUME).strip());
       String volume =
           new String(photos, ISO_8859_1)
               .replace("photos", name)
+              .replace(STORAGE, storage)
               .replace("x-k3s-m-3", TestHosts.name(host));
       Files.write(laptop.shared("volumes").resolve(name), volume.getBytes(ISO_8859_1));
     } catch (IOException e) {

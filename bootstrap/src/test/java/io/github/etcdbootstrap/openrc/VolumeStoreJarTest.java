@@ -54,6 +54,17 @@ class VolumeStoreJarTest {
       at 127.0.0.1 rewrite --forget --new-time '2020-01-01 02:00:00'
       """;
 
+  /** Adds photos of 2 MB to a folder, and prints what copying them costs. */
+  private static final String MEASURE_NIGHT =
+      """
+      #!/bin/sh
+      cd "$K3S_VOLUMES_ROOT" || exit
+      /usr/bin/head -c "$2"000000 /dev/urandom | /usr/bin/split -b 2000000 -a 4 - "$1/$2-"
+      sh -c '/usr/bin/time -o cost -f "%U %S %M" "$0" copy && cat /proc/$$/io >io' "${0%/*}/k3s-volumes" || exit
+      awk '{ printf "CPU %.0f s, memory %.0f MB", $1 + $2, $3 * 1024 / 1e6; print $3 >"memory" }' cost
+      awk '/^.char:/ { printf ", %s %.0f MB", /^r/ ? "read" : "written", $2 / 1e6 } END { print "" }' io
+      """;
+
   /** The settings of etcd, with the certificate of {@link VolumeHost}. */
   private static final String CONF_YML =
       """
@@ -126,6 +137,24 @@ class VolumeStoreJarTest {
     assertThat(host.run("restore", host.volume)).as(host.text("out")).isZero();
     assertThat(host.folder().resolve("file")).hasContent("content");
     assertThat(host.file("restarted")).doesNotExist();
+  }
+
+  /** The manual's figures for a night come from this test, which copies to a member and a disk. */
+  @Tag("volumes")
+  @Timeout(1800)
+  @Test
+  void aNightWithFiveGigabytesNeedsAtMost150Megabytes() throws Exception {
+    host.useDisk();
+    startServer();
+    host.program("measure-night", MEASURE_NIGHT);
+    // The new megabytes of the first night, and of a usual one.
+    for (String megabytes : List.of("5000", "50")) {
+      Process night = host.start("measure-night", host.folder().toString(), megabytes);
+      assertThat(night.waitFor()).as(host.text("out")).isZero();
+      System.out.printf("a night with %s new MB: %s", megabytes, host.text("out"));
+      assertThat(host.text("out")).startsWith("CPU ");
+      assertThat(Integer.parseInt(host.text("memory").strip())).isLessThan(150_000_000 / 1024);
+    }
   }
 
   @Test

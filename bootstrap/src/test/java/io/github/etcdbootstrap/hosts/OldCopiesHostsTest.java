@@ -1,0 +1,64 @@
+package io.github.etcdbootstrap.hosts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Copies of volumes in the first format, which commit 7f8391e1 makes, are restored and continued.
+ */
+@Tag("volumes")
+class OldCopiesHostsTest {
+  private static final Path OLD_JAR = Path.of("target", "first-copies", "etcd-bootstrap.jar");
+
+  @AutoClose private final Laptop laptop = Laptop.withHosts(OldCopiesHostsTest.class, 3);
+
+  @Test
+  void areRestoredOnANewCardAndContinued() {
+    FixturePrograms.buildOldJar("7f8391e1", OLD_JAR);
+    K3sOnLaptop.into(laptop.shared("k3s"), OldCopiesHostsTest.class);
+    ResticOnLaptop.into(laptop);
+    laptop.seedWithRelease(3);
+    Stream.of(1, 2, 3).forEach(host -> ResticOnLaptop.connect(laptop, host));
+    laptop.with(OLD_JAR).up("--k3s", "--yes").expect(0);
+    WritingPod kept = new WritingPod(laptop, 2, "movies");
+    WritingPod lost = new WritingPod(laptop, 3, "photos");
+    copy(2, kept, "old");
+    copy(3, lost, "old");
+    String repositories = repositories();
+
+    laptop.newCards(3);
+    ResticOnLaptop.connect(laptop, 3);
+    assertThat(laptop.up().expect(0).out()).contains("home/photos is restored as it was on ");
+    assertThat(laptop.hosts.exec(3, "cat", lost.folder + "/old").expect(0).out())
+        .isEqualTo("old\n");
+
+    copy(2, kept, "new");
+    copy(3, lost, "new");
+    assertThat(repositories()).isEqualTo(repositories);
+    for (WritingPod volume : List.of(kept, lost)) {
+      assertThat(laptop.run("volume list", volume.claim).expect(0).lines())
+          .filteredOn(row -> row.contains("| good |"))
+          .as("the old and the new copy, each in both stores")
+          .hasSize(2)
+          .allMatch(row -> row.matches(".*7[.]1\\d, 192.*"));
+      volume.copies("check").expect(0);
+    }
+  }
+
+  private void copy(int host, WritingPod volume, String file) {
+    String write = "mkdir -p %1$s; echo %2$s >%1$s/%2$s".formatted(volume.folder, file);
+    laptop.hosts.shell(host, write).expect(0);
+    volume.copies("copy").expect(0);
+  }
+
+  private String repositories() {
+    String list = "cd /var/lib/volume-store/copies && ls -d x-k3s-m-[23]/*";
+    return laptop.hosts.shell(1, list).expect(0).out();
+  }
+}
