@@ -21,6 +21,7 @@ import org.junit.jupiter.api.TestInstance;
  * cron runs every 15 minutes.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("up")
 class AlertHostsTest {
   private static final String FIX = "\nTo fix it, on your own machine: etcd-bootstrap up";
 
@@ -137,7 +138,6 @@ class AlertHostsTest {
    * so the script is told that it is one of this machine's.
    */
   @Test
-  @Tag("up")
   void aCardThatWearsOutIsShownAndReportedOnce() {
     String days =
         """
@@ -168,7 +168,6 @@ class AlertHostsTest {
 
   /** The address is typed on the terminal, because options are visible in the list of processes. */
   @Test
-  @Tag("up")
   void asksForANewAddressOnATerminal() {
     String address = Messages.url("/another/").replace(Messages.SECRET, "typed");
     assertThat(laptop.onTerminal(address, "up", "--alert").expect(0).out())
@@ -177,7 +176,6 @@ class AlertHostsTest {
   }
 
   @Test
-  @Tag("up")
   void reportsNothingAfterAllWereOff() {
     laptop.hosts.powerCut(1, 2, 3);
     boot(2);
@@ -190,7 +188,6 @@ class AlertHostsTest {
   }
 
   @Test
-  @Tag("up")
   void theLastMemberReportsALostMajority() {
     laptop.hosts.powerCut(2, 3);
     assertThat(nextNews(1))
@@ -208,7 +205,6 @@ class AlertHostsTest {
   }
 
   @Test
-  @Tag("up")
   void reportsAFullDatabase() {
     String fill =
         """
@@ -235,7 +231,6 @@ class AlertHostsTest {
   }
 
   @Test
-  @Tag("up")
   void reportsTheResultOfVerifyInTheMorning() {
     String older = "touch -d @$(($(date +%s) - 2 * 86400)) ";
     laptop.hosts.shell(2, "run-parts /etc/periodic/hourly").expect(0);
@@ -254,7 +249,6 @@ class AlertHostsTest {
 
   /** Only root can read the address, even after a failure. */
   @Test
-  @Tag("up")
   void sendsTheMessageAgainIfTheServerFails() {
     laptop.hosts.powerCut(3);
     messages.answer("500");
@@ -281,7 +275,6 @@ class AlertHostsTest {
 
   /** The files that etcd itself writes do not count. */
   @Test
-  @Tag("up")
   void writesNothingToTheCardWithoutNews() {
     String timed = "time -p sh -c '%s' 2>&1";
     Result morning = laptop.hosts.shell(1, timed.formatted(EVERY_MORNING)).expect(0);

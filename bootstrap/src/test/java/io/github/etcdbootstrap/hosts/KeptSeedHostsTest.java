@@ -13,6 +13,7 @@ import org.junit.jupiter.api.TestInstance;
  * The stick is missing. The program uses the copy of the seed on the card, and says so each time.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("cards")
 class KeptSeedHostsTest {
   private static final int HOST = 1;
   private static final int REFUSED = 4;
@@ -49,7 +50,6 @@ class KeptSeedHostsTest {
         .containsOnly("600 0:0 regular file");
   }
 
-  @Tag("cards")
   @Test
   void readOnlyCommandsUseTheCopy() {
     DiskSnapshot disk = cluster.diskWithoutData(HOST);
@@ -118,7 +118,6 @@ class KeptSeedHostsTest {
     cluster.hosts.unplug(HOST);
   }
 
-  @Tag("cards")
   @Test
   void allHostsRecoverFromAPowerCut() {
     cluster.etcdctl(1, "put before cut").expect(0);
@@ -131,7 +130,6 @@ class KeptSeedHostsTest {
   }
 
   /** Changes of the membership require the real seed. */
-  @Tag("cards")
   @Test
   void doesNotReplaceAMemberWithOnlyTheCopy() {
     String lost = "rc-service etcd stop; mv /var/lib/etcd/member /root/lost";

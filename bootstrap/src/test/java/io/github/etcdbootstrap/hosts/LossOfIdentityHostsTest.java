@@ -11,12 +11,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A member's data is undamaged, but this member must not or no longer start with it. */
+@Tag("losses")
 class LossOfIdentityHostsTest extends Loss {
   LossOfIdentityHostsTest() {
     super(CURRENT, 3);
   }
 
-  @Tag("losses")
   @Test
   void replacesARemovedMember() {
     String id = members().idsByName().get(TestHosts.name(2));
@@ -24,7 +24,6 @@ class LossOfIdentityHostsTest extends Loss {
     isKeptAside(2, "wal/*.wal");
   }
 
-  @Tag("losses")
   @Test
   void replacesAMemberThatWasRemovedWhileItWasOff() {
     String id = members().idsByName().get(TestHosts.name(3));
@@ -75,7 +74,6 @@ class LossOfIdentityHostsTest extends Loss {
    * All cards were copied while the cluster was off, so the copies are safe. Only the owner can
    * know that.
    */
-  @Tag("losses")
   @Test
   void startsFromClonedCardsIfTheOwnerConfirmsThem() {
     cluster.etcdctl(1, "put before cloning").expect(0);
@@ -106,7 +104,6 @@ class LossOfIdentityHostsTest extends Loss {
   }
 
   /** The data comes from before the cluster was started over. */
-  @Tag("losses")
   @Test
   void replacesAMemberWithDataOfAnEarlierCluster() {
     ListedMembers earlier = members();

@@ -11,10 +11,10 @@ import org.junit.jupiter.api.Test;
  * While there is an alarm, no member is replaced. The program reports it with the commands that
  * help.
  */
+@Tag("refusals")
 class LossUnderAlarmHostsTest extends RefusedRun {
   private static final Pattern COMMAND = Pattern.compile("(ETCDCTL_\\S+ )?etcdctl .*");
 
-  @Tag("refusals")
   @Test
   void refusesDuringACorruptAlarm() {
     raise(cluster, "CORRUPT", "0");

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 /** One run on each host upgrades etcd 3.5.2 to a current 3.5 while clients write. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("restarts")
 class VersionHostsTest {
   private static final String OLD = "3.5.2";
   private static final String NEW = "3.5.35";
@@ -36,7 +37,6 @@ class VersionHostsTest {
     }
   }
 
-  @Tag("restarts")
   @Test
   @Order(1)
   void refusesTheNextMinorVersionFromAnOldRelease() {
