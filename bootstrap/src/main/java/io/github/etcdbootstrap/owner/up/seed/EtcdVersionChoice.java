@@ -70,7 +70,7 @@ public record EtcdVersionChoice(UpSeed seed, Optional<EtcdVersion> typed) {
   Content in(Content inventory, SeedChanges changes) {
     return changes
         .version()
-        .or(() -> typed.map(VersionChoice::new))
+        .or(() -> typed.flatMap(any -> wanted(changes)))
         .map(version -> version.applyTo(seed.inventoryFile(), inventory))
         .orElse(inventory);
   }
