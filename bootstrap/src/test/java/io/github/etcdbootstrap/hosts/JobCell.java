@@ -27,7 +27,7 @@ final class JobCell {
   /** The notes and the last list of tips, which `up` prints on a good day too. */
   private static final String TIPS = "(?m)^note: .*|^Next:$(?s:.*)";
 
-  private static final Pattern SAME_COMMAND = Pattern.compile("same command|run it again");
+  private static final Pattern SAME_COMMAND = Pattern.compile("same command|run (it|this) again");
   private static final int MOST_REPAIRS = 3;
 
   private final JobCluster cluster;
