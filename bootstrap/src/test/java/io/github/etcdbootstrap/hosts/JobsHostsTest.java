@@ -21,7 +21,8 @@ import org.junit.jupiter.api.Test;
 @Tag("jobs")
 class JobsHostsTest {
   private static final String CELLS = System.getProperty("jobs.cells", ".*");
-  private static final int CLUSTERS = Integer.getInteger("jobs.clusters", 4);
+  private static final int CLUSTERS =
+      Integer.getInteger("jobs.clusters", Runtime.getRuntime().availableProcessors() + 1);
 
   private record Cell(Job job, BadDay day) {
     boolean fits(String pattern) {

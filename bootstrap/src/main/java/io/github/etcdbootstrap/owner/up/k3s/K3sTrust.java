@@ -70,7 +70,7 @@ public record K3sTrust(
     if (!agreed && !view.confirm(question)) {
       view.say(
           "K3s trusts the new CA only after a restart, and would lose its datastore without one. To"
-              + " continue: %s; or restart K3s yourself, and run `up` again:\n"
+              + " continue: %s\nOr restart K3s yourself, and run `up` again:\n"
                   .formatted(next.with("--yes"))
               + older.stream()
                   .map(host -> "  " + host.remote().rootCommand() + " " + RESTART)
