@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.owner.up.remove;
 import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.port.Clock;
 import io.github.etcdbootstrap.core.port.ExitCode;
+import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.MessageText;
 import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.text.BadInput;
@@ -78,7 +79,8 @@ public record RemoveCluster(UpContext hosts, Clock clock) implements Step {
       if (confirmed.isEmpty()) {
         return false;
       }
-      HostTasks.map(confirmed.get(), this::clean);
+      clean(confirmed.get());
+
       ofAgents.hosts().forEach(agent -> list().remove(agent.destination()));
     }
     String cluster = spec().cluster();
@@ -148,6 +150,17 @@ public record RemoveCluster(UpContext hosts, Clock clock) implements Step {
         MemberGate.toEraseCluster(spec().cluster(), typed, left);
     confirmed.ifPresentOrElse(any -> view.resume(left), () -> view.say("Nothing was removed."));
     return confirmed;
+  }
+
+  /** Says so if it fails, since plain `up` would try to repair what is left. */
+  private void clean(List<ErasePermit> confirmed) {
+    try {
+      HostTasks.map(confirmed, this::clean);
+    } catch (HostFailure e) {
+      hosts.view().end();
+      hosts.view().say("The cluster is only partly removed.");
+      throw e;
+    }
   }
 
   private ErasePermit clean(ErasePermit host) {

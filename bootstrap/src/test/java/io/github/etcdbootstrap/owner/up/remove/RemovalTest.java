@@ -262,6 +262,7 @@ class RemovalTest {
     assertThatThrownBy(() -> removal.remove(all, none))
         .isInstanceOf(HostFailure.class)
         .hasMessageContaining("not everything could be removed");
+    assertThat(view.said).contains("The cluster is only partly removed.");
     assertThat(seed.read(Birth.FILE)).isPresent();
 
     hosts.get(1).exits.clear();
