@@ -199,8 +199,8 @@ final class JobCell {
   }
 
   /**
-   * Types the command that the last run has printed, or else the job again if its run said so or
-   * was killed, or else plain `up`.
+   * Types the job again if its run said so, or else the command that the last run has printed, or
+   * else the job if it was killed, or else plain `up`.
    */
   private Result followAdvice(Result last) {
     Optional<List<String>> printed =
@@ -209,12 +209,16 @@ final class JobCell {
             .results()
             .map(found -> Stream.of(found.group(1).strip().split(" ")).toList())
             .findFirst();
-    boolean isJobLeft = day == BadDay.LAPTOP_DIES || SAME_COMMAND.matcher(runs.get(0).out()).find();
-    if (printed.isPresent()) {
-      return type(printed.get(), job.answer.or(() -> Optional.of("yes")), false);
+    boolean isPlainUp = last.command().size() == 1;
+    if (isPlainUp && runs.size() == 2 && SAME_COMMAND.matcher(runs.get(0).out()).find()) {
+      return typeJob(false);
+    } else if (printed.isPresent()) {
+      // A restore of what is left asks for a yes, whatever the job has asked.
+      Optional<String> answer = job.answer.filter(any -> !printed.get().contains("restore"));
+      return type(printed.get(), answer.or(() -> Optional.of("yes")), false);
     } else if (last.out().contains("run `up` on a terminal")) {
       return type(List.of(), Optional.of("yes"), false);
-    } else if (isJobLeft && last.command().size() == 1) {
+    } else if (isPlainUp && day == BadDay.LAPTOP_DIES) {
       return typeJob(false);
     }
     return type(List.of(), Optional.empty(), false);
