@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 class JobsHostsTest {
   private static final String CELLS = System.getProperty("jobs.cells", ".*");
   private static final int CLUSTERS =
-      Integer.getInteger("jobs.clusters", Runtime.getRuntime().availableProcessors() + 1);
+      Integer.getInteger("jobs.clusters", Runtime.getRuntime().availableProcessors() * 3);
 
   private record Cell(Job job, BadDay day) {
     boolean fits(String pattern) {
