@@ -50,7 +50,7 @@ class UpRestoreHostsTest {
       command=/bin/sleep
       command_args=99999
       command_background=yes
-            pidfile=/run/k3s.pid
+      pidfile=/run/k3s.pid
       # K3s takes some seconds to stop, during which a test can interrupt `up`.
       stop_pre() { sleep 4; }
 

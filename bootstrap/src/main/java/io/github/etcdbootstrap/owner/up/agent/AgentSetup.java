@@ -18,6 +18,7 @@ import io.github.etcdbootstrap.owner.up.host.K3sNodes;
 import io.github.etcdbootstrap.owner.up.host.K3sService;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.k3s.FirstStart;
 import io.github.etcdbootstrap.owner.up.k3s.K3sInstallation;
 import io.github.etcdbootstrap.owner.up.k3s.K3sRequest;
 import io.github.etcdbootstrap.owner.up.k3s.K3sSettings;
@@ -147,7 +148,9 @@ record AgentSetup(
 
   /** Returns false if an agent has to restart, because of another server, token or CA. */
   boolean hasSettings(ReachedHost host) {
-    return servers.stream().map(this::settings).anyMatch(host.read(SETTINGS)::equals)
+    // An agent that has never joined knows no other server, so its own has to be one that answers.
+    List<String> usable = FirstStart.isPendingOn(host) ? servers.subList(0, 1) : servers;
+    return usable.stream().map(this::settings).anyMatch(host.read(SETTINGS)::equals)
         && trustsServers(host);
   }
 

@@ -13,9 +13,14 @@ import java.util.List;
  * Installs a server again with other options if K3s has refused the first ones. That is only done
  * where `up` itself has installed K3s, and its node has never been ready or listed.
  */
-record FirstStart(K3sNodes nodes, InstallLines lines) {
+public record FirstStart(K3sNodes nodes, InstallLines lines) {
   /** The script `k3s` creates this file, and deletes it once the node is ready. */
   private static final HostPath PENDING = HostPath.of("/etc/rancher/k3s/first-start");
+
+  /** Returns true if `up` has installed K3s on a host, and its node has never been ready. */
+  public static boolean isPendingOn(ReachedHost host) {
+    return !host.read(PENDING).isEmpty();
+  }
 
   /** Returns the result of preparing a host, with the installer as its next command if needed. */
   HostResult corrected(HostResult prepared, K3sRequest order) {
@@ -27,7 +32,7 @@ record FirstStart(K3sNodes nodes, InstallLines lines) {
   }
 
   private boolean hasOtherOptions(ReachedHost host) {
-    if (host.read(PENDING).isEmpty()) {
+    if (!isPendingOn(host)) {
       return false;
     }
     List<String> words =

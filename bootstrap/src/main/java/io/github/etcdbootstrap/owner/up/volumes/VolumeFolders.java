@@ -36,7 +36,7 @@ record VolumeFolders(ReachedHost host) {
           case $folder/ in "$point"/*) grep -qF " $point " /proc/mounts || place=unmounted ;; esac
         done
         printf '%s %s %s\\n' $state $place "$folder"
-            done 2>/dev/null
+      done 2>/dev/null
       awk '{ gsub(/\\\\040/, " ", $2); print "mounted", $2 }' /proc/mounts
 
       """;

@@ -84,6 +84,18 @@ class AgentSetupTest {
     assertThat(done).noneMatch(line -> line.contains("INSTALL_K3S"));
   }
 
+  /** Its first server may have died while it was installed. */
+  @Test
+  void givesAnAgentThatHasNeverJoinedTheServerThatAnswers() {
+    agent.says.put("/etc/rancher/k3s/config.yaml.d/agent.yaml", SETTINGS);
+    agent.says.put("rc-service", "k3s version v1.35.1+k3s1 (1234)");
+    agent.says.put("/etc/rancher/k3s/first-start", "yes");
+
+    setUp();
+
+    assertThat(done).anyMatch(line -> line.contains("runs 'rc-service k3s-agent restart'"));
+  }
+
   /** It keeps silent if another Pi has replaced it. */
   @Test
   void letsAnAgentCheckItsAddress() {
