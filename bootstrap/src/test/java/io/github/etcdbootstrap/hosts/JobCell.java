@@ -199,8 +199,8 @@ final class JobCell {
   }
 
   /**
-   * Types the job again if its run said so, or else the command that the last run has printed, or
-   * else the job if it was killed, or else plain `up`.
+   * Follows the advice as the owner would. In order of preference, it repeats the job if the job
+   * asked for that, types the printed command, repeats a job that was killed, or runs plain `up`.
    */
   private Result followAdvice(Result last) {
     Optional<List<String>> printed =
