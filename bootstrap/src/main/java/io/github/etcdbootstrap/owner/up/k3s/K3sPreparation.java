@@ -13,14 +13,15 @@ import io.github.etcdbootstrap.owner.up.host.HostFiles;
 import io.github.etcdbootstrap.owner.up.host.HostResult;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.ssh.HostTasks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Prepares one host at a time for K3s. All servers get the same token, which the seed on this
- * machine keeps for those that do not have it yet.
+ * Prepares hosts for K3s. All servers get the same token, which the seed on this machine keeps for
+ * those that do not have it yet.
  *
  * @param install returns the installation command for a host without K3s
  * @param agentToken the token that the servers have for agents; empty if it is their own
@@ -32,7 +33,7 @@ public record K3sPreparation(
     Progress progress) {
   /**
    * Prepares the hosts that already have a token first; no other token is created before theirs is
-   * known.
+   * known. Once a host is ready the token is settled, and the rest are prepared at the same time.
    *
    * @param agreed the hosts on which K3s may start without its old deployments
    */
@@ -42,10 +43,14 @@ public record K3sPreparation(
     List<HostResult> ended = new ArrayList<>();
     first.forEach(host -> ended.add(prepare(host, agreed.contains(host))));
     boolean mayCreateToken = first.isEmpty() || seed.read(Seed.K3S_TOKEN).isPresent();
-    for (ReachedHost host : hosts.stream().filter(host -> !first.contains(host)).toList()) {
-      ended.add(
-          mayCreateToken ? prepare(host, agreed.contains(host)) : waiting(host, first.get(0)));
+    Function<ReachedHost, HostResult> next =
+        host -> mayCreateToken ? prepare(host, agreed.contains(host)) : waiting(host, first.get(0));
+    List<ReachedHost> rest = new ArrayList<>(hosts);
+    rest.removeAll(first);
+    while (!rest.isEmpty() && ended.stream().noneMatch(HostResult::succeeded)) {
+      ended.add(next.apply(rest.remove(0)));
     }
+    ended.addAll(HostTasks.map(rest, next));
     return ended;
   }
 

@@ -354,6 +354,8 @@ class K3sInstallerTest {
     assertThat(view.said).contains("Start K3s without these deployments on root@x-k3s-m-2?");
     assertThat(done)
         .filteredOn(what -> what.contains(" k3s"))
-        .endsWith("x-k3s-m-3 k3s", "x-k3s-m-2 k3s --begin-empty", "x-k3s-m-3 k3s");
+        .hasSize(5)
+        .containsOnlyOnce("x-k3s-m-1 k3s", "x-k3s-m-2 k3s")
+        .endsWith("x-k3s-m-2 k3s --begin-empty", "x-k3s-m-3 k3s");
   }
 }

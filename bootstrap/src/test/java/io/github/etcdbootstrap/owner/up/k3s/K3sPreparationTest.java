@@ -16,6 +16,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -59,13 +61,10 @@ class K3sPreparationTest {
     assertThat(run()).hasSize(3).allMatch(HostResult::succeeded);
 
     assertThat(done)
-        .containsExactly(
-            "x-k3s-m-1 k3s",
-            "x-k3s-m-1 take",
-            "x-k3s-m-2 take",
-            "x-k3s-m-2 k3s",
-            "x-k3s-m-3 take",
-            "x-k3s-m-3 k3s");
+        .hasSize(6)
+        .startsWith("x-k3s-m-1 k3s", "x-k3s-m-1 take")
+        .containsSubsequence("x-k3s-m-2 take", "x-k3s-m-2 k3s")
+        .containsSubsequence("x-k3s-m-3 take", "x-k3s-m-3 k3s");
     assertThat(hosts).allMatch(host -> host.given.get(0).contains("sec\"ret\n"));
     assertThat(seed.resolve("k3s-token")).hasContent("sec\"ret");
     assertOnlyOwnerCanRead("k3s-token");
@@ -92,7 +91,35 @@ class K3sPreparationTest {
     run();
     assertThat(done)
         .filteredOn(what -> what.endsWith("k3s"))
-        .containsExactly("x-k3s-m-2 k3s", "x-k3s-m-1 k3s", "x-k3s-m-3 k3s");
+        .hasSize(3)
+        .startsWith("x-k3s-m-2 k3s");
+  }
+
+  @Test
+  void preparesTheOtherHostsAtOnceWhenTheTokenIsKnown() {
+    List<ReachedHost> all = FakeRemote.reached(hosts);
+    List<CompletableFuture<Void>> begun =
+        List.of(new CompletableFuture<>(), new CompletableFuture<>());
+    hosts.get(1).before = () -> meet(begun.get(0), begun.get(1));
+    hosts.get(2).before = () -> meet(begun.get(1), begun.get(0));
+
+    assertThat(rollout().run(all, List.of())).hasSize(3).allMatch(HostResult::succeeded);
+  }
+
+  private static void meet(CompletableFuture<Void> own, CompletableFuture<Void> other) {
+    own.complete(null);
+    other.orTimeout(20, TimeUnit.SECONDS).join();
+  }
+
+  /** Two hosts at once would each create a token. */
+  @Test
+  void letsTheNextHostCreateTheTokenIfTheFirstFails() {
+    hosts.get(0).exits.put("k3s", 2);
+
+    assertThat(run()).extracting(HostResult::exit).containsExactly(2, 0, 0);
+    assertThat(done)
+        .containsExactly(
+            "x-k3s-m-1 k3s", "x-k3s-m-2 k3s", "x-k3s-m-2 take", "x-k3s-m-3 take", "x-k3s-m-3 k3s");
   }
 
   /** A new token would differ from the existing one. */
@@ -129,6 +156,6 @@ class K3sPreparationTest {
 
     assertThat(done)
         .filteredOn(what -> what.contains(" k3s"))
-        .containsExactly("x-k3s-m-1 k3s", "x-k3s-m-2 k3s --begin-empty", "x-k3s-m-3 k3s");
+        .containsExactlyInAnyOrder("x-k3s-m-1 k3s", "x-k3s-m-2 k3s --begin-empty", "x-k3s-m-3 k3s");
   }
 }
