@@ -18,7 +18,8 @@ import java.util.stream.Stream;
  *   <li>The command never costs the majority.
  *   <li>No acknowledged write and no file of a volume is lost.
  *   <li>Exit code 0 means that the job is done.
- *   <li>In the end all members and nodes are healthy, and no node is closed.
+ *   <li>In the end all members and nodes are healthy, no node is closed, and the stores of the
+ *       volume answer.
  * </ol>
  */
 final class JobJudge implements AutoCloseable {
@@ -40,6 +41,10 @@ final class JobJudge implements AutoCloseable {
         grep -q "^True *$(cat /proc/sys/kernel/random/boot_id)" || echo its node is not ready
       [ "$(ask VALUE:.spec.unschedulable)" != true ] || echo its node is closed
       """;
+
+  /** Prints why a store of this node's copies cannot be read. */
+  private static final String STORES_CHECK =
+      "[ ! -e /etc/periodic/hourly/k3s-volumes ] || /usr/local/lib/etcd-bootstrap/k3s-volumes list 2>&1 >/dev/null || true";
 
   private final JobCluster cluster;
   private final Job job;
@@ -155,6 +160,7 @@ final class JobJudge implements AutoCloseable {
       if (!cluster.holds(cluster.piOf(THIRD), isThere.formatted(cluster.volume().folder, file))) {
         find("files of the volume lost");
       }
+      check(THIRD, STORES_CHECK).forEach(this::find);
     }
   }
 

@@ -306,6 +306,11 @@ public final class HostReport {
     return value("k3s").isPresent();
   }
 
+  /** Returns true if the store of volumes is down, or has an earlier certificate or logins. */
+  public boolean hasStaleVolumeStore() {
+    return value("stale-store").isPresent();
+  }
+
   public boolean runsK3s() {
     return value("k3s-runs").isPresent();
   }

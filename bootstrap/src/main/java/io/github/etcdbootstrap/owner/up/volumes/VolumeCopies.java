@@ -74,7 +74,8 @@ public record VolumeCopies(
   }
 
   private static boolean isSetUp(ReachedHost host, List<NodeFile> files, VolumeScript script) {
-    return VolumeFiles.lacking(host, files).isEmpty() && script.isSetUpOn(host);
+    boolean isStale = script == VolumeScript.VOLUME_STORE && host.report().hasStaleVolumeStore();
+    return VolumeFiles.lacking(host, files).isEmpty() && script.isSetUpOn(host) && !isStale;
   }
 
   /**

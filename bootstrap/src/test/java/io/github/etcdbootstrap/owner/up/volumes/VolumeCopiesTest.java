@@ -128,6 +128,18 @@ class VolumeCopiesTest {
     assertThat(done).isEmpty();
   }
 
+  /** After a change of the CA, no node would trust its old certificate. */
+  @Test
+  void restartsAStaleStore() {
+    run();
+    hosts.forEach(this::report);
+    hosts.get(1).look.add("stale-store yes");
+
+    assertThat(run()).isZero();
+
+    assertThat(done).containsExactly("x-k3s-m-2 volume-store install");
+  }
+
   /** A later run tries again, and this machine has no password for copies that do not exist. */
   @Test
   void goesOnIfTheMirrorLacksAProgram() {
