@@ -285,7 +285,7 @@ public final class FakeRemote implements RemoteHost {
       }
       case DELETE_NODE -> {
         record("delete node");
-        yield success("");
+        yield result("delete node", "");
       }
       case WRITE_CARD -> {
         record("gets the card of " + lastArgument(line));

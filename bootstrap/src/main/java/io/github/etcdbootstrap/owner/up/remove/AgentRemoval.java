@@ -29,7 +29,7 @@ record AgentRemoval(
   List<String> plan() {
     return agent.isPresent()
         ? description(agent.get()).toList()
-        : List.of(login.login() + " is no longer an agent");
+        : List.of(notReached(), login.login() + " is no longer an agent");
   }
 
   private Stream<String> description(ReachedHost host) {
@@ -38,27 +38,44 @@ record AgentRemoval(
         new HostCleanup(context.view()).describeVolumes(List.of(host)));
   }
 
+  private String notReached() {
+    return ("Nothing is deleted on the card of %s, which cannot be reached. K3s there would join"
+            + " again: erase the card, or run k3s-agent-uninstall.sh on it.")
+        .formatted(login.login());
+  }
+
   /** Returns false if the owner does not agree. */
   boolean run() {
     Progress view = context.view();
-    if (agent.isPresent()) {
-      HostCleanup cleanup = new HostCleanup(view);
-      // A member is refused before the question is asked.
-      MemberGate.toErase(agent.get(), members);
-      List<String> description = description(agent.get()).toList();
-      view.end();
-      description.forEach(view::say);
-      if (!yes && !view.confirm("Continue?")) {
-        view.say("Nothing was removed.");
-        return false;
-      }
-      view.resume(Stream.concat(agent.stream(), members.stream()).toList());
+    HostCleanup cleanup = new HostCleanup(view);
+    if (agent.isEmpty()) {
+      view.say(notReached());
+    } else if (isConfirmed(agent.get())) {
       cleanup.clean(MemberGate.toErase(agent.get(), members));
-      cleanup.deleteNode(agent.get(), members);
-      HostCleanup.deleteNotes(agent.get().name(), members);
+    } else {
+      view.say("Nothing was removed.");
+      return false;
     }
-    new AgentList(context.seed().folder()).remove(login);
+    AgentList agents = new AgentList(context.seed().folder());
+    String name = agent.map(ReachedHost::name).orElseGet(() -> agents.nameOf(login));
+    cleanup.deleteNode(name, login.host(), members);
+    HostCleanup.deleteNotes(name, members);
+    agents.remove(login);
     view.say(login.login() + " is no longer an agent");
     return true;
+  }
+
+  private boolean isConfirmed(ReachedHost host) {
+    Progress view = context.view();
+    // A member is refused before the question is asked.
+    MemberGate.toErase(host, members);
+    List<String> description = description(host).toList();
+    view.end();
+    description.forEach(view::say);
+    boolean isConfirmed = yes || view.confirm("Continue?");
+    if (isConfirmed) {
+      view.resume(Stream.concat(Stream.of(host), members.stream()).toList());
+    }
+    return isConfirmed;
   }
 }

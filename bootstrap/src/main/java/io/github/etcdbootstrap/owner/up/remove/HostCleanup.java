@@ -9,6 +9,7 @@ import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.core.text.ShellWord;
 import io.github.etcdbootstrap.owner.up.gate.ErasePermit;
 import io.github.etcdbootstrap.owner.up.host.HostReport;
+import io.github.etcdbootstrap.owner.up.host.K3sNodes;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.ssh.HostScript;
@@ -16,6 +17,7 @@ import io.github.etcdbootstrap.owner.up.ssh.HostTasks;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -80,12 +82,19 @@ public record HostCleanup(Progress view) {
     }
   }
 
-  /** Deletes the node of a removed host from K3s, so that its pods start on the others. */
-  public void deleteNode(ReachedHost removed, List<ReachedHost> others) {
+  /**
+   * Deletes the node of a removed machine from K3s, so that its pods start on the others. The
+   * machine may be off.
+   */
+  void deleteNode(String machine, String address, List<ReachedHost> others) {
+    List<ReachedHost> healthy = others.stream().filter(host -> host.report().isHealthy()).toList();
+    Optional<String> listed = K3sNodes.ofAny(healthy).nodeOn(machine, address);
+    // If K3s runs nowhere, the attempt fails, and its warning has the command for later.
     others.stream()
         .filter(host -> host.report().runsK3s())
         .findFirst()
-        .ifPresent(server -> deleteNode(removed.name().toLowerCase(Locale.ROOT), server));
+        .or(() -> listed.map(node -> healthy.get(0)))
+        .ifPresent(server -> deleteNode(listed.orElse(machine.toLowerCase(Locale.ROOT)), server));
   }
 
   private void deleteNode(String node, ReachedHost server) {

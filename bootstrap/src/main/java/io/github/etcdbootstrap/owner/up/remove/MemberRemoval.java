@@ -91,7 +91,10 @@ final class MemberRemoval {
     }
     host.filter(HostCleanup::isNeeded)
         .ifPresent(left -> cleanup.clean(MemberGate.toErase(left, others)));
-    host.ifPresent(removed -> cleanup.deleteNode(removed, others));
+    cleanup.deleteNode(
+        host.map(ReachedHost::name).orElse(member.name().value()),
+        member.address().value(),
+        others);
     HostCleanup.deleteNotes(member.name().value(), others);
     deleteFromSeed();
     return true;

@@ -94,6 +94,15 @@ public record AgentList(Folder seed) {
         .findFirst();
   }
 
+  /** Returns the name of an agent whose login is in the list. */
+  public String nameOf(Destination login) {
+    return all().entrySet().stream()
+        .filter(agent -> agent.getValue().equals(login))
+        .map(Map.Entry::getKey)
+        .findFirst()
+        .orElseThrow();
+  }
+
   private static boolean isName(String name, String hostname) {
     return Parse.of(MemberName::new, name).filter(n -> n.matchesHostname(hostname)).isPresent();
   }

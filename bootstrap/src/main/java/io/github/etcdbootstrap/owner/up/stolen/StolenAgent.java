@@ -7,7 +7,6 @@ import io.github.etcdbootstrap.owner.up.seed.AgentList;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** A stolen K3s agent. Its card has K3s' token. */
@@ -17,14 +16,7 @@ record StolenAgent(UpContext context, String name, Destination login) {
     AgentList agents = new AgentList(context.seed().folder());
     return agents
         .find(Destination.of(typed))
-        .map(
-            login ->
-                agents.all().entrySet().stream()
-                    .filter(agent -> agent.getValue().equals(login))
-                    .map(Map.Entry::getKey)
-                    .map(name -> new StolenAgent(context, name, login))
-                    .findFirst()
-                    .orElseThrow());
+        .map(login -> new StolenAgent(context, agents.nameOf(login), login));
   }
 
   /** Returns why it does not count as stolen; empty if it does not answer. */

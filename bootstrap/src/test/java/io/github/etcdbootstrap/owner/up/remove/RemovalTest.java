@@ -167,6 +167,7 @@ class RemovalTest {
         .containsExactly(
             "x-k3s-m-1 keeps",
             "x-k3s-m-1 leave",
+            "x-k3s-m-1 delete node",
             "x-k3s-m-1 del /etcd-bootstrap/system/x-k3s-m-3",
             "x-k3s-m-1 del /etcd-bootstrap/disk/x-k3s-m-3");
     assertThat(view.said).contains("x-k3s-m-1: removing x-k3s-m-3 from the cluster");
@@ -216,6 +217,32 @@ class RemovalTest {
 
     assertThat(done).containsExactly("x-k3s-m-4 volumes", "x-k3s-m-4 remove all");
     assertThat(seed.read(AgentList.FILE)).isEmpty();
+  }
+
+  @Test
+  void theNodeOfAnAgentThatIsOffIsDeleted() {
+    seed.replace(AgentList.FILE, Content.of("pods: root@192.168.7.14\n"), Folder.Access.ALL);
+
+    assertThat(remove(Destination.of("pods"), FakeRemote.survey(hosts, 3))).isPresent();
+
+    assertThat(done).contains("x-k3s-m-1 delete node", "x-k3s-m-1 del /etcd-bootstrap/disk/pods");
+    assertThat(view.said).anyMatch(said -> said.contains("K3s there would join again"));
+    assertThat(seed.read(AgentList.FILE)).isEmpty();
+  }
+
+  @Test
+  void namesTheNodeThatStaysListedWhileK3sRunsNowhere() throws IOException {
+    view.yes = true;
+    for (FakeRemote host : hosts) {
+      host.look.remove("k3s-runs yes");
+      host.says.put("minions", FailingQuestions.stored("node"));
+      host.exits.put("delete node", 1);
+    }
+
+    assertThat(remove(FakeRemote.survey(hosts, 2))).isPresent();
+
+    assertThat(view.said)
+        .anyMatch(said -> said.startsWith("warning: K3s still lists the node x-k3s-m-3."));
   }
 
   @Test
