@@ -214,16 +214,19 @@ public record AdoptSpareCards(
             .isEmpty();
   }
 
-  private static Member silentMember(String name, List<Member> silent) {
+  private Member silentMember(String name, List<Member> silent) {
     return silent.stream()
         .filter(member -> member.name().matchesHostname(name))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new BadInput(
-                    "--spare %s: no silent member or agent has this name"
-                        .formatted(SafeText.text(name)),
-                    "name the one whose Pi or card is dead"));
+        .orElseThrow(() -> notSilent(name));
+  }
+
+  private BadInput notSilent(String name) {
+    String cause =
+        "--spare %s: no silent member or agent has this name".formatted(SafeText.text(name));
+    return context.line().hosts().isEmpty()
+        ? new BadInput(cause, "name the one whose Pi or card is dead")
+        : new BadInput(cause + " among the hosts that you typed", "run it again without them");
   }
 
   private MacAddresses macAddresses() {

@@ -57,6 +57,7 @@ class AdoptSpareCardsTest {
   private final Network network = new Network();
   private Optional<String> stolen = Optional.empty();
   private boolean terminal;
+  private List<Destination> typed = List.of();
 
   /** The ssh servers that answer, by address; those with a spare card show its key. */
   private static final class Network implements RemoteHosts {
@@ -130,7 +131,7 @@ class AdoptSpareCardsTest {
     UpContext hosts =
         new UpContext(
             new UpSeed(seed(), maker, "k3s", Optional.empty()),
-            new TypedCommand(List.of(), List.of(), Duration.ZERO, new SuggestedCommand("", "")),
+            new TypedCommand(List.of(), typed, Duration.ZERO, new SuggestedCommand("", "")),
             network,
             new BootFiles(none, none, none, none, none),
             view,
@@ -319,6 +320,15 @@ class AdoptSpareCardsTest {
     assertThatThrownBy(() -> step(Optional.of("pi-3")).run(fleet(2)))
         .isInstanceOf(BadInput.class)
         .hasMessageContaining("no Pi with a spare card answers that could replace pi-3");
+  }
+
+  @Test
+  void saysThatTheTypedHostsLeaveOutTheSilentOne() {
+    typed = List.of(Destination.of("root@192.168.7.11"));
+
+    assertThatThrownBy(() -> step(Optional.of("pi-3")).run(fleet(2)))
+        .isInstanceOf(BadInput.class)
+        .hasMessageContaining("among the hosts that you typed");
   }
 
   /** Another version of etcd takes several passes, and the first one has replaced the member. */
