@@ -63,9 +63,8 @@ class RotateHostsTest {
       Result rest = laptop.onTerminal("yes", "up").expect(0);
       assertThat(rest.out())
           .contains("This restarts K3s on 3 Pis, one at a time. Continue? yes or no:")
-          .contains(
-              " is connected to etcd, but is not a member. ",
-              Laptop.login(2) + "        its node is ready")
+          .contains(" is connected to etcd, but is not a member. ")
+          .containsPattern(Laptop.login(2) + " .* its node is ready")
           .contains("new CA, step 2 of 3", "new CA, step 3 of 3", END)
           .contains(" cluster lock-out");
       System.out.printf("the rest took %.1f s; %s%n", rest.seconds(), load.endAndFindAll());

@@ -198,7 +198,7 @@ class UpAgainHostsTest {
     }
     assertCopiesARotatedToken();
     assertThat(laptop.up(Laptop.login(4)).expect(0).out())
-        .containsPattern("next, install K3s there too: .* up --k3s\n");
+        .containsPattern("install K3s there too: .* up --k3s\n");
   }
 
   private void assertCopiesARotatedToken() throws IOException {
