@@ -9,6 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -281,8 +283,10 @@ class UpRestoreHostsTest {
       assertThat(said).contains(Laptop.login(host) + ": K3s is running again");
       laptop.hosts.shell(host, "rc-service k3s status").expect(0);
     }
-    String back = said.substring(said.indexOf("--restore", said.indexOf("To go back to it")));
-    String file = back.substring("--restore ".length(), back.indexOf(".db") + 3);
+    Matcher back =
+        Pattern.compile("To go back to it:\\s+.* cluster restore (\\S+[.]db)").matcher(said);
+    assertThat(back.find()).as(said).isTrue();
+    String file = back.group(1);
     laptop.hosts.fromOutside("gzip", file).expect(0);
     laptop.onTerminal("k3s", "up", "--restore", file + ".gz").expect(0);
     assertThat(get(2, "later")).isEqualTo("written");
