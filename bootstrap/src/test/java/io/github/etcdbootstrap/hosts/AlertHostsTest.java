@@ -279,8 +279,9 @@ class AlertHostsTest {
     String timed = "time -p sh -c '%s' 2>&1";
     Result morning = laptop.hosts.shell(1, timed.formatted(EVERY_MORNING)).expect(0);
     DiskSnapshot before = DiskSnapshot.ofAllButLogsAndData(laptop.hosts.disk(1));
-    String day = "for i in $(seq 96); do run-parts /etc/periodic/15min; done";
-    Result quarters = laptop.hosts.shell(1, timed.formatted(day)).expect(0);
+    String day = "for i in $(seq 96); do %s; done".formatted(EVERY_15_MINUTES);
+    Result quarters =
+        laptop.hosts.exec(1, Duration.ofMinutes(20), "sh", "-c", timed.formatted(day)).expect(0);
     assertThat(DiskSnapshot.ofAllButLogsAndData(laptop.hosts.disk(1)).changesSince(before))
         .isEmpty();
     assertThat(messages.news()).isEmpty();

@@ -79,7 +79,7 @@ class UpInterruptedHostsTest {
     cutOffAt("copying ");
     assertThat(laptop.hosts.shell(1, "ls /var/lib/etcd/member").exit()).isNotZero();
     // Its card dies while the others wait for it.
-    cutOffAt(" setting up etcd");
+    cutOffAt("setting up etcd");
     laptop.newCards(2);
     laptop.up().expect(0);
 
