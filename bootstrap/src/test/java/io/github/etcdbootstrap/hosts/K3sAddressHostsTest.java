@@ -57,9 +57,9 @@ class K3sAddressHostsTest {
     assertThat(holders()).hasSize(1);
     assertThat(Laptop.text(laptop.seed("kubeconfig"))).contains("https://" + SHARED + ":6443");
     Result again = laptop.up().expect(0);
-    assertThat(again.out())
-        .contains("K3s' address %s is held by x-k3s-m-%d".formatted(SHARED, holders().get(0)))
-        .doesNotContain("restarting K3s");
+    assertThat(again.out()).doesNotContain("restarting K3s");
+    assertThat(laptop.hosts.shell(2, "etcd-bootstrap status").out())
+        .contains("K3s' address %s is held by x-k3s-m-%d".formatted(SHARED, holders().get(0)));
     System.out.printf(
         "up --k3s-address: %.1f s, again: %.1f s%n", first.seconds(), again.seconds());
   }
