@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -157,15 +156,12 @@ class UpInstallHostsTest {
    */
   @Test
   @Tag("up")
-  void thePiItselfRefusesAnotherDiskBootOrNumber() throws IOException {
+  void thePiItselfRefusesAnotherDiskBootOrNumber() {
     seed(1);
     blankCard(1);
     laptop.hosts.boot(1);
-    try (InputStream in = HostScript.class.getResourceAsStream("install")) {
-      Files.copy(in, host(1).resolve("install"));
-    }
     Map<String, String> seen =
-        laptop.ssh(1, "sh /.pi/install").expect(0).lines().stream()
+        laptop.ssh(1, HostScript.INSTALL.line(List.of())).expect(0).lines().stream()
             .map(line -> line.split(" ", 2))
             .collect(Collectors.toMap(line -> line[0], line -> line[1]));
     List<String> right = Stream.of("disk", "sectors", "boot", "number").map(seen::get).toList();
@@ -173,7 +169,7 @@ class UpInstallHostsTest {
       List<String> wrong = new ArrayList<>(right);
       wrong.set(i, "1");
 
-      Result refused = laptop.ssh(1, "sh /.pi/install " + String.join(" ", wrong));
+      Result refused = laptop.ssh(1, HostScript.INSTALL.line(wrong));
 
       assertThat(refused.expect(1).out()).isEqualTo("lacks same\n");
     }
