@@ -17,14 +17,17 @@ final class KubectlWrites {
   private static final String KEYS = "/registry/configmaps/default/";
   private static final Duration UNTIL_WRITTEN = Duration.ofMinutes(2);
 
-  /** Each one has a new name, so that an attempt without an answer does not count. */
+  /**
+   * Each one has a new name, so that an attempt without an answer does not count. The answer goes
+   * into a file, since a child that outlives the timeout would keep a pipe open.
+   */
   private static final String WRITING =
       """
       cat >/run/write <<'END'
       until [ -e /run/written ]; do
         number=$((number + 1))
-        timeout 5 /opt/ssh/k3s/k3s kubectl --kubeconfig /opt/ssh/kubeconfig create configmap write-$number 2>&1 |
-          grep -q created && awk -v name=write-$number '{ printf "%d %s\\n", $1 * 1000, name }' /proc/uptime
+        timeout 5 /opt/ssh/k3s/k3s kubectl --kubeconfig /opt/ssh/kubeconfig create configmap write-$number >/run/said 2>&1
+        grep -q created /run/said && awk -v name=write-$number '{ printf "%d %s\\n", $1 * 1000, name }' /proc/uptime
         sleep 0.1
       done
       END
