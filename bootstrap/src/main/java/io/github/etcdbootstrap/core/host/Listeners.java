@@ -14,14 +14,36 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
-/** The programs that listen on TCP ports, as /proc shows them. */
-record Listeners(Path proc, Processes processes) {
+/**
+ * The programs that listen on TCP ports, as /proc shows them.
+ *
+ * @param pause gives a process that is exiting the time to close its sockets
+ */
+record Listeners(Path proc, Processes processes, Runnable pause) {
   private static final String LISTEN = "0A";
+  private static final long EXIT_NANOS = 300_000_000;
 
-  /** Returns the programs that listen on these ports, sorted by port. */
+  Listeners(Path proc, Processes processes) {
+    this(proc, processes, () -> LockSupport.parkNanos(EXIT_NANOS));
+  }
+
+  /**
+   * Returns the programs that listen on these ports, sorted by port. If a socket has no process,
+   * the tables are read again: the process may just have exited, like an etcd with damaged data.
+   */
   List<Host.Listener> on(Set<Integer> ports) {
+    List<Host.Listener> found = read(ports);
+    if (found.stream().allMatch(listener -> listener.process().isPresent())) {
+      return found;
+    }
+    pause.run();
+    return read(ports);
+  }
+
+  private List<Host.Listener> read(Set<Integer> ports) {
     return Stream.of("net/tcp", "net/tcp6")
         .flatMap(table -> lines(table).stream())
         .map(line -> line.strip().split("\\s+"))

@@ -73,6 +73,14 @@ class ListenersTest {
   }
 
   @Test
+  void ignoresTheSocketOfAProcessThatIsExiting() throws IOException {
+    write("net/tcp", TITLES + line("0100007F:094B", "00000000:0000", "0A", "41"));
+    Runnable socketCloses = () -> assertThat(proc.resolve("net/tcp").toFile().delete()).isTrue();
+
+    assertThat(new Listeners(proc, new Processes(proc), socketCloses).on(Set.of(2379))).isEmpty();
+  }
+
+  @Test
   void findsNoListenersWithoutATable() {
     assertThat(new Listeners(proc, new Processes(proc)).on(Set.of(2379))).isEmpty();
     assertThat(
