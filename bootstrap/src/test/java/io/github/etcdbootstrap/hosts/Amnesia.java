@@ -62,7 +62,7 @@ abstract class Amnesia {
     killEtcd();
     staysDown();
     cutPowerAndBoot();
-    assertThat(refusal()).contains("is silent");
+    assertThat(refusal()).contains("does not answer");
     cluster.hosts.boot(2, 3);
     othersAreHealthy();
     staysDown();
@@ -75,7 +75,7 @@ abstract class Amnesia {
     killEtcd();
     staysDown();
     cutPowerAndBoot();
-    assertThat(refusal()).contains("is silent");
+    assertThat(refusal()).contains("does not answer");
     othersAreHealthy();
     cluster.hosts.cableIn(VICTIM);
     staysDown();
