@@ -367,10 +367,16 @@ final class TestCluster implements AutoCloseable {
     return pids;
   }
 
-  /** Kills etcd, and waits until it has ended, which may take until the end of a flush. */
+  /**
+   * Kills etcd, and waits until it has ended, which may take until the end of a flush. It may have
+   * exited already, if a test has damaged its files.
+   */
   void killEtcd(int host) {
     String pid = etcdPid(host);
-    hosts.exec(host, "kill", "-9", pid).expect(0);
+    if (pid.isEmpty()) {
+      return;
+    }
+    hosts.exec(host, "kill", "-9", pid);
     Wait.until(
         "etcd " + pid + " is gone",
         UNTIL_GONE,
