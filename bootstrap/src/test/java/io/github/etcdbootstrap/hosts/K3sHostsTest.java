@@ -194,7 +194,8 @@ class K3sHostsTest {
   @Test
   void startingOverRemovesOnlyTheKeysOfK3s() {
     shell(1, ETCDCTL + "put /registry/a 1; etcdctl put " + ANOTHERS + " x; etcdctl put /mine 1");
-    String name = startOver("no").expect(1).out().replaceAll("(?s).*name, (\\S+): .*", "$1");
+    String name = "x-k3s";
+    assertThat(startOver("no").expect(1).out()).contains("type the name of the cluster, " + name);
 
     shell(
         2,
