@@ -15,6 +15,7 @@
     <!-- Selects the end-to-end tests, as an expression of JUnit tags. The default is those without a tag. The other parts
          of `./test` have a tag each. -->
     <part>none()</part>
+    <classes.per.core>3</classes.per.core>
   </properties>
 
   <dependencies>
@@ -242,7 +243,7 @@
               junit.jupiter.execution.parallel.mode.default = same_thread
               junit.jupiter.execution.parallel.mode.classes.default = concurrent
               junit.jupiter.execution.parallel.config.strategy = dynamic
-              junit.jupiter.execution.parallel.config.dynamic.factor = 3
+              junit.jupiter.execution.parallel.config.dynamic.factor = ${classes.per.core}
               junit.jupiter.execution.parallel.config.dynamic.max-pool-size-factor = 1
               junit.jupiter.testclass.order.default = org.junit.jupiter.api.ClassOrderer$OrderAnnotation
             </configurationParameters>

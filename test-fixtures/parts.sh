@@ -31,11 +31,12 @@ part_clusters() { on_hosts clusters clusters; }
 part_stops() { on_hosts stops stops; }
 part_together() { on_hosts together together; }
 
-# The tests that run with the stand-in in other parts run with K3s itself here.
+# The tests that run with the stand-in in other parts run with K3s itself here. Three such clusters for each core
+# would not start in time.
 part_k3s() {
   on_hosts k3s k3s
   test-fixtures/k3s/release
-  on_hosts "k3s: K3s itself" 'any() | none()' -Dk3s=real \
+  on_hosts "k3s: K3s itself" 'any() | none()' -Dk3s=real -Dclasses.per.core=1 \
     '-Dit.test=K3sCardHostsTest,BadDayVolumesHostsTest,StolenHostsTest,RotateHostsTest,UpAgentHostsTest,UpdateHostsTest#all*'
 }
 
