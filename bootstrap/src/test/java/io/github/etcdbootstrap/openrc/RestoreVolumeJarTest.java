@@ -75,6 +75,21 @@ class RestoreVolumeJarTest {
     assertThat(Path.of(kept, "file")).hasContent("later");
   }
 
+  /** The pod runs until it is replaced, and must not write into the restored files meanwhile. */
+  @Test
+  void leavesARunningPodItsOwnFiles() throws Exception {
+    Files.writeString(host.folder().resolve("file"), "later");
+    String forPod = "40 20 179:2 %s /var/lib/kubelet/pods/1/data rw - ext4 /dev/mmcblk0p2 rw\n";
+    host.put(
+        "proc/self/mountinfo", host.text("proc/self/mountinfo") + forPod.formatted(host.folder()));
+    Object inode = Files.getAttribute(host.folder(), "unix:ino");
+
+    restore();
+
+    assertThat(Files.getAttribute(host.folder(), "unix:ino")).isNotEqualTo(inode);
+    assertThat(host.folder().toFile().list()).containsExactly("file");
+  }
+
   @Test
   void saysThatThereIsNoCopyOnlyIfAStoreAnswers() throws Exception {
     assertThat(host.run("restore", "pvc-2_home_other")).isEqualTo(5);
