@@ -402,6 +402,8 @@ class K3sCardHostsTest {
   @Order(10)
   @Tag("up")
   void aRestoreInstallsK3sOnTwoNewCards() {
+    // `up` would ask about an empty volume, since its copies are on the two lost cards.
+    laptop.hosts.shell(3, "mkdir -p %1$s; touch %1$s/film".formatted(STORAGE + MOVIES)).expect(0);
     // The third card was prepared by `card`, so that the laptop expects its host key.
     laptop.newCards(1, 2);
     connect(1);

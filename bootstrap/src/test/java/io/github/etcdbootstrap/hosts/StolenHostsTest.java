@@ -120,7 +120,13 @@ class StolenHostsTest {
     k3sFiles = K3sOnLaptop.files(StolenHostsTest.class);
     String files = k3sFiles.toString();
     laptop
-        .up("--k3s", "--yes", "--k3s-airgap", files, "--k3s-extra-args", "'--agent-token X'")
+        .up(
+            "--k3s",
+            "--yes",
+            "--k3s-airgap",
+            files,
+            "--k3s-extra-args",
+            "'--agent-token X --nonsense'")
         .expect(1);
     assertThat(laptop.hosts.shell(1, "stat -c %a /etc/init.d/k3s").out()).startsWith("700");
 
