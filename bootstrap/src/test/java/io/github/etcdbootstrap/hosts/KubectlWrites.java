@@ -19,10 +19,12 @@ final class KubectlWrites {
 
   /**
    * Each one has a new name, so that an attempt without an answer does not count. The answer goes
-   * into a file, since a child that outlives the timeout would keep a pipe open.
+   * into a file, since a child that outlives the timeout would keep a pipe open. K3s itself first
+   * has to unpack its programs, which takes longer than the timeout.
    */
   private static final String WRITING =
       """
+      /opt/ssh/k3s/k3s --version
       cat >/run/write <<'END'
       until [ -e /run/written ]; do
         number=$((number + 1))
