@@ -4,10 +4,8 @@ import io.github.etcdbootstrap.core.host.CommandInput;
 import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.host.OutputListener;
 import io.github.etcdbootstrap.core.message.Message;
-import io.github.etcdbootstrap.core.model.Birth;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.LoginKey;
-import io.github.etcdbootstrap.core.model.Sha256;
 import io.github.etcdbootstrap.core.pki.EndingCertificate;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.Layout;
@@ -15,7 +13,6 @@ import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.owner.up.host.HostFiles;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
-import io.github.etcdbootstrap.owner.up.host.SeedRevision;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import io.github.etcdbootstrap.owner.up.ssh.Question;
 import io.github.etcdbootstrap.owner.up.ssh.RemoteHost;
@@ -28,7 +25,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -147,29 +143,7 @@ public final class FakeRemote implements RemoteHost {
 
   /** Lets a K3s server answer here, whose kubeconfig has this key. */
   public void answerAsK3s(String key) {
-    says.put(
-        "/etc/rancher/k3s/k3s.yaml",
-        """
-        apiVersion: v1
-        clusters:
-        - cluster:
-            certificate-authority-data: Q0E=
-            server: https://127.0.0.1:6443
-          name: default
-        contexts:
-        - context:
-            cluster: default
-            user: default
-          name: default
-        current-context: default
-        kind: Config
-        preferences: {}
-        users:
-        - name: default
-          user:
-            client-key-data: %s
-        """
-            .formatted(key));
+    says.put("/etc/rancher/k3s/k3s.yaml", FakeReports.kubeconfig(key));
     says.put("netstat", "tcp  0  0 :::6443   :::*   LISTEN\n");
   }
 
@@ -294,8 +268,9 @@ public final class FakeRemote implements RemoteHost {
       case ASK_GATE -> success(says.getOrDefault("gate", "permit yes"));
       case UPDATE_SYSTEM -> runScript("update", line, heard);
       case MOVE_PODS -> runScript("node", line, heard);
-      case LOOK -> success(String.join("\n", look) + "\n" + lookAtSeed() + "\nend .");
-      case COPY_SEED -> success(copyOfSeed());
+      case LOOK ->
+          success(String.join("\n", look) + "\n" + FakeReports.seedReport(seed) + "\nend .");
+      case COPY_SEED -> success(FakeReports.seedCopy(seed));
       case SHOW_K3S_SETTINGS ->
           success(RemoteHost.MARK + "\n" + says.getOrDefault("config.yaml", ""));
       case READ_FILE -> answer(lastArgument(line));
@@ -466,40 +441,6 @@ public final class FakeRemote implements RemoteHost {
     brought.missing().stream()
         .filter(file -> file.path().isUnder(Layout.PRIVATE_SEED))
         .forEach(file -> seed.put(file.path().name(), file.content()));
-  }
-
-  private String lookAtSeed() {
-    List<String> lines = new ArrayList<>();
-    seed.forEach(
-        (file, content) -> {
-          String folder = file.matches(".*-[0-9a-f]{16}\\..*") ? "/members/" : "/";
-          String path = Layout.PRIVATE_SEED + folder + file;
-          lines.add("sum " + Sha256.of(content.bytes()) + "  " + path);
-        });
-    for (String file : List.of(Birth.FILE, SeedRevision.FILE)) {
-      if (seed.containsKey(file)) {
-        lines.add("file " + file);
-        seed.get(file).text().lines().forEach(line -> lines.add("line " + line));
-      }
-    }
-    seed.forEach(
-        (file, content) -> {
-          if (file.startsWith("birth")) {
-            String token = content.text().replaceFirst("(?s).*token: \"(.*?)\".*", "$1");
-            lines.add((file.equals(Birth.FILE) ? "token " : "earlier ") + token);
-          }
-        });
-    return String.join("\n", lines);
-  }
-
-  private String copyOfSeed() {
-    return seed.entrySet().stream()
-        .map(
-            file ->
-                "file %s\nline %s\n"
-                    .formatted(
-                        file.getKey(), Base64.getEncoder().encodeToString(file.getValue().bytes())))
-        .collect(Collectors.joining());
   }
 
   private static String lastArgument(String line) {

@@ -3,26 +3,15 @@ package io.github.etcdbootstrap.owner.up;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.IpAddress;
 import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.model.MemberName;
-import io.github.etcdbootstrap.core.program.SystemClock;
 import io.github.etcdbootstrap.core.seed.CardSettings;
 import io.github.etcdbootstrap.core.seed.NextAuthority;
-import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.seed.PreparedCards;
-import io.github.etcdbootstrap.core.seed.SeedMaker;
 import io.github.etcdbootstrap.core.text.BadInput;
-import io.github.etcdbootstrap.owner.up.host.HostFiles;
-import io.github.etcdbootstrap.owner.up.host.HostSurvey;
-import io.github.etcdbootstrap.owner.up.host.ReachedHost;
-import io.github.etcdbootstrap.owner.up.seed.Inventory;
-import io.github.etcdbootstrap.owner.up.seed.PreflightResult;
-import io.github.etcdbootstrap.owner.up.seed.SeedChanges;
 import io.github.etcdbootstrap.owner.up.seed.SeedSync;
-import io.github.etcdbootstrap.owner.up.seed.UpSeed;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -34,9 +23,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,13 +40,13 @@ class SeveralMachinesTest {
   /** How many of the hosts the cluster lists as members. */
   private int members;
 
-  private Machine first;
-  private Machine second;
+  private OwnersMachine first;
+  private OwnersMachine second;
 
   @BeforeEach
   void createCluster() {
-    first = new Machine("first");
-    second = new Machine("second");
+    first = new OwnersMachine(top.resolve("first"));
+    second = new OwnersMachine(top.resolve("second"));
     // `card` runs before there is a seed.
     Member one = new Member(new MemberName("x-k3s-m-1"), new IpAddress("192.168.7.11"));
     new PreparedCards(first.own()).issue(new PreparedCards.Card(one, "0123"), "ssh-ed25519 key");
@@ -85,120 +72,9 @@ class SeveralMachinesTest {
     return hosts.subList(0, members);
   }
 
-  /** A machine with its own seed. Only the first one has the key of the authority. */
-  private final class Machine {
-    private final Path folder;
-    private final Path authority;
-
-    Machine(String name) {
-      this.folder = top.resolve(name).resolve("seed");
-      this.authority = top.resolve(name).resolve("seed-ca");
-    }
-
-    private OwnersFolder own() {
-      return OwnersFolder.at(folder.toString());
-    }
-
-    private SeedMaker maker() {
-      OwnersFolder key = OwnersFolder.at(authority.toString());
-      return SeedMaker.quiet(own(), key, new SystemClock());
-    }
-
-    private UpSeed seed() {
-      return new UpSeed(own(), maker(), "k3s", Optional.empty());
-    }
-
-    /** Saves the settings of a card, as `card` does. */
-    void prepareCard(Member host) {
-      new CardSettings(own())
-          .add(
-              new CardSettings.Card(host, "eth0", 24, Optional.empty(), List.of(), List.of("key")));
-    }
-
-    Optional<NextAuthority.State> next() {
-      return maker().next().state();
-    }
-
-    /** Merges and updates the seed like an `up` that reaches these hosts. */
-    void up(List<FakeRemote> remotes) {
-      UpSeed seed = seed();
-      List<ReachedHost> reached = FakeRemote.reached(remotes);
-      SeedSync.NewerSeed newer = seed.sync().newer(reached);
-      if (!newer.isEmpty()) {
-        newer.apply();
-      }
-      Optional<ClusterSpec> there = seed.spec();
-      Optional<Content> made =
-          there.isEmpty() ? Optional.of(seed.inventory(reached)) : Optional.empty();
-      List<ReachedHost> joining =
-          reached.stream()
-              .filter(host -> there.filter(spec -> Inventory.isNew(spec, host)).isPresent())
-              .toList();
-      ClusterSpec spec =
-          seed.update(
-              new PreflightResult(new HostSurvey(reached, List.of()), made, joining),
-              SeedChanges.NONE);
-      var read = own().asSeed();
-      for (int i = 0; i < remotes.size(); i++) {
-        Member self = Inventory.memberOf(spec, reached.get(i));
-        remotes
-            .get(i)
-            .take(
-                HostFiles.of(reached.get(i), self, spec, read, Optional.empty(), Optional.empty()));
-      }
-    }
-
-    List<String> names() {
-      return seed().spec().orElseThrow().members().stream().map(m -> m.name().value()).toList();
-    }
-
-    void write(String file, String text) {
-      try {
-        Files.writeString(folder.resolve(file), text);
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
-    }
-
-    String read(String file) {
-      try {
-        return Files.readString(folder.resolve(file));
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
-    }
-
-    void lose(String pattern) {
-      for (Path file : files()) {
-        if (file.getFileName().toString().matches(pattern)) {
-          file.toFile().delete();
-        }
-      }
-    }
-
-    private List<Path> files() {
-      try (Stream<Path> files = Files.walk(folder)) {
-        return files.filter(Files::isRegularFile).toList();
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
-    }
-
-    void bring(Machine other) {
-      try {
-        Files.createDirectories(authority);
-        for (String file : List.of("ca.pem", "ca-key.pem")) {
-          Files.copy(other.authority.resolve(file), authority.resolve(file));
-        }
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
-    }
-  }
-
   private Map<String, Object> state() {
     Map<String, Object> state = new HashMap<>();
-    for (Machine machine : List.of(first, second)) {
+    for (OwnersMachine machine : List.of(first, second)) {
       machine.files().forEach(file -> state.put(file.toString(), content(file)));
     }
     hosts.forEach(host -> state.put("host " + state.size(), Map.copyOf(host.seed)));
@@ -437,7 +313,7 @@ class SeveralMachinesTest {
 
   @Test
   void takesNothingFromAnotherCluster() {
-    Machine other = new Machine("other");
+    OwnersMachine other = new OwnersMachine(top.resolve("other"));
     List<FakeRemote> others = hosts.subList(3, 5);
     other.up(others);
     String before = other.read("cluster.yml");
