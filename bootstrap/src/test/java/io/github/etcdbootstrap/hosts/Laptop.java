@@ -275,6 +275,7 @@ final class Laptop implements AutoCloseable {
         Stream.concat(Stream.of(arguments), Stream.of(">log", "2>&1")).toArray(String[]::new);
     Background<Result> run = Background.begin(() -> up(logged));
     Wait.until("it says " + said, UP, () -> run.hasEnded() || text(log).contains(said));
+    assertThat(text(log)).as("the output of a run that has to reach this step").contains(said);
     event.run();
     Result ended = run.end();
     return new Result(ended.command(), ended.exit(), text(log), ended.err(), ended.took());
