@@ -1,6 +1,5 @@
 package io.github.etcdbootstrap.owner.up;
 
-
 import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.Member;

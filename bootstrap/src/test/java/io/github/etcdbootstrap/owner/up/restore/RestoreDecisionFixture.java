@@ -1,6 +1,5 @@
 package io.github.etcdbootstrap.owner.up.restore;
 
-
 import io.github.etcdbootstrap.core.host.TestDatabase;
 import io.github.etcdbootstrap.core.model.Birth;
 import io.github.etcdbootstrap.core.model.ClusterSpec;

@@ -1,6 +1,5 @@
 package io.github.etcdbootstrap.owner.up.system;
 
-
 import io.github.etcdbootstrap.core.host.TestDatabase;
 import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.model.Content;
