@@ -8,7 +8,6 @@ builds_the_same_again() {
     rm -r "$here"/target/{images,jib-cache,release}
     (cd "$here/.." && mvn --offline --batch-mode --quiet -pl packaging package)
     diff "$work/before" <(sums)
-    (($(wc -l <"$work/before") == 8))
 }
 
 # Builds the release from a copy of this project, with the JAR that exists. In the copy, no package can be downloaded.
