@@ -62,6 +62,17 @@ class MembershipInvariantsTest {
           FirstStartChange.MoveDataAside.class,
           MemberChange.AddLearner.class);
 
+  /** The order of the steps of a member that is not listed, so that no ID has to be removed. */
+  private static final List<Class<? extends Change>> JOIN =
+      List.of(
+          FileChange.TakeSnapshot.class,
+          MemberChange.Prove.class,
+          MemberChange.RememberUnattended.class,
+          MemberChange.RememberGivenUp.class,
+          ServiceChange.StopService.class,
+          FirstStartChange.MoveDataAside.class,
+          MemberChange.AddLearner.class);
+
   private static final List<Class<? extends Change>> STAY_OUT =
       List.of(
           ServiceChange.StopService.class,
@@ -218,8 +229,9 @@ class MembershipInvariantsTest {
           boolean locked =
               plan.changes().stream()
                   .noneMatch(c -> c instanceof ServiceChange.StopService s && s.lock().isEmpty());
-          return !replace.equals(sorted(replace, REPLACE))
-              || has(plan, MemberChange.RemoveMember.class) && !locked
+          boolean removes = has(plan, MemberChange.RemoveMember.class);
+          return !replace.equals(sorted(replace, removes ? REPLACE : JOIN))
+              || removes && !locked
               || example.running() && !replace.contains(ServiceChange.StopService.class)
               || !replace.contains(MemberChange.Prove.class);
         });
