@@ -82,6 +82,9 @@ wait_for_runlevel() { # HOST
     done
 }
 
+# That data is in the emulator's memory, and goes with it.
+discard_unflushed_data() { :; }
+
 shut_down() {
     local deadline=$((SECONDS + stop_seconds))
     is_on "$1" || die "$1 is off already"
