@@ -182,7 +182,7 @@ class StolenHostsTest {
     open(stolen, 1, 2, 3);
 
     laptop.cutAt("new CA, step 2 of 3", ANSWER.formatted(""), "up", "--stolen");
-    laptop.cutAt("creating new CAs for K3s", "yes", "up");
+    laptop.cutAt("restarting K3s with new keys", "yes", "up");
     assertThat(laptop.up().expect(0).out())
         .contains("Locked out: all 3 members refuse the old keys");
 

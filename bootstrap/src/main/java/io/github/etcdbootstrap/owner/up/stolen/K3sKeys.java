@@ -19,6 +19,7 @@ import io.github.etcdbootstrap.owner.up.k3s.K3sInstallation;
 import io.github.etcdbootstrap.owner.up.k3s.KeyRotation;
 import io.github.etcdbootstrap.owner.up.k3s.Kubeconfig;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
+import io.github.etcdbootstrap.owner.up.ssh.HostTasks;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -30,24 +31,17 @@ import java.util.stream.Stream;
  * which are on the card of each server and in snapshots, anybody could become its administrator.
  *
  * <p>The token comes first: K3s encrypts the other keys with it. A server accepts the new token,
- * and uses the new authorities, only after a restart. So the first server restarts twice, and the
- * others once. If agents have a separate token, that is replaced before, with another restart: K3s
- * stores the value of its option in the cluster only when the token changes, and does not start a
- * second time with a different one. Each step asks the hosts whether an earlier run has done it.
+ * and uses the new authorities, only after a restart, so all servers restart twice. If agents have
+ * a separate token, that is replaced before, with another restart: K3s stores the value of its
+ * option in the cluster only when the token changes, and does not start a second time with a
+ * different one. The next run skips each key that is new already, and repeats the last restart.
  */
 record K3sKeys(UpSeed seed, Theft theft, Progress view, Instant now) {
   /** The folder in which the script `rotate` looks for new authorities. It is in memory. */
   private static final HostPath NEW = HostPath.of("/run/etcd-bootstrap/k3s");
 
-  private static final String RESTART = "rc-service k3s restart";
-
-  /**
-   * Restarts K3s with new keys in place of all that its authorities have signed, in the order of
-   * K3s' documentation.
-   */
-  private static final String RENEW =
-      "rc-service k3s stop; K3S_DATA_DIR=%s k3s certificate rotate >/dev/null 2>&1; rc-service k3s"
-          + " start";
+  /** Unlike an empty line, this makes {@link K3sInstallation} wait for a new sign of life. */
+  private static final String NO_COMMAND = ":";
 
   /** Returns the name under which K3s' keys are in the cluster; empty if there are none. */
   static String keysOf(ReachedHost host) {
@@ -117,23 +111,23 @@ record K3sKeys(UpSeed seed, Theft theft, Progress view, Instant now) {
       return true;
     }
     servers.forEach(server -> rotation.set(next.get(), server));
-    return restart(
-        List.of(first), "restarting K3s with a new token for agents", AgentToken.RESTART);
+    return tell(
+        new K3sInstallation(view, "restarting K3s with a new token for agents")
+            .run(List.of(first), host -> AgentToken.RESTART));
   }
 
   private boolean replaceAuthorities(List<ReachedHost> servers) {
     ReachedHost first = servers.get(0);
     Predicate<ReachedHost> isOld = host -> authorityOf(host).equals(theft.k3sAuthority());
     if (servers.stream().allMatch(isOld)) {
-      if (!restart(List.of(first), "restarting K3s with the new token", RESTART)) {
+      if (!restartTogether(servers, "restarting K3s with the new token")) {
         return false;
       }
       view.step(first.destination(), "creating new CAs for K3s");
       first.receive(newAuthorities());
       rotation().run(first, "authorities", "");
     }
-    List<ReachedHost> old = servers.stream().filter(isOld).toList();
-    if (!restart(old, "restarting K3s with new keys", RENEW)) {
+    if (!restartTogether(servers, "restarting K3s with new keys")) {
       return false;
     }
     List<ReachedHost> same =
@@ -169,9 +163,19 @@ record K3sKeys(UpSeed seed, Theft theft, Progress view, Instant now) {
         List.of());
   }
 
-  private boolean restart(List<ReachedHost> servers, String activity, String line) {
-    return tell(
-        new K3sInstallation(view, activity).run(servers, host -> line.formatted(dataDir(host))));
+  /**
+   * Stops all servers, and then starts them with new certificates. One at a time would not do: a
+   * server that starts may take the API's old certificate from the others and drop its new one, and
+   * then no client of the new CA trusts any server.
+   */
+  private boolean restartTogether(List<ReachedHost> servers, String activity) {
+    servers.forEach(server -> view.step(server.destination(), activity));
+    try {
+      HostTasks.map(servers, server -> rotation().run(server, "stop", ""));
+    } finally {
+      HostTasks.map(servers, server -> rotation().run(server, "start", ""));
+    }
+    return tell(new K3sInstallation(view, activity).run(servers, host -> NO_COMMAND));
   }
 
   /** Deletes the tokens of `k3s token create`, which the new authorities do not change. */

@@ -49,15 +49,13 @@ record LockoutQuestion(Theft theft, List<ReachedHost> others) {
                 : "It is interrupted %d times, for up to half a minute each"
                     .formatted(2 * others.size())));
     if (theft.isK3sHere()) {
-      // Each server restarts once for etcd's new CA, and once for its own keys; the first one
-      // twice.
-      int restarts = 2 * others.size() + 1;
+      // Each server restarts once for etcd's new CA, and then all together twice.
       steps.add(
-          "K3s gets a new token and new CAs. It restarts %d times, on one Pi at a time, which"
-                  .formatted(restarts)
-              + "\n     takes up to %d minutes. Its API is interrupted for some of that time; pods"
-                  .formatted(restarts * MINUTES_OF_RESTART)
-              + "\n     run on, and are restarted once at the end");
+          "K3s gets a new token and new CAs, which takes up to %d minutes. It restarts on all Pis"
+                  .formatted((others.size() + 2) * MINUTES_OF_RESTART)
+              + "\n     at once, so its API is interrupted twice, for up to %d minutes each; pods run"
+                  .formatted(MINUTES_OF_RESTART)
+              + "\n     on, and are restarted once at the end");
     }
     if (theft.isK3sElsewhere()) {
       steps.add(

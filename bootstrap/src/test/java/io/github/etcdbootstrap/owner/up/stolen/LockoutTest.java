@@ -9,6 +9,7 @@ import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.Folder;
+import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.program.SystemClock;
 import io.github.etcdbootstrap.core.seed.NewClusterFile;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
@@ -167,12 +168,30 @@ class LockoutTest {
             "x-k3s-m-1 rotate pods x-k3s-m-3",
             "x-k3s-m-1 certs",
             "set up agents");
-    assertThat(done).filteredOn(what -> what.contains("rc-service k3s")).hasSize(3);
+    assertThat(done.stream().map(what -> what.replaceFirst("^\\S+ ", "")))
+        .as("no server starts while another one still has the API's old certificate")
+        .containsSequence(
+            "rotate authorities", "rotate stop", "rotate stop", "rotate start", "rotate start");
     assertThat(view.said)
-        .anyMatch(said -> said.contains("It restarts 5 times"))
+        .anyMatch(said -> said.contains("its API is interrupted twice"))
         .anyMatch(said -> said.startsWith("Locked out: all 2 members"));
     assertThat(Lockout.isRunning(seed)).isFalse();
     assertThat(top.resolve("seed/stolen")).doesNotExist();
+  }
+
+  @Test
+  void startsK3sAgainIfAServerCannotBePrepared() {
+    hosts.get(1).onRotate =
+        step -> {
+          if (step.equals("stop")) {
+            throw new HostFailure("etcd gives no answer", "run `up` again");
+          }
+        };
+
+    assertThatThrownBy(() -> up(Optional.of(""), 3)).hasMessageContaining("etcd gives no answer");
+
+    assertThat(done).filteredOn(what -> what.endsWith("rotate start")).hasSize(3);
+    assertThat(Lockout.isRunning(seed)).isTrue();
   }
 
   @Test
@@ -207,7 +226,8 @@ class LockoutTest {
     boolean isReplaced =
         new K3sKeys(seed, theft, view, clock.now())
             .replace(FakeRemote.reached(hosts.subList(0, 2)));
-    List<String> steps = done.stream().filter(what -> what.matches(".* (rotate|runs) .*")).toList();
+    List<String> steps =
+        done.stream().filter(what -> what.matches(".* (rotate|runs) .*")).sorted().toList();
     return isReplaced ? Optional.of(List.of(steps, folder.read("k3s-token"))) : Optional.empty();
   }
 
