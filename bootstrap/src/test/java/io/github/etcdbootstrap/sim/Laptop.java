@@ -97,6 +97,10 @@ final class Laptop {
     }
     List<Pi> hosts = hosts();
     List<ReachedHost> reached = hosts.stream().map(Laptop::look).toList();
+    if (world.kind == Kind.TWO_LAPTOPS) {
+      // The other laptop may have replaced the birth.
+      records.restoredBirth(reached).ifPresent(records::adopt);
+    }
     boolean hasRun = records.hasRun(reached);
     if (!hasRun && hosts.size() < members()) {
       return List.of();
@@ -177,11 +181,22 @@ final class Laptop {
             pi.card.look(Layout.KEPT_SEED.child(Birth.FILE)).content())
         .flatMap(Optional::stream)
         .forEach(birth -> lines.add("token " + Birth.read(Birth.FILE, birth).token()));
+    pi.copy.forEach(
+        (name, content) -> {
+          if (name.equals(Birth.FILE)) {
+            addFile(lines, name, content);
+          } else if (Birth.isEarlierFile(name)) {
+            lines.add("earlier " + Birth.read(name, content).token());
+          }
+        });
     for (String mark : pi.card.list(Layout.MARKS)) {
-      lines.add("file " + mark);
-      Content content = pi.card.look(Layout.MARKS.child(mark)).content().orElseThrow();
-      content.text().lines().forEach(line -> lines.add("line " + line));
+      addFile(lines, mark, pi.card.look(Layout.MARKS.child(mark)).content().orElseThrow());
     }
     return ReachedHosts.host(pi.name(), lines);
+  }
+
+  private static void addFile(List<String> report, String name, Content content) {
+    report.add("file " + name);
+    content.text().lines().forEach(line -> report.add("line " + line));
   }
 }
