@@ -61,6 +61,12 @@ class UpRestoreHostsTest {
       rc-update add k3s default && rc-service k3s start
       """;
 
+  /** Starts a process of K3s that outlives its service, as a slow one does under OpenRC. */
+  private static final String SLOW_K3S =
+      "setsid sh -c 'printf k3s-server >/proc/$$/comm; while sleep 1; do :; done' >/dev/null 2>&1 &";
+
+  private static final String FIND_K3S = "grep -qsx k3s-server /proc/[0-9]*/comm";
+
   @AutoClose private final Laptop laptop = Laptop.withHosts(UpRestoreHostsTest.class, 3);
 
   private boolean isUsed;
@@ -275,10 +281,15 @@ class UpRestoreHostsTest {
         .contains("run the same command on a terminal");
     laptop.onTerminal("yes", "up", "--restore").expect(REFUSED);
     assertThat(get(1, "later")).isEqualTo("written");
+    laptop.hosts.shell(2, SLOW_K3S).expect(0);
+    Wait.until("it runs", Duration.ofMinutes(1), () -> laptop.hosts.shell(2, FIND_K3S).exit() == 0);
 
     String said = laptop.onTerminal("k3s", "up", "--restore").expect(0).out();
 
     assertRestored();
+    assertThat(laptop.hosts.shell(2, FIND_K3S).exit())
+        .as("no old process of K3s can write to the restored data")
+        .isNotZero();
     for (int host : new int[] {1, 2, 3}) {
       assertThat(said).contains(Laptop.login(host) + ": K3s is running again");
       laptop.hosts.shell(host, "rc-service k3s status").expect(0);

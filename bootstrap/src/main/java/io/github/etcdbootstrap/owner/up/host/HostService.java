@@ -22,6 +22,23 @@ public record HostService(ReachedHost host) {
       done
       """;
 
+  /**
+   * The shell lines that stop a K3s server and wait until its process has ended. OpenRC reports
+   * success after 5 s and leaves a slower process running, which can still write to etcd. It is
+   * killed after a minute: K3s has no data of its own to lose.
+   */
+  public static final String STOP_K3S =
+      command("k3s stop")
+          + """
+          waited=0
+          while grep -qsx k3s-server /proc/[0-9]*/comm; do
+            [ $waited -lt 60 ] || killall -KILL k3s-server 2>/dev/null
+            [ $waited -lt 90 ] || { echo "the process k3s-server cannot be killed" >&2; exit 1; }
+            waited=$((waited + 1))
+            sleep 1
+          done
+          """;
+
   /** Returns the shell lines that run `rc-service` with these arguments until it succeeds. */
   public static String command(String arguments) {
     return RETRY.formatted(arguments);

@@ -6,6 +6,7 @@ import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.model.NodeFile;
 import io.github.etcdbootstrap.core.model.Ownership;
 import io.github.etcdbootstrap.core.port.HostFailure;
+import io.github.etcdbootstrap.core.text.ShellWord;
 import io.github.etcdbootstrap.core.text.YamlString;
 import io.github.etcdbootstrap.owner.up.host.HostFiles;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
@@ -20,12 +21,6 @@ import java.util.Optional;
 public record AgentToken(String text) {
   /** The settings that give the token to a server. Only root can read them. */
   public static final HostPath SETTINGS = ServerSettings.MORE.child("agent-token.yaml");
-
-  /**
-   * Restarts a server whose token for agents has changed; the argument is its data folder. K3s ends
-   * if its file of passwords is newer than the one in the cluster, and fetches a missing one.
-   */
-  public static final String RESTART = "rm -f %s/server/cred/passwd; rc-service k3s restart";
 
   /** The text before the password in a token of agents. That of a server has `::server:`. */
   private static final String USER = "::node:";
@@ -63,6 +58,15 @@ public record AgentToken(String text) {
       throw failure.get();
     }
     return Optional.empty();
+  }
+
+  /**
+   * Returns the command that restarts a server whose token for agents has changed. K3s exits if its
+   * file of passwords is newer than the one in the cluster, and fetches a missing one.
+   */
+  public static String restartCommand(ReachedHost server) {
+    String passwords = K3sFiles.dataDir(server).child("server/cred/passwd").value();
+    return "rm -f %s; rc-service k3s restart".formatted(ShellWord.of(passwords));
   }
 
   /** Writes the token into the settings of a server, which reads them when K3s starts. */

@@ -162,8 +162,7 @@ record AgentTokenRepair(UpSeed seed, K3sNodes nodes, Progress view) {
 
   private boolean restart(List<ReachedHost> servers) {
     return succeeded(
-        new K3sInstallation(view, "restarting K3s")
-            .run(servers, host -> AgentToken.RESTART.formatted(K3sFiles.dataDir(host))));
+        new K3sInstallation(view, "restarting K3s").run(servers, AgentToken::restartCommand));
   }
 
   private boolean succeeded(List<HostResult> ended) {

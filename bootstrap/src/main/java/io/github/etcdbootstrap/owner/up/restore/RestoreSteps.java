@@ -77,12 +77,7 @@ record RestoreSteps(SeedSnapshots here, ClusterSpec spec, Progress view, Instant
 
   private static void onEach(
       List<ReachedHost> hosts, Predicate<HostReport> which, Consumer<ReachedHost> work) {
-    HostTasks.map(
-        hosts.stream().filter(host -> which.test(host.report())).toList(),
-        host -> {
-          work.accept(host);
-          return host;
-        });
+    HostTasks.forEach(hosts.stream().filter(host -> which.test(host.report())).toList(), work);
   }
 
   /** Sends the data to the host and checks it there, before anything is stopped. */
@@ -152,7 +147,7 @@ record RestoreSteps(SeedSnapshots here, ClusterSpec spec, Progress view, Instant
         .run(
             "[ -d %1$s ] || mkdir -m 755 %1$s; : >%2$s; "
                     .formatted(HostPath.of(STOPPED).parent(), STOPPED)
-                + HostService.command("k3s stop"),
+                + HostService.STOP_K3S,
             "K3s does not stop");
   }
 

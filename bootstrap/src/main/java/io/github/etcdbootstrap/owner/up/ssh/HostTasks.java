@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.owner.up.ssh;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -20,6 +21,16 @@ public final class HostTasks {
       throw e.getCause() instanceof RuntimeException cause ? cause : e;
     }
     return tasks.stream().map(CompletableFuture::join).toList();
+  }
+
+  /** Runs {@code work} for all hosts, and waits for all of them. */
+  public static <T> void forEach(List<T> hosts, Consumer<T> work) {
+    map(
+        hosts,
+        host -> {
+          work.accept(host);
+          return host;
+        });
   }
 
   /** Starts a task and returns without waiting for it. */

@@ -10,6 +10,7 @@ import io.github.etcdbootstrap.core.pki.K3sAuthorities;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.owner.up.host.HostFiles;
 import io.github.etcdbootstrap.owner.up.host.HostResult;
+import io.github.etcdbootstrap.owner.up.host.HostService;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.host.UpOutcome;
@@ -40,8 +41,7 @@ record K3sKeys(UpSeed seed, Theft theft, Progress view, Instant now) {
   /** The folder in which the script `rotate` looks for new authorities. It is in memory. */
   private static final HostPath NEW = HostPath.of("/run/etcd-bootstrap/k3s");
 
-  /** Unlike an empty line, this makes {@link K3sInstallation} wait for a new sign of life. */
-  private static final String NO_COMMAND = ":";
+  private static final String START = HostService.command("k3s start");
 
   /** Returns the name under which K3s' keys are in the cluster; empty if there are none. */
   static String keysOf(ReachedHost host) {
@@ -113,7 +113,7 @@ record K3sKeys(UpSeed seed, Theft theft, Progress view, Instant now) {
     servers.forEach(server -> rotation.set(next.get(), server));
     return tell(
         new K3sInstallation(view, "restarting K3s with a new token for agents")
-            .run(List.of(first), host -> AgentToken.RESTART));
+            .run(List.of(first), AgentToken::restartCommand));
   }
 
   private boolean replaceAuthorities(List<ReachedHost> servers) {
@@ -169,13 +169,21 @@ record K3sKeys(UpSeed seed, Theft theft, Progress view, Instant now) {
    * then no client of the new CA trusts any server.
    */
   private boolean restartTogether(List<ReachedHost> servers, String activity) {
-    servers.forEach(server -> view.step(server.destination(), activity));
     try {
-      HostTasks.map(servers, server -> rotation().run(server, "stop", ""));
-    } finally {
-      HostTasks.map(servers, server -> rotation().run(server, "start", ""));
+      HostTasks.forEach(servers, this::stopForNewCertificates);
+    } catch (HostFailure e) {
+      HostTasks.forEach(
+          servers, server -> new HostService(server).run(START, "K3s does not start"));
+      throw e;
     }
-    return tell(new K3sInstallation(view, activity).run(servers, host -> NO_COMMAND));
+    K3sInstallation start = new K3sInstallation(view, activity);
+    return tell(HostTasks.map(servers, server -> start.run(List.of(server), any -> START).get(0)));
+  }
+
+  private void stopForNewCertificates(ReachedHost server) {
+    view.step(server.destination(), "stopping K3s on all servers");
+    new HostService(server).run(HostService.STOP_K3S, "K3s does not stop");
+    rotation().run(server, "certificates", "");
   }
 
   /** Deletes the tokens of `k3s token create`, which the new authorities do not change. */

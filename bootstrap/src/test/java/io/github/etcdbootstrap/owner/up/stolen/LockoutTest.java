@@ -170,8 +170,10 @@ class LockoutTest {
             "set up agents");
     assertThat(done.stream().map(what -> what.replaceFirst("^\\S+ ", "")))
         .as("no server starts while another one still has the API's old certificate")
-        .containsSequence(
-            "rotate authorities", "rotate stop", "rotate stop", "rotate start", "rotate start");
+        .map(what -> what.contains("k3s start") ? "start" : what.replaceFirst("^rotate ", ""))
+        .filteredOn(what -> what.matches("authorities|certificates|start"))
+        .containsSequence("authorities", "certificates", "certificates", "start", "start");
+    assertThat(done).containsSubsequence("x-k3s-m-2 k3s stop", "x-k3s-m-2 rotate certificates");
     assertThat(view.said)
         .anyMatch(said -> said.contains("its API is interrupted twice"))
         .anyMatch(said -> said.startsWith("Locked out: all 2 members"));
@@ -183,15 +185,27 @@ class LockoutTest {
   void startsK3sAgainIfAServerCannotBePrepared() {
     hosts.get(1).onRotate =
         step -> {
-          if (step.equals("stop")) {
+          if (step.equals("certificates")) {
             throw new HostFailure("etcd gives no answer", "run `up` again");
           }
         };
 
     assertThatThrownBy(() -> up(Optional.of(""), 3)).hasMessageContaining("etcd gives no answer");
 
-    assertThat(done).filteredOn(what -> what.endsWith("rotate start")).hasSize(3);
+    assertThat(done).filteredOn(what -> what.endsWith("k3s start")).hasSize(3);
     assertThat(Lockout.isRunning(seed)).isTrue();
+  }
+
+  @Test
+  void removesTheOldPasswordsOfK3sWhenAgentsGetANewToken() {
+    hosts.forEach(host -> host.says.put(TOKEN.replace("/token", "/agent-token"), "K10x::node:a"));
+
+    assertThat(up(Optional.of(""), 3)).as(() -> view.said.toString()).isZero();
+
+    assertThat(done)
+        .containsSubsequence(
+            "x-k3s-m-1 runs 'rm -f /var/lib/rancher/k3s/server/cred/passwd; rc-service k3s restart'",
+            "x-k3s-m-1 rotate token");
   }
 
   @Test
