@@ -31,6 +31,7 @@ class StolenHostsTest {
   private static final int STOLEN = 3;
   private static final String SERVER = "/var/lib/rancher/k3s/server/";
   private static final String THIEF = "jan@stolen-laptop";
+  private static final String AGENTS = "old-token-of-agents";
 
   /** Answers each question, also that for the numbers of stolen ssh keys. */
   private static final String ANSWER = "$(grep -q 'were stolen?' log && echo %s || echo yes)";
@@ -130,6 +131,7 @@ class StolenHostsTest {
         .expect(1);
     assertThat(laptop.hosts.shell(1, "stat -c %a /etc/init.d/k3s").out()).startsWith("700");
 
+    setAgentToken();
     laptop
         .up("--k3s", "--yes", "--k3s-airgap", files, "--k3s-extra-args", "'--disable traefik'")
         .expect(0);
@@ -150,6 +152,10 @@ class StolenHostsTest {
     assertThat(lockOutStolenPi("").out()).contains("`k3s token create` that were deleted: 1");
 
     openNothing(stolen, 1, 2);
+    for (int host : List.of(1, 2)) {
+      String accepted = "cat /var/lib/rancher/k3s/server/cred/passwd";
+      assertThat(laptop.hosts.shell(host, accepted).expect(0).out()).doesNotContain(AGENTS);
+    }
     assertThat(laptop.hosts.shell(1, "/usr/local/bin/k3s kubectl get nodes").expect(0).out())
         .containsPattern("x-k3s-m-1 +Ready")
         .containsPattern("x-k3s-m-2 +Ready")
@@ -207,6 +213,11 @@ class StolenHostsTest {
         .doesNotContain("locking out");
   }
 
+  private void setAgentToken() {
+    String set = "mkdir -p /etc/rancher/k3s; echo 'agent-token: %s' >/etc/rancher/k3s/config.yaml";
+    List.of(1, 2, 3).forEach(host -> laptop.hosts.shell(host, set.formatted(AGENTS)).expect(0));
+  }
+
   /** Another Pi takes the place of a stolen one. */
   private void allRunK3s() {
     if (isPiStolen) {
@@ -217,6 +228,7 @@ class StolenHostsTest {
     }
     if (!hasK3s) {
       k3sFiles = K3sOnLaptop.files(StolenHostsTest.class);
+      setAgentToken();
       laptop.up("--k3s", "--yes", "--k3s-airgap", k3sFiles.toString()).expect(0);
       hasK3s = true;
     }
