@@ -25,6 +25,7 @@
     <maven.compiler.release>17</maven.compiler.release>
     <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
     <lint>all</lint>
+    <format.warning.skip>false</format.warning.skip>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- Changes with each release. A host whose clock is earlier than this is told to set its clock. -->
     <project.build.outputTimestamp>2026-11-23T00:00:00Z</project.build.outputTimestamp>
@@ -230,6 +231,7 @@
         <spotless.check.skip>true</spotless.check.skip>
         <maven.compiler.failOnWarning>false</maven.compiler.failOnWarning>
         <lint>none</lint>
+        <format.warning.skip>true</format.warning.skip>
         <maven.test.skip>true</maven.test.skip>
       </properties>
     </profile>
@@ -243,6 +245,28 @@
         <spotless.check.skip>true</spotless.check.skip>
         <maven.compiler.failOnWarning>false</maven.compiler.failOnWarning>
       </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>format-warning</id>
+                <phase>validate</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <skip>${format.warning.skip}</skip>
+                  <target>
+                    <echo level="warning">Format and lint are not checked with JDK ${java.specification.version}. CI checks both: to do so here, set JAVA_HOME to JDK 17.</echo>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
   </profiles>
 </project>

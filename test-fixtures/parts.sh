@@ -158,6 +158,13 @@ classes() { # surefire|failsafe
     sed -E 's/.* name="([^"]*)".* time="([0-9.]*)".*/\2 \1/; s/ .*\./ /' >>"$work/classes" || true
 }
 
+# Repeats the warning of pom.xml, which has scrolled away by now.
+note_unchecked_format() {
+  if [[ $(mvn --batch-mode --version) != *'Java version: 17'* ]]; then
+    echo "warning: format and lint were not checked, since that needs JDK 17. CI checks both."
+  fi
+}
+
 conclude() {
   say "Seconds of each part, and of the twenty slowest classes"
   cat "$work/parts"
@@ -165,6 +172,7 @@ conclude() {
   sort -rn "$work/classes" | awk 'NR <= 20 { printf "%6.0f s  %s\n", $1, $2 }'
   if ! can_run_hosts; then missing_hosts; lacks=yes; elif ! can_cut_power; then missing_cards; lacks=yes; fi
   [ "${parts[*]}" != usual ] || echo "Left to ./test --all: ${every[*]}"
+  note_unchecked_format
   cat "$work/failed"
   [ ! -s "$work/failed" ] && { [ -z "$lacks" ] || [ -z "${CI:-}" ]; }
 }
