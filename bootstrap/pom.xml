@@ -16,6 +16,7 @@
          of `./test` have a tag each. -->
     <part>none()</part>
     <classes.per.core>3</classes.per.core>
+    <it.reports>${project.build.directory}/failsafe-reports</it.reports>
   </properties>
 
   <dependencies>
@@ -205,13 +206,13 @@
           <!-- Test classes run in parallel, but in separate processes, since some of them capture standard output. -->
           <forkCount>1.5C</forkCount>
           <excludes>
-            <exclude>**/*HostsTest.java</exclude>
+            <exclude>**/hosts/*HostsTest.java</exclude>
             <exclude>**/*JarTest.java</exclude>
           </excludes>
         </configuration>
       </plugin>
-      <!-- *HostsTest are end-to-end tests of the packaged JAR on the test hosts. *JarTest are other tests that need the
-           JAR or take long. -->
+      <!-- *HostsTest in the package hosts are end-to-end tests of the packaged JAR on the test hosts. *JarTest are other
+           tests that need the JAR or take long. -->
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
         <executions>
@@ -224,10 +225,12 @@
         </executions>
         <configuration>
           <includes>
-            <include>**/*HostsTest.java</include>
+            <include>**/hosts/*HostsTest.java</include>
             <include>**/*JarTest.java</include>
           </includes>
           <groups>${part}</groups>
+          <reportsDirectory>${it.reports}</reportsDirectory>
+          <summaryFile>${it.reports}/failsafe-summary.xml</summaryFile>
           <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
           <classesDirectory>${project.build.outputDirectory}</classesDirectory>
           <excludedEnvironmentVariables>JAVA_TOOL_OPTIONS,JDK_JAVA_OPTIONS,_JAVA_OPTIONS</excludedEnvironmentVariables>
