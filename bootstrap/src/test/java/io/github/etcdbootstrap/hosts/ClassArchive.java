@@ -1,7 +1,11 @@
 package io.github.etcdbootstrap.hosts;
 
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.WRITE;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -38,9 +42,10 @@ enum ClassArchive {
     return "-Xlog:disable -XX:TieredStopAtLevel=1 -XX:SharedArchiveFile=/opt/target/" + file;
   }
 
-  /** Creates the archives unless there are some for this JAR. */
+  /** Creates the archives unless there are some for this JAR. Other JVMs wait meanwhile. */
   private static synchronized void makeAll(Class<?> test) {
-    try {
+    try (FileChannel lock = FileChannel.open(BUILD.resolve("archives.lock"), CREATE, WRITE)) {
+      lock.lock();
       if (OF_INSTALLED.fitsBuild() && OF_BUILD.fitsBuild()) {
         return;
       }

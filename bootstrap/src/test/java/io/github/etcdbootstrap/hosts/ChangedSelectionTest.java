@@ -1,0 +1,94 @@
+package io.github.etcdbootstrap.hosts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Which tests `./test --changed` selects. */
+class ChangedSelectionTest {
+  private StubCheckout checkout;
+
+  @BeforeEach
+  void makeCheckout(@TempDir Path folder) {
+    checkout = new StubCheckout(folder);
+  }
+
+  @Test
+  void aPlanListsTheQuickestTestsFirstAndChangesNothing() {
+    String state = "find .. -type f | sort | xargs cksum";
+    String before = checkout.shell("echo new >sh/a/new; " + state).out();
+
+    assertThat(checkout.shell("./test --changed --plan").expect(0).lines())
+        .endsWith(
+            "   5 min  unit",
+            "   1 min  QuickHostsTest@usual",
+            "   6 min  update.MEMBER_OFF",
+            "  20 min  SlowHostsTest",
+            "Expect about 32 min on this machine.");
+    assertThat(checkout.shell(state).out()).isEqualTo(before);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "echo more >>sh/b/two",
+        "echo more >>sh/b/two; git add .",
+        "git checkout -qb topic; echo more >>sh/b/two; git commit -qam more",
+        "touch 'sh/b/with a space'",
+        "chmod +x sh/b/two",
+        "rm sh/b/two",
+        "git mv sh/b/two elsewhere",
+        "echo more >>test-fixtures/stick",
+        "echo more >>$TESTS/hosts/OtherHostsTest.java",
+        "echo more >>$TESTS/hosts/support/Pod.java"
+      })
+  void eachKindOfChangeCounts(String change) {
+    assertThat(checkout.planAfter(change)).containsExactly("unit", "OtherHostsTest");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "touch sh/b/two, ''",
+    "echo more >>docs/page.md, pages",
+    "echo more >>$TESTS/PodTest.java, unit",
+    "rm $TESTS/hosts/OtherHostsTest.java, unit",
+    "touch new.sh, shellcheck unit",
+    "echo more >>sh/b/special, unit QuickHostsTest",
+    "rm sh/b/special sh/a/one, unit QuickHostsTest update.MEMBER_OFF SlowHostsTest"
+  })
+  void selectsNoMoreThanIsNeeded(String change, String tests) {
+    assertThat(String.join(" ", checkout.planAfter(change))).isEqualTo(tests);
+  }
+
+  @Test
+  void leavesOutWhatOthersHaveCommittedToRev() {
+    String branches =
+        "git checkout -qb theirs; git rm -q sh/a/one; git commit -qm theirs;"
+            + " git checkout -q main; git rm -q sh/b/two; git commit -qm ours";
+
+    assertThat(checkout.planAfter(branches, "theirs")).containsExactly("unit", "OtherHostsTest");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "./test --changed nowhere, \"nowhere\" is not a commit",
+    "./test --changed \"\", \"\" is not a commit",
+    "./test --changed HEAD:test, is not a commit",
+    "./test --changed $(git commit-tree -m other HEAD:), has no history in common",
+    "./test --changed main HEAD, takes one commit",
+    "./test --changed --dry, has no option --dry",
+    "rm -rf .git; ./test --changed, git cannot tell"
+  })
+  void wrongInputGetsACauseAndARemedy(String command, String cause) {
+    assertThat(checkout.shell(command).expect(2).err())
+        .startsWith("error: ")
+        .contains(cause)
+        .hasLineCount(2);
+  }
+}
