@@ -11,13 +11,13 @@ import io.github.etcdbootstrap.core.model.Sha256;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.SavedText;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * Changes one thing in the owner's `cluster.yml` and keeps everything else as the owner wrote it.
@@ -27,11 +27,6 @@ import java.util.stream.Collectors;
  */
 public record EditedClusterFile(String file, Content old) {
   private static final String BY_HAND = "write this line there yourself: ";
-  private static final Pattern ETCD = Pattern.compile("(?m)^etcd[ \t]*:");
-  private static final Pattern VERSION =
-      Pattern.compile("(?ms)(^etcd[ \t]*:.*?[{,\\s]version[ \t]*:[ \t]*)[\"']?[0-9.]+[\"']?");
-  private static final Pattern SUMS =
-      Pattern.compile("(?ms)(^etcd[ \t]*:.*?),?\\s+sha256[ \t]*:[ \t]*\\{[^}]*\\}");
 
   /**
    * Returns the file with one more member after the last one, written in the same style.
@@ -95,23 +90,44 @@ public record EditedClusterFile(String file, Content old) {
     if (before.versionNamed() && before.version().equals(version)) {
       return old;
     }
-    String wanted =
-        version
-            + (sums.isEmpty()
-                ? ""
-                : sums.entrySet().stream()
-                    .map(sum -> sum.getKey() + ": \"" + sum.getValue() + "\"")
-                    .sorted()
-                    .collect(Collectors.joining(", ", ", sha256: {", "}")));
-    String line = "etcd: {version: " + wanted + "}";
+    // The old checksums belong to the old version.
+    boolean keepsSums = sums.isEmpty() && before.version().equals(version);
+    Map<Architecture, Sha256> wanted = keepsSums ? before.sums() : sums;
     return edited(
+        text -> new EtcdSection(text).withoutSums().withVersion(version).withSums(wanted).text(),
         text ->
-            ETCD.matcher(text).find()
-                // The old checksums belong to the old version.
-                ? VERSION.matcher(SUMS.matcher(text).replaceFirst("$1")).replaceFirst("$1" + wanted)
-                : text + (text.endsWith("\n") ? "" : "\n") + line + "\n",
-        text -> changesOnlyVersion(before, text, version, sums),
-        new BadInput(file + ": the version of etcd could not be changed", BY_HAND + line));
+            changesOnlyRelease(
+                before,
+                text,
+                after ->
+                    after.versionNamed()
+                        && after.version().equals(version)
+                        && after.sums().equals(wanted)),
+        new BadInput(
+            file + ": the version of etcd could not be changed",
+            BY_HAND + new EtcdSection("").withVersion(version).withSums(wanted).text().strip()));
+  }
+
+  /**
+   * Returns the file with the checksum of one more tarball. A version that is not named stays so,
+   * because naming it would allow members with a newer etcd to go back.
+   *
+   * @throws BadInput if the owner has to write the line
+   */
+  public Content withSum(Architecture architecture, Sha256 sum) {
+    ClusterSpec before = ClusterFile.read(file, old);
+    Map<Architecture, Sha256> wanted = new HashMap<>(before.sums());
+    wanted.put(architecture, sum);
+    return edited(
+        text -> new EtcdSection(text).withoutSums().withSums(wanted).text(),
+        text ->
+            changesOnlyRelease(
+                before,
+                text,
+                after -> after.version().equals(before.version()) && after.sums().equals(wanted)),
+        new BadInput(
+            file + ": the published checksum of etcd could not be added",
+            "write it there yourself, as `etcd.sha256.%s`: %s".formatted(architecture, sum)));
   }
 
   /**
@@ -129,13 +145,11 @@ public record EditedClusterFile(String file, Content old) {
     throw otherwise;
   }
 
-  private boolean changesOnlyVersion(
-      ClusterSpec before, Content text, EtcdVersion version, Map<Architecture, Sha256> sums) {
+  private boolean changesOnlyRelease(
+      ClusterSpec before, Content text, Predicate<ClusterSpec> hasWantedRelease) {
     try {
       ClusterSpec after = ClusterFile.read(file, text);
-      return after.versionNamed()
-          && after.version().equals(version)
-          && after.sums().equals(sums)
+      return hasWantedRelease.test(after)
           && after.sources().equals(before.sources())
           && after.members().equals(before.members())
           && after.tuning().equals(before.tuning());

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.etcdbootstrap.core.model.Architecture;
+import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.EtcdVersion;
 import io.github.etcdbootstrap.core.model.MemberName;
@@ -12,6 +13,8 @@ import io.github.etcdbootstrap.core.text.BadInput;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class EditedClusterFileTest {
   private static final String ONE = "cluster: x\nmembers: {a: 10.0.0.1}\n";
@@ -89,6 +92,44 @@ class EditedClusterFileTest {
                 .with(new EtcdVersion(3, 5, 99), Map.of(Architecture.ARM64, new Sha256(SUM)))
                 .text())
         .endsWith("etcd: {version: 3.5.99, sha256: {arm64: \"" + SUM + "\"}}\n");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "",
+        "etcd: {}\n",
+        "etcd: {version: 3.5.2}\n",
+        "etcd: {sources: [https://mirror.example/etcd]} # mine\n",
+        "etcd: {sha256: {amd64: SUM}, version: 3.5.2}\n",
+        "etcd:\n    # mine\n\n    version: 3.5.2\nsnapshots: false\n",
+        "etcd:\r\n  version: 3.5.2 # mine\r\n",
+        "etcd:\n  sources:\n    - https://mirror.example/etcd\n  sha256: {amd64: SUM}",
+        "etcd:\n  sha256:\n    amd64: SUM\n  version: 3.5.2 # mine\n",
+        "# etcd: {version: 3.5.33, sha256: {amd64: SUM}} # mine\n"
+      })
+  void addsAChecksumThatTheNextVersionReplaces(String etcd) {
+    String text = ONE + etcd.replace("SUM", SUM);
+    ClusterSpec before = read(text);
+    Sha256 published = new Sha256("b".repeat(64));
+
+    String added = file(text).withSum(Architecture.ARM64, published).text();
+
+    assertThat(read(added).sums())
+        .containsAllEntriesOf(before.sums())
+        .containsEntry(Architecture.ARM64, published);
+    assertThat(read(added).versionNamed()).isEqualTo(before.versionNamed());
+    assertThat(added.contains("# mine")).isEqualTo(etcd.contains("# mine"));
+    assertThat(read(version(added)).sums()).isEmpty();
+    Map<Architecture, Sha256> next = Map.of(Architecture.AMD64, published);
+    assertThat(read(file(added).with(new EtcdVersion(3, 5, 99), next).text()).sums())
+        .isEqualTo(next);
+    assertThat(read(file(added).with(EtcdVersion.DEFAULT, Map.of()).text()).sums())
+        .isEqualTo(read(added).sums());
+  }
+
+  private static ClusterSpec read(String text) {
+    return ClusterFile.read("cluster.yml", Content.of(text));
   }
 
   @Test
