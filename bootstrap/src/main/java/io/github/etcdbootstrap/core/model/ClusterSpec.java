@@ -12,8 +12,7 @@ import java.util.Optional;
  * @param members 1 to 7 members in the order of the file, with unique names and addresses
  * @param versionNamed whether the file names a version of etcd; otherwise this program chooses one
  * @param sources places to look for release tarballs before the built-in ones
- * @param sums the checksums of the owner's own tarballs; empty for a release that this program
- *     knows
+ * @param sums the checksums that override this program's table, or that it lacks
  * @param tuning the owner's settings for conf.yml, with checked types
  * @param snapshots how often cron saves snapshots on each member
  */

@@ -4,6 +4,7 @@ import io.github.etcdbootstrap.core.model.Architecture;
 import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.model.EtcdVersion;
 import io.github.etcdbootstrap.core.model.Release;
+import io.github.etcdbootstrap.core.model.Release.SumOrigin;
 import io.github.etcdbootstrap.core.model.Sha256;
 import io.github.etcdbootstrap.core.text.BadInput;
 import java.io.IOException;
@@ -15,13 +16,20 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
+import java.util.Set;
 
-/** The releases of etcd whose checksums are part of this program, and their download addresses. */
-public record PinnedReleases(Map<String, Sha256> sums) {
+/**
+ * The releases of etcd whose checksums are part of this program, and their download addresses.
+ *
+ * @param sums the checksums by "VERSION,ARCHITECTURE"
+ * @param inferred the keys of the lines that end in ",inferred"
+ */
+public record PinnedReleases(Map<String, Sha256> sums, Set<String> inferred) {
   private static final String RESOURCE = "/conf/etcd-checksums.csv";
 
   /**
@@ -47,12 +55,19 @@ public record PinnedReleases(Map<String, Sha256> sums) {
   }
 
   static PinnedReleases parse(String csv) {
-    return new PinnedReleases(
-        csv.lines()
-            .skip(1)
-            .map(line -> line.split(",", -1))
-            .collect(
-                Collectors.toMap(column -> column[0] + "," + column[1], c -> new Sha256(c[2]))));
+    Map<String, Sha256> sums = new HashMap<>();
+    Set<String> inferred = new HashSet<>();
+    for (String line : csv.lines().skip(1).toList()) {
+      String[] columns = line.split(",", -1);
+      String key = columns[0] + "," + columns[1];
+      if (sums.put(key, new Sha256(columns[2])) != null) {
+        throw new IllegalArgumentException(RESOURCE + " has two lines for " + key);
+      }
+      if (line.endsWith(",inferred")) {
+        inferred.add(key);
+      }
+    }
+    return new PinnedReleases(sums, inferred);
   }
 
   /**
@@ -65,11 +80,14 @@ public record PinnedReleases(Map<String, Sha256> sums) {
     List<URI> sources = new ArrayList<>(inSeed.stream().toList());
     spec.sources().forEach(base -> sources.add(tarball(base, spec.version(), architecture)));
     PLACES.forEach(base -> sources.add(tarball(base, spec.version(), architecture)));
-    Sha256 sum =
-        Optional.ofNullable(spec.sums().get(architecture))
-            .or(() -> pinned(spec.version(), architecture))
-            .orElseThrow(() -> noSum(spec.version(), architecture));
-    return new Release(spec.version(), architecture, sum, sources);
+    EtcdVersion version = spec.version();
+    if (spec.sums().containsKey(architecture)) {
+      Sha256 own = spec.sums().get(architecture);
+      return new Release(version, architecture, own, SumOrigin.CLUSTER_FILE, sources);
+    }
+    Sha256 sum = pinned(version, architecture).orElseThrow(() -> noSum(version, architecture));
+    SumOrigin origin = isInferred(version, architecture) ? SumOrigin.INFERRED : SumOrigin.PINNED;
+    return new Release(version, architecture, sum, origin, sources);
   }
 
   /** Returns whether this program knows the checksums of this version for all processors. */
@@ -90,6 +108,11 @@ public record PinnedReleases(Map<String, Sha256> sums) {
       }
     }
     return sums;
+  }
+
+  /** Returns whether the table's checksum of this tarball is only inferred. */
+  public boolean isInferred(EtcdVersion version, Architecture architecture) {
+    return inferred.contains(version + "," + architecture);
   }
 
   Optional<Sha256> pinned(EtcdVersion version, Architecture architecture) {
@@ -125,8 +148,8 @@ public record PinnedReleases(Map<String, Sha256> sums) {
     return new BadInput(
         "%s: the checksum of %s.tar.gz is not known to this program"
             .formatted(ClusterSpec.FILE, Release.nameOf(version, architecture)),
-        "write its checksum, which `sha256sum` prints, as `etcd.sha256.%s` into %s"
-            .formatted(architecture, ClusterSpec.FILE));
+        "copy it from %s as `etcd.sha256.%s` into %s"
+            .formatted(PublishedSums.address(version), architecture, ClusterSpec.FILE));
   }
 
   private static URI tarball(URI base, EtcdVersion version, Architecture architecture) {

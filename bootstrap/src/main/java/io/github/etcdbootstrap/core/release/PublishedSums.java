@@ -13,14 +13,24 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Downloads the checksums of a release that this program does not know. They are published in two
- * places, which must agree: somebody who manipulates one of them can hardly change the other too.
+ * Downloads the checksums of a release that this program does not know for sure. They are published
+ * in two places, which must agree: somebody who manipulates one of them can hardly change the other
+ * too.
  */
 public final class PublishedSums {
   private static final int LARGEST = 1 << 16;
 
   private final List<URI> places;
   private final HttpDownload http;
+
+  /** Thrown if the two places publish different checksums. */
+  static final class Disagreement extends HostFailure {
+    private static final long serialVersionUID = 1L;
+
+    Disagreement(String cause, String remedy) {
+      super(cause, remedy);
+    }
+  }
 
   public PublishedSums(Map<String, String> environment) {
     this(
@@ -32,6 +42,15 @@ public final class PublishedSums {
     this.http = http;
   }
 
+  /** Returns the address at which the owner can read the checksums of a release. */
+  static URI address(EtcdVersion version) {
+    return address(PinnedReleases.PLACES.get(0), version);
+  }
+
+  private static URI address(URI place, EtcdVersion version) {
+    return URI.create(place + "/v" + version + "/SHA256SUMS");
+  }
+
   /**
    * Returns the checksums for each processor.
    *
@@ -41,7 +60,7 @@ public final class PublishedSums {
     List<Map<Architecture, Sha256>> published =
         places.stream().map(place -> at(place, version)).distinct().toList();
     if (published.size() > 1) {
-      throw new HostFailure(
+      throw new Disagreement(
           "the checksums of etcd %s at %s and %s differ"
               .formatted(version, places.get(0), places.get(1)),
           "use another version, and tell the etcd project: one of the two was manipulated");
@@ -50,7 +69,7 @@ public final class PublishedSums {
   }
 
   private Map<Architecture, Sha256> at(URI place, EtcdVersion version) {
-    URI file = URI.create(place + "/v" + version + "/SHA256SUMS");
+    URI file = address(place, version);
     Map<Architecture, Sha256> sums = new EnumMap<>(Architecture.class);
     for (String line : text(file).lines().toList()) {
       for (Architecture architecture : Architecture.values()) {

@@ -1,5 +1,6 @@
 package io.github.etcdbootstrap.core.release;
 
+import io.github.etcdbootstrap.core.model.Architecture;
 import io.github.etcdbootstrap.core.model.Release;
 import io.github.etcdbootstrap.core.model.Sha256;
 import io.github.etcdbootstrap.core.port.HostFailure;
@@ -13,11 +14,14 @@ import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 
 /** Downloads a release from the first of its sources that has the right file. */
 public final class ReleaseDownload implements Releases {
   private final Report report;
   private final HttpDownload http;
+  private final PublishedSums published;
+  private final BiConsumer<Architecture, Sha256> onPublishedSum;
 
   public ReleaseDownload(Report report) {
     this(report, System.getenv());
@@ -29,8 +33,28 @@ public final class ReleaseDownload implements Releases {
   }
 
   public ReleaseDownload(Report report, Map<String, String> environment, DownloadLimits limits) {
+    this(report, new HttpDownload(new Proxies(environment), limits), PinnedReleases.PLACES);
+  }
+
+  /** Asks {@code places} for the published checksums. */
+  ReleaseDownload(Report report, HttpDownload http, List<URI> places) {
+    this(report, http, new PublishedSums(places, http), (architecture, sum) -> {});
+  }
+
+  private ReleaseDownload(
+      Report report,
+      HttpDownload http,
+      PublishedSums published,
+      BiConsumer<Architecture, Sha256> onPublishedSum) {
     this.report = report;
-    this.http = new HttpDownload(new Proxies(environment), limits);
+    this.http = http;
+    this.published = published;
+    this.onPublishedSum = onPublishedSum;
+  }
+
+  /** Returns a download that passes on a published checksum if it replaces an inferred one. */
+  public ReleaseDownload onPublishedSum(BiConsumer<Architecture, Sha256> listener) {
+    return new ReleaseDownload(report, http, published, listener);
   }
 
   @Override
@@ -48,6 +72,7 @@ public final class ReleaseDownload implements Releases {
    * @param remedy what to do if no source has it
    */
   public void fetch(Release release, Staging staging, String remedy) {
+    ChecksumMismatch mismatch = mismatch(release);
     List<String> failures = new ArrayList<>();
     for (URI uri : release.sources()) {
       URI source = NetworkErrors.withoutLogin(uri);
@@ -55,14 +80,31 @@ public final class ReleaseDownload implements Releases {
         fetch(uri, release.tarball(), release.sum(), staging);
         return;
       } catch (IOException e) {
+        if (e instanceof WrongChecksum wrong && mismatch.acceptAsPublished(wrong.found())) {
+          return;
+        }
         staging.remove(release.tarball());
         String why = source + ": " + NetworkErrors.describe(e);
         report.sourceFailed(source, new Problem(why, "trying the next source"));
         failures.add(why);
       }
     }
-    throw new HostFailure(
-        release.name() + " could not be downloaded: " + String.join("; ", failures), remedy);
+    String cause = release.name() + " could not be downloaded: " + String.join("; ", failures);
+    throw new HostFailure(mismatch.explain(new Problem(cause, remedy)));
+  }
+
+  /**
+   * Looks up the published checksum for a tarball that is here already, if it lacks the inferred
+   * one. Refusing the tarball is left to the host that gets it.
+   */
+  public void lookUpSum(Release release, Sha256 found) {
+    if (!found.equals(release.sum())) {
+      mismatch(release).acceptAsPublished(found);
+    }
+  }
+
+  private ChecksumMismatch mismatch(Release release) {
+    return new ChecksumMismatch(release, published, report, onPublishedSum);
   }
 
   /** Downloads any tarball into {@code staging}, and verifies it. */

@@ -42,7 +42,7 @@ record Tarball(Release release, Staging staging) {
       } else if (!endsWithItsLength(in.readNBytes(LENGTH))) {
         throw new IOException("ends too early, after " + bytes + " bytes");
       }
-      throw new IOException("its SHA-256 is " + sum + ", expected " + expected);
+      throw new WrongChecksum(sum, expected);
     }
   }
 
@@ -76,8 +76,8 @@ record Tarball(Release release, Staging staging) {
       throw new HostFailure(
           "%s has the expected checksum, but %s"
               .formatted(release.tarball(), NetworkErrors.describe(e)),
-          "write the right tarball's checksum into cluster.yml, as `etcd.sha256.%s`"
-              .formatted(release.architecture()),
+          "write the right tarball's checksum into cluster.yml, as `etcd.sha256.%s`; see %s"
+              .formatted(release.architecture(), PublishedSums.address(release.version())),
           e);
     }
     staging.remove(release.tarball());

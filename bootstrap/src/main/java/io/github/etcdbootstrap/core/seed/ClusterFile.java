@@ -218,7 +218,7 @@ public record ClusterFile(YamlFields fields) {
               machine.toString(),
               text -> Parse.of(Sha256::new, text),
               "64 hex digits",
-              "write what `sha256sum` prints for the tarball")
+              "copy it from the release's file SHA256SUMS")
           .ifPresent(sum -> sums.put(machine, sum));
     }
     return sums;

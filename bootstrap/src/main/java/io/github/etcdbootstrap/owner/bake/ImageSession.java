@@ -1,5 +1,6 @@
 package io.github.etcdbootstrap.owner.bake;
 
+import io.github.etcdbootstrap.core.model.Architecture;
 import io.github.etcdbootstrap.core.model.Birth;
 import io.github.etcdbootstrap.core.model.BootFiles;
 import io.github.etcdbootstrap.core.model.ClusterSpec;
@@ -7,6 +8,7 @@ import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.model.NodeConfig;
 import io.github.etcdbootstrap.core.model.NodeFile;
+import io.github.etcdbootstrap.core.model.Sha256;
 import io.github.etcdbootstrap.core.pki.CertificateCheck;
 import io.github.etcdbootstrap.core.port.Certificates;
 import io.github.etcdbootstrap.core.port.Cluster;
@@ -19,6 +21,8 @@ import io.github.etcdbootstrap.core.port.World;
 import io.github.etcdbootstrap.core.program.Program;
 import io.github.etcdbootstrap.core.program.SystemClock;
 import io.github.etcdbootstrap.core.release.ReleaseDownload;
+import io.github.etcdbootstrap.core.seed.OwnersFolder;
+import io.github.etcdbootstrap.core.seed.SeedChecksums;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.InputProblems;
 import io.github.etcdbootstrap.core.text.SafeText;
@@ -87,6 +91,10 @@ public record ImageSession(
     }
     List<Change> changes = files(facts).changes();
     changes.forEach(this::apply);
+    if (config.release().isSumInferred()) {
+      // Installing etcd may have added its checksum to cluster.yml, which the card has a copy of.
+      files(observer.observe()).changes().forEach(this::apply);
+    }
     return (changes.isEmpty() ? "nothing to change: " : "") + describeResult(facts);
   }
 
@@ -207,10 +215,21 @@ public record ImageSession(
         host,
         silentCluster(),
         seed,
-        new ReleaseDownload(report),
+        new ReleaseDownload(report)
+            .onPublishedSum((architecture, sum) -> saveSum(seed, architecture, sum, report)),
         named ? new CertificateCheck(seed, new SystemClock()) : notAsked,
         report,
         new SystemClock());
+  }
+
+  private static void saveSum(Seed seed, Architecture architecture, Sha256 sum, Report report) {
+    if (seed.writable()) {
+      new SeedChecksums(OwnersFolder.at(seed.place())).add(architecture, sum);
+    } else {
+      report.warning(
+          "%s cannot be written; for Pis without Internet, add that checksum as `etcd.sha256.%s`"
+              .formatted(seed.nameOf(ClusterSpec.FILE), architecture));
+    }
   }
 
   /**

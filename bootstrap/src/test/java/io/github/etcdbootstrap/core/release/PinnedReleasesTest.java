@@ -54,6 +54,26 @@ class PinnedReleasesTest {
         .isEqualTo(pinned.pinned(EtcdVersion.DEFAULT, Architecture.AMD64).orElseThrow());
   }
 
+  /** Other projects verify their download for amd64 with this checksum. */
+  @Test
+  void theDefaultReleaseHasTheChecksumThatOthersUse() {
+    Release release = pinned.of(spec("3.5.2", Map.of()), Architecture.AMD64, Optional.empty());
+
+    assertThat(release.sum().hex()).startsWith("256cad725542");
+    assertThat(release.origin()).isEqualTo(Release.SumOrigin.PINNED);
+  }
+
+  @Test
+  void oneChecksumIsInferredUnlessClusterYmlHasIt() {
+    ClusterSpec own = spec("3.5.2", Map.of(Architecture.ARM64, new Sha256("0".repeat(64))));
+
+    assertThat(pinned.inferred()).containsExactly("3.5.2,arm64");
+    assertThat(pinned.of(spec("3.5.2", Map.of()), Architecture.ARM64, Optional.empty()).origin())
+        .isEqualTo(Release.SumOrigin.INFERRED);
+    assertThat(pinned.of(own, Architecture.ARM64, Optional.empty()).origin())
+        .isEqualTo(Release.SumOrigin.CLUSTER_FILE);
+  }
+
   @Test
   void theNewestReleaseIsASupportedOne() {
     EtcdVersion newest = pinned.recommended();
@@ -98,6 +118,7 @@ class PinnedReleasesTest {
   void anUnknownReleaseIsRefusedAtOnce() {
     assertThat(bad("3.5.999"))
         .hasMessageContaining("the checksum of etcd-v3.5.999-linux-arm64.tar.gz is not known")
+        .hasMessageContaining("/download/v3.5.999/SHA256SUMS")
         .hasMessageContaining("as `etcd.sha256.arm64` into cluster.yml");
   }
 

@@ -11,6 +11,7 @@ import java.util.OptionalLong;
 /** Remembers what it is told about downloads. */
 final class RecordedReport implements Report {
   final List<String> failures = new ArrayList<>();
+  final List<String> warnings = new ArrayList<>();
   final List<String> waited = new ArrayList<>();
   final List<OptionalLong> sizes = new ArrayList<>();
   final List<URI> places = new ArrayList<>();
@@ -20,7 +21,9 @@ final class RecordedReport implements Report {
   public void applying(Step change) {}
 
   @Override
-  public void warning(String what) {}
+  public void warning(String what) {
+    warnings.add(what);
+  }
 
   @Override
   public void sourceFailed(URI source, Problem why) {

@@ -30,6 +30,7 @@ public record UpdateSeed(UpContext context, Clock clock) implements Step {
       seed.etcd().note(spec, now.changes()).ifPresent(view::say);
     }
     seed.history().collect(now.hosts(), clock.now().toString());
+    seed.addPublishedSums(now.hosts(), view);
     return now.with(now.changes().withBirth(seed.newBirth()));
   }
 }

@@ -65,6 +65,11 @@ public interface Progress extends Report {
   }
 
   @Override
+  default void warning(String what) {
+    say("warning: " + what);
+  }
+
+  @Override
   default void sourceFailed(URI source, Problem why) {
     say(why.cause() + "; " + why.remedy());
   }

@@ -11,6 +11,7 @@ import io.github.etcdbootstrap.core.model.Release;
 import io.github.etcdbootstrap.core.release.PinnedReleases;
 import io.github.etcdbootstrap.core.release.ReleaseDownload;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
+import io.github.etcdbootstrap.core.seed.SeedChecksums;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -53,33 +54,60 @@ public record Tarballs(OwnersFolder seed, Map<String, NodeFile> loaded) {
                         .flatMap(host -> host.identity().architecture().stream())
                         .allMatch(a -> names.contains(Release.nameOf(version, a) + ".tar.gz")))
             .toList();
-    return Optional.of(PinnedReleases.load().recommended())
-        .filter(available::contains)
-        .or(() -> available.stream().max(Comparator.naturalOrder()));
+    EtcdVersion recommended = PinnedReleases.load().recommended();
+    return available.contains(recommended)
+        ? Optional.of(recommended)
+        : available.stream().max(Comparator.naturalOrder());
+  }
+
+  /**
+   * Loads the releases that these hosts lack and whose checksums are only inferred. That may add
+   * the published checksum to cluster.yml, so it is done before any host gets this file.
+   */
+  public void loadInferred(List<ReachedHost> hosts, ClusterSpec spec, Progress view) {
+    PinnedReleases pinned = PinnedReleases.load();
+    for (ReachedHost host : hosts) {
+      if (host.identity().architecture().stream()
+          .anyMatch(a -> pinned.isInferred(spec.version(), a))) {
+        of(host, spec, view);
+      }
+    }
   }
 
   /** Returns the release for a host; empty if the host has installed it. */
   public Optional<NodeFile> of(ReachedHost host, ClusterSpec spec, Progress view) {
+    if (host.report().hasRelease(spec.version())) {
+      return Optional.empty();
+    }
     return host.identity()
         .architecture()
-        .filter(any -> !host.report().hasRelease(spec.version()))
         .map(
             architecture ->
                 loaded.computeIfAbsent(
                     Release.nameOf(spec.version(), architecture) + ".tar.gz",
-                    name -> tarball(name, spec, architecture, view)));
+                    name -> HostFiles.secret(name, tarball(name, spec, architecture, view))));
   }
 
-  private NodeFile tarball(
-      String name, ClusterSpec spec, Architecture architecture, Progress view) {
+  private Content tarball(String name, ClusterSpec spec, Architecture architecture, Progress view) {
+    PinnedReleases pinned = PinnedReleases.load();
+    ReleaseDownload download =
+        new ReleaseDownload(view).onPublishedSum(new SeedChecksums(seed)::add);
     if (seed.asSeed().uriOf(name).isEmpty()) {
-      Release release = PinnedReleases.load().of(spec, architecture, Optional.empty());
+      Release release = pinned.of(spec, architecture, Optional.empty());
       String remedy = "check the network, or put " + name + " into " + seed.place();
-      FetchedTarball.into(
-          seed.place(), name, staging -> new ReleaseDownload(view).fetch(release, staging, remedy));
+      FetchedTarball.into(seed.place(), name, staging -> download.fetch(release, staging, remedy));
+      return read(name);
     }
+    Content tarball = read(name);
+    if (pinned.isInferred(spec.version(), architecture)) {
+      download.lookUpSum(pinned.of(spec, architecture, Optional.empty()), tarball.sum());
+    }
+    return tarball;
+  }
+
+  private Content read(String name) {
     try (InputStream in = seed.asSeed().uriOf(name).orElseThrow().toURL().openStream()) {
-      return HostFiles.secret(name, Content.of(in.readAllBytes()));
+      return Content.of(in.readAllBytes());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
