@@ -5,10 +5,19 @@ on:
     tags: ["v*"]
 
 permissions:
-  contents: write
+  contents: read
 
 jobs:
+  test:
+    uses: ./.github/workflows/test.yml
+
+  checksums:
+    uses: ./.github/workflows/checksums.yml
+
   release:
+    needs: [test, checksums]
+    permissions:
+      contents: write
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     container: debian:bookworm

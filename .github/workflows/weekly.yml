@@ -9,6 +9,9 @@ permissions:
   contents: read
 
 jobs:
+  checksums:
+    uses: ./.github/workflows/checksums.yml
+
   parts:
     runs-on: ubuntu-24.04
     outputs:
