@@ -1,0 +1,125 @@
+package io.github.etcdbootstrap.hosts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Types the commands of docs/each-pi.md. The stick is a folder, Java is on the hosts already, and
+ * etcd comes from a server in their network.
+ */
+@Tag("clusters")
+class EachPiPageHostsTest {
+  private static final String PAGE = "docs/each-pi.md";
+  private static final String VERSION = " --etcd \\S+";
+  private static final String STICK = "/media/stick";
+  private static final List<Integer> ALL = List.of(1, 2, 3);
+
+  private final Path stick = Folder.temporary("stick");
+  @AutoClose private TestHosts hosts;
+  @AutoClose private DownloadPlaces places;
+  @AutoClose private OwnersShell owner;
+
+  @BeforeEach
+  void start() throws Exception {
+    hosts = TestHosts.up(getClass(), 3, "", stick, stick + ":" + STICK, TestCluster.TARGET);
+    places = new DownloadPlaces();
+    places.start(hosts);
+    owner = new OwnersShell(hosts, places);
+    for (int host : ALL) {
+      hosts.unplug(host);
+      places.admit(hosts, host);
+    }
+  }
+
+  @Test
+  void asWritten() throws IOException {
+    owner.installBuilt(ChecksumTable.inJar(owner.home, ChecksumTable::withCurrent));
+    places.publish(TestCluster.CURRENT, Path.of(TestSeed.releaseFor("amd64", TestCluster.CURRENT)));
+    makeStick(line -> line.replaceFirst(VERSION, " --etcd " + TestCluster.CURRENT));
+
+    for (int host : ALL) {
+      assertThat(runOn(host).expect(0).err()).doesNotContain("checksum");
+    }
+
+    assertHealthy(TestCluster.CURRENT);
+    assertThat(owner.home.resolve("pis/seed-ca/ca-key.pem")).exists();
+  }
+
+  @Test
+  void withoutVersionAndChecksum() throws IOException {
+    owner.installBuilt(ChecksumTable.inJar(owner.home, ChecksumTable::withWrongInference));
+    makeStick(line -> line.replaceFirst(VERSION, ""));
+    Path inventory = stick.resolve("seed/cluster.yml");
+    assertThat(inventory).content().doesNotContainPattern("(?m)^etcd");
+    Path tarball = Path.of(TestSeed.releaseFor("amd64", TestSeed.FIRST));
+    String sum = TestSeed.releaseFor("amd64", "--sum", TestSeed.FIRST);
+
+    places.publish(TestSeed.FIRST, tarball, "1".repeat(64));
+    assertRefused(runOn(1), sum);
+
+    places.publish(TestSeed.FIRST, tarball);
+    String unchanged = Files.readString(inventory);
+    Files.writeString(inventory, unchanged + "etcd: {sha256: {amd64: " + "a".repeat(64) + "}}\n");
+    assertRefused(runOn(1), sum);
+
+    Files.writeString(inventory, unchanged);
+    for (int host : ALL) {
+      assertThat(runOn(host).expect(0).err()).containsPattern("warning: .* both publish: " + sum);
+    }
+    assertHealthy(TestSeed.FIRST);
+
+    // The JAR of the build expects another checksum than the one that let this etcd in.
+    places.stop();
+    String process = hosts.exec(1, "pidof", "etcd").expect(0).out();
+    for (String command : List.of("apply", "verify")) {
+      hosts.exec(1, "java", "-jar", TestCluster.JAR, command, "--seed", STICK + "/seed").expect(0);
+    }
+    assertThat(hosts.exec(1, "pidof", "etcd").out()).isEqualTo(process);
+  }
+
+  private void makeStick(UnaryOperator<String> withVersion) throws IOException {
+    for (List<String> block : ManualPage.blocks(PAGE, "## The seed", "## On each Pi")) {
+      for (String line : block) {
+        owner.type(withVersion.apply(line).replace("/media/usb", "" + stick)).expect(0);
+      }
+    }
+  }
+
+  /** Types the lines that run the JAR from the stick, and ends with the first that fails. */
+  private Result runOn(int host) throws IOException {
+    String lines =
+        String.join(" && ", onEachPi().get(0))
+            .replaceFirst("mount -t vfat -o \\S+ /dev/sda1", "mount --bind " + STICK);
+    return hosts.exec(host, "sh", "-l", "-c", lines);
+  }
+
+  private static List<List<String>> onEachPi() throws IOException {
+    return ManualPage.blocks(PAGE, "## On each Pi", "## What a run writes");
+  }
+
+  private void assertRefused(Result run, String sumOfFile) {
+    assertThat(run.expect(1).err()).contains("its SHA-256 is " + sumOfFile);
+    assertThat(run.advice())
+        .singleElement()
+        .asString()
+        .contains("/v3.5.2/SHA256SUMS")
+        .doesNotContain(sumOfFile);
+    assertThat(hosts.shell(1, "umount /media/usb; find /usr/local -name etcdctl").out()).isEmpty();
+  }
+
+  private void assertHealthy(String version) throws IOException {
+    String lines = "exec 2>&1; " + String.join(" && ", onEachPi().get(1));
+    Result asked = hosts.exec(3, "env", TestCluster.PATIENT, "sh", "-l", "-c", lines).expect(0);
+    assertThat(asked.lines()).filteredOn(line -> line.contains(" is healthy")).hasSize(3);
+    assertThat(asked.lines()).filteredOn(line -> line.contains(" " + version + " ")).hasSize(3);
+  }
+}
