@@ -237,7 +237,8 @@ class ArchitectureTest {
 
   @ArchTest
   static final ArchRule settingsDependencies =
-      knowsOnlyOf(UP, UP + ".settings", UP + ".k3s", GATE, UP_STEP, UP_SEED, UP_HOST, SSH);
+      knowsOnlyOf(
+          UP, UP + ".settings", UP + ".k3s", UP + ".system", GATE, UP_STEP, UP_SEED, UP_HOST, SSH);
 
   @ArchTest
   static final ArchRule statusDependencies =

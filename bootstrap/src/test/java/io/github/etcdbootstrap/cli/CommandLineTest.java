@@ -31,12 +31,12 @@ class CommandLineTest {
    */
   private static final String HARMLESS =
       """
-      --agent --alert --alert-file --ca-dir --cluster --color --dead-card --defrag --dir --dns --domain --etcd
-      --for --from --gateway --help --install-line --interface --json --k3s --k3s-address --k3s-airgap
+      --agent --alert --alert-file --ca-dir --cluster --color --dead-card --dir --dns --domain --etcd
+      --for --from --gateway --help --interface --json --k3s --k3s-address --k3s-airgap
       --k3s-channel --k3s-extra-args --k3s-version --key --member --members --name
       --new-keys --no-snapshot --passphrase --passphrase-file --plan --prefix --root
-      --seed --seed-place --service --to --unattended --update --validity --verbose --version --volume-copies
-      --again --alpine --mirror --wait --watch --within -V -h apply bake card certs check defrag init k3s lab list plan
+      --seed --seed-place --service --to --unattended --validity --verbose --version --volume-copies
+      --alpine --mirror --wait --watch --within -V -h apply bake card certs check defrag init k3s lab list plan
       cluster copy host update volume refused renew report rotate save seed snapshot status up verify
       """;
 
@@ -219,7 +219,9 @@ class CommandLineTest {
   }
 
   private static void collect(CommandLine command, Set<String> words) {
-    command.getCommandSpec().options().forEach(option -> words.addAll(List.of(option.names())));
+    command.getCommandSpec().options().stream()
+        .filter(option -> !option.hidden())
+        .forEach(option -> words.addAll(List.of(option.names())));
     command
         .getSubcommands()
         .forEach(

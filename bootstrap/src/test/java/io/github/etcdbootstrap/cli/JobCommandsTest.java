@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.etcdbootstrap.member.wiring.LiveSessions;
-import io.github.etcdbootstrap.owner.command.JobCommand;
+import io.github.etcdbootstrap.owner.command.FleetCommand;
+import io.github.etcdbootstrap.owner.up.host.Job;
 import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -29,6 +30,7 @@ class JobCommandsTest {
     "host remove pi, --remove pi",
     "cluster restore, --restore",
     "cluster restore x.db root@pi --etcd 3.6.14 --ca-dir keys, --restore x.db root@pi --etcd 3.6.14 --ca-dir keys",
+    "cluster restore root@a root@b, --restore root@a root@b",
     "cluster restore --gone a --gone b, --restore --gone a --gone b",
     "cluster defrag, --defrag",
     "cluster lock-out, --stolen",
@@ -37,18 +39,30 @@ class JobCommandsTest {
     "volume restore home/photos --from 2026-01-31, --restore-volume home/photos --from 2026-01-31"
   })
   void bothSpellingsMeanTheSame(String command, String options) {
-    List<CommandLine> parsed = program.parseArgs(command.split(" ")).asCommandLineList();
-    JobCommand job = parsed.get(parsed.size() - 1).getCommand();
-    assertThat(job.upLine()).containsExactly(options.split(" "));
-    assertThat(new SuggestedCommand("", "").with(options)).isEqualTo("etcd-bootstrap " + command);
+    FleetCommand job = parse(command);
+    FleetCommand up = parse("up " + options);
+
+    assertThat(job.jobs()).hasSize(1).isEqualTo(up.jobs());
+    assertThat(job.hosts()).isEqualTo(up.hosts());
   }
 
-  @ParameterizedTest
-  @ValueSource(
-      strings = {"--k3s", "--restore x.db --k3s", "--update --defrag", "root@pi --reboot pi"})
-  void messagesKeepALineThatNoJobTakes(String options) {
-    assertThat(new SuggestedCommand("", "").with(options))
-        .isEqualTo("etcd-bootstrap up " + options);
+  private static FleetCommand parse(String line) {
+    List<CommandLine> parsed =
+        Main.commandLine(new LiveSessions(), Main.COMMANDS)
+            .parseArgs(line.split(" "))
+            .asCommandLineList();
+    return parsed.get(parsed.size() - 1).getCommand();
+  }
+
+  @Test
+  void eachJobSuggestsTheCommandThatBuiltIt() {
+    for (String group : List.of("host", "cluster", "volume")) {
+      for (CommandLine command : program.getSubcommands().get(group).getSubcommands().values()) {
+        String example = command.getCommandSpec().usageMessage().footer()[0];
+        Job job = parse(example.substring("etcd-bootstrap ".length())).jobs().get(0);
+        assertThat(new SuggestedCommand("").of(job)).isEqualTo(example);
+      }
+    }
   }
 
   @ParameterizedTest

@@ -45,8 +45,9 @@ public record SilentMembers(List<String> names, int members) {
    * Returns the two ways to bring them back, as commands for the owner's machine.
    *
    * @param up the command that repairs the cluster
+   * @param restore the command that restores the newest data
    */
-  public String remedies(String up, CardAdvice cards) {
+  public String remedies(String up, String restore, CardAdvice cards) {
     return hasMajority()
         ? remedies(names, up, up, cards)
         : """
@@ -55,7 +56,7 @@ public record SilentMembers(List<String> names, int members) {
         Only if too many cards are dead for a majority, %2$s, and restore the newest data that is left:
           %3$s\
         """
-            .formatted(up, cards.untilOn(names), JobSpelling.of(up + " --restore"));
+            .formatted(up, cards.untilOn(names), restore);
   }
 
   /**

@@ -1,5 +1,11 @@
 package io.github.etcdbootstrap.owner.command;
 
+import io.github.etcdbootstrap.core.host.ImportedDatabase;
+import io.github.etcdbootstrap.owner.up.host.Job;
+import io.github.etcdbootstrap.owner.up.host.Job.DefragJob;
+import io.github.etcdbootstrap.owner.up.host.Job.DestroyJob;
+import io.github.etcdbootstrap.owner.up.host.Job.LockoutJob;
+import io.github.etcdbootstrap.owner.up.host.Job.RestoreJob;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -19,6 +25,19 @@ import picocli.CommandLine.Parameters;
       ClusterCommands.Destroy.class
     })
 public final class ClusterCommands {
+  static Job restore(String first, List<String> gone) {
+    return new RestoreJob(isHost(first) ? Optional.empty() : JobCommand.value(first), gone);
+  }
+
+  static List<String> hostsOfRestore(String first, List<String> others) {
+    return isHost(first) ? Stream.concat(Stream.of(first), others.stream()).toList() : others;
+  }
+
+  /** Returns true if the first word of a restore is a host, because the file was left out. */
+  private static boolean isHost(String first) {
+    return first.contains("@") && !ImportedDatabase.exists(first);
+  }
+
   @Command(
       name = "restore",
       description = {
@@ -32,7 +51,7 @@ public final class ClusterCommands {
         arity = "0..1",
         paramLabel = "FILE",
         description = "The backup (default: the newest data).")
-    private Optional<String> file = Optional.empty();
+    private String file = "";
 
     @Parameters(
         index = "1..*",
@@ -46,19 +65,19 @@ public final class ClusterCommands {
         description = "This silent member is gone for good. Repeatable.")
     private List<String> gone = List.of();
 
-    @Mixin private final YesOption yes = new YesOption();
-    @Mixin private final PlanAndWait run = new PlanAndWait();
-    @Mixin private final EtcdOption etcd = new EtcdOption();
-    @Mixin private final AuthorityOptions authority = new AuthorityOptions();
+    @Mixin private final YesOption yes = answer;
+    @Mixin private final PlanAndWait run = planAndWait;
+    @Mixin private final EtcdOption version = etcd;
+    @Mixin private final AuthorityOptions ca = authority;
 
     @Override
-    boolean hasHosts() {
-      return !hosts.isEmpty() || file.filter(word -> word.contains("@")).isPresent();
+    public List<String> hosts() {
+      return hostsOfRestore(file, hosts);
     }
 
     @Override
-    Stream<String> words() {
-      return Stream.of(List.of("--restore"), file.stream().toList(), hosts).flatMap(List::stream);
+    Job job() {
+      return restore(file, gone);
     }
   }
 
@@ -72,11 +91,11 @@ public final class ClusterCommands {
       footer = "etcd-bootstrap cluster defrag")
   static final class Defrag extends JobCommand {
 
-    @Mixin private final PlanAndWait run = new PlanAndWait();
+    @Mixin private final PlanAndWait run = planAndWait;
 
     @Override
-    Stream<String> words() {
-      return Stream.of("--defrag");
+    Job job() {
+      return new DefragJob();
     }
   }
 
@@ -94,7 +113,7 @@ public final class ClusterCommands {
         arity = "0..1",
         paramLabel = "HOST",
         description = "The stolen Pi; none for a laptop, card or seed.")
-    private Optional<String> stolen = Optional.empty();
+    private String stolen = "";
 
     @Parameters(
         index = "1..*",
@@ -102,18 +121,18 @@ public final class ClusterCommands {
         description = "A host that the seed does not list yet.")
     private List<String> hosts = List.of();
 
-    @Mixin private final YesOption yes = new YesOption();
-    @Mixin private final PlanAndWait run = new PlanAndWait();
-    @Mixin private final AuthorityOptions authority = new AuthorityOptions();
+    @Mixin private final YesOption yes = answer;
+    @Mixin private final PlanAndWait run = planAndWait;
+    @Mixin private final AuthorityOptions ca = authority;
 
     @Override
-    Stream<String> words() {
-      return Stream.of(List.of("--stolen"), stolen.stream().toList(), hosts).flatMap(List::stream);
+    Job job() {
+      return new LockoutJob(value(stolen));
     }
 
     @Override
-    boolean hasHosts() {
-      return !hosts.isEmpty();
+    public List<String> hosts() {
+      return hosts;
     }
   }
 
@@ -126,11 +145,11 @@ public final class ClusterCommands {
       footer = "etcd-bootstrap cluster destroy")
   static final class Destroy extends JobCommand {
 
-    @Mixin private final PlanAndWait run = new PlanAndWait();
+    @Mixin private final PlanAndWait run = planAndWait;
 
     @Override
-    Stream<String> words() {
-      return Stream.of("--remove");
+    Job job() {
+      return new DestroyJob();
     }
   }
 }

@@ -1,7 +1,15 @@
 package io.github.etcdbootstrap.owner.command;
 
+import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.core.text.SafeText;
+import io.github.etcdbootstrap.owner.up.host.Job;
+import io.github.etcdbootstrap.owner.up.host.Job.RemovalJob;
+import io.github.etcdbootstrap.owner.up.ssh.Destination;
+import io.github.etcdbootstrap.owner.up.system.SystemRequest;
+import io.github.etcdbootstrap.owner.up.system.SystemRequest.Work;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -18,6 +26,35 @@ import picocli.CommandLine.Parameters;
       HostCommands.Remove.class
     })
 public final class HostCommands {
+  /** Matches a release, and other spellings of it such as v3.23 or 3.23.1. */
+  private static final Pattern RELEASE = Pattern.compile("[vV]?(\\d{1,4}\\.\\d{1,4})(\\.\\d+)?");
+
+  static Job update(String release) {
+    Matcher meant = RELEASE.matcher(release);
+    if (release.isEmpty() || meant.matches() && meant.group(1).equals(release)) {
+      return new SystemRequest(Work.UPDATE, JobCommand.value(release), Optional.empty());
+    }
+    throw new BadInput(
+        "%s is no release of Alpine such as 3.23".formatted(SafeText.text(release)),
+        meant.matches()
+            ? "pass the release alone: " + meant.group(1)
+            : "leave it out to update all Pis to the newest packages of their release");
+  }
+
+  static Job reboot(String host) {
+    return new SystemRequest(
+        Work.RESTART, Optional.empty(), JobCommand.value(host).map(Destination::of));
+  }
+
+  static Job ofOne(Work work, String host) {
+    if (host.isBlank()) {
+      throw new BadInput(
+          "no Pi is named to switch off",
+          "name it: etcd-bootstrap " + SystemRequest.of(work, "HOST").command());
+    }
+    return SystemRequest.of(work, host);
+  }
+
   @Command(
       name = "update",
       description = {
@@ -31,14 +68,14 @@ public final class HostCommands {
         arity = "0..1",
         paramLabel = "RELEASE",
         description = "Go to this release of Alpine, such as 3.23.")
-    private Optional<String> release = Optional.empty();
+    private String release = "";
 
-    @Mixin private final YesOption yes = new YesOption();
-    @Mixin private final PlanAndWait run = new PlanAndWait();
+    @Mixin private final YesOption yes = answer;
+    @Mixin private final PlanAndWait run = planAndWait;
 
     @Override
-    Stream<String> words() {
-      return Stream.concat(Stream.of("--update"), release.stream());
+    Job job() {
+      return update(release);
     }
   }
 
@@ -55,14 +92,14 @@ public final class HostCommands {
         arity = "0..1",
         paramLabel = "HOST",
         description = "The name or address of a member or agent.")
-    private Optional<String> host = Optional.empty();
+    private String host = "";
 
-    @Mixin private final YesOption yes = new YesOption();
-    @Mixin private final PlanAndWait run = new PlanAndWait();
+    @Mixin private final YesOption yes = answer;
+    @Mixin private final PlanAndWait run = planAndWait;
 
     @Override
-    Stream<String> words() {
-      return Stream.concat(Stream.of("--reboot"), host.stream());
+    Job job() {
+      return reboot(host);
     }
   }
 
@@ -78,12 +115,12 @@ public final class HostCommands {
     @Parameters(paramLabel = "HOST", description = "The name or address of a member or agent.")
     private String host;
 
-    @Mixin private final YesOption yes = new YesOption();
-    @Mixin private final PlanAndWait run = new PlanAndWait();
+    @Mixin private final YesOption yes = answer;
+    @Mixin private final PlanAndWait run = planAndWait;
 
     @Override
-    Stream<String> words() {
-      return Stream.of("--reboot", host, "--off");
+    Job job() {
+      return ofOne(Work.OFF, host);
     }
   }
 
@@ -99,12 +136,12 @@ public final class HostCommands {
     @Parameters(paramLabel = "HOST", description = "The name or address of a member or agent.")
     private String host;
 
-    @Mixin private final YesOption yes = new YesOption();
-    @Mixin private final PlanAndWait run = new PlanAndWait();
+    @Mixin private final YesOption yes = answer;
+    @Mixin private final PlanAndWait run = planAndWait;
 
     @Override
-    Stream<String> words() {
-      return Stream.of("--replace", host);
+    Job job() {
+      return ofOne(Work.REPLACE, host);
     }
   }
 
@@ -120,12 +157,12 @@ public final class HostCommands {
     @Parameters(paramLabel = "HOST", description = "The name or address of a member or agent.")
     private String host;
 
-    @Mixin private final YesOption yes = new YesOption();
-    @Mixin private final PlanAndWait run = new PlanAndWait();
+    @Mixin private final YesOption yes = answer;
+    @Mixin private final PlanAndWait run = planAndWait;
 
     @Override
-    Stream<String> words() {
-      return Stream.of("--remove", host);
+    Job job() {
+      return new RemovalJob(host);
     }
   }
 }

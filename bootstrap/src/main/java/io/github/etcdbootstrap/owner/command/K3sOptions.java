@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
 
 /** The options for the installation of K3s, with the names of k3sup where it has them. */
 final class K3sOptions {
-  static final String ADDRESS = "--k3s-address";
+  private static final String ADDRESS = "--k3s-address";
 
   @Option(names = "--k3s", description = "Install K3s, after asking.")
   private boolean isWanted;

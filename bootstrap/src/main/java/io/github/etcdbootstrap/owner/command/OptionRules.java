@@ -12,23 +12,20 @@ final class OptionRules {
   /** The removal of the whole cluster ends before all other steps, so only these options fit. */
   private static final Set<String> OF_CLUSTER_REMOVAL =
       Set.of(
-          RemoveOption.NAME,
-          "--plan",
-          "--wait",
-          "--yes",
-          "--ca-dir",
-          "--passphrase",
-          "--passphrase-file");
+          "--remove", "--plan", "--wait", "--yes", "--ca-dir", "--passphrase", "--passphrase-file");
 
   /** The options that name a host which has to stay in the cluster. */
   private static final List<String> OF_ONE_HOST =
-      List.of("--agent", "--spare", SystemOptions.REBOOT, SystemOptions.REPLACE);
+      List.of("--agent", "--spare", "--reboot", "--replace");
 
   /** Pairs of options that contradict each other. */
   private static final List<List<String>> CONFLICTS =
       List.of(
-          List.of(RemoveOption.NAME, "--restore"),
-          List.of(RemoveOption.NAME, "--stolen"),
+          List.of("--remove", "--restore"),
+          List.of("--remove", "--stolen"),
+          List.of("--update", "--reboot"),
+          List.of("--update", "--replace"),
+          List.of("--reboot", "--replace"),
           List.of("--alert", "--alert-file"),
           List.of("--k3s-version", "--k3s-channel"));
 
@@ -52,11 +49,17 @@ final class OptionRules {
       }
     }
     if (names.contains("--gone") && !names.contains("--restore")) {
-      throw new BadInput("--gone applies only to a restore", "add --restore, or leave --gone out");
-    }
-    if (names.contains(RemoveOption.NAME) && hosts.isEmpty()) {
+      throw new BadInput(
+          "--gone applies only to `cluster restore`", "use that command, or leave --gone out");
+    } else if (names.contains("--from") && !names.contains("--restore-volume")) {
+      throw new BadInput(
+          "--from applies only to `volume restore`", "use that command, or leave --from out");
+    } else if (names.contains("--remove") && hosts.size() > 1) {
+      throw new BadInput(
+          "--remove removes one host at a time, or all if none is named", "name one host");
+    } else if (names.contains("--remove") && hosts.isEmpty()) {
       checkClusterRemoval(names);
-    } else if (names.contains(RemoveOption.NAME)) {
+    } else if (names.contains("--remove")) {
       checkHostRemoval(typed, Destination.of(hosts.get(0)));
     }
   }

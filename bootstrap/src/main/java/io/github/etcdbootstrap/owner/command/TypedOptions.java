@@ -6,8 +6,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
@@ -15,33 +13,33 @@ import picocli.CommandLine.Model.OptionSpec;
 final class TypedOptions {
   private TypedOptions() {}
 
-  /** Returns all arguments without the name of the command and these values. */
+  /** Returns the name of the command, and then all other arguments except these values. */
   static List<String> without(Collection<String> values, CommandSpec command) {
     List<String> words = new ArrayList<>(command.commandLine().getParseResult().originalArgs());
-    words.remove(command.name());
     words.removeAll(values);
+    for (CommandSpec one = command; one.parent() != null; one = one.parent()) {
+      words.remove(one.name());
+      words.add(0, one.name());
+    }
     return words.stream().map(SecretOptions::hide).toList();
   }
 
   /**
-   * Returns options with their values, each after a space.
+   * Returns options, each with its value.
    *
    * @param which selects the options by name
    */
-  static String options(CommandSpec command, Predicate<String> which) {
+  static List<String> options(CommandSpec command, Predicate<String> which) {
     return command.commandLine().getParseResult().matchedOptions().stream()
         .filter(option -> which.test(option.longestName()))
-        .flatMap(TypedOptions::words)
-        .map(word -> " " + ShellWord.of(SecretOptions.hide(word)))
-        .collect(Collectors.joining());
+        .distinct()
+        .flatMap(option -> option.originalStringValues().stream().map(value -> text(option, value)))
+        .toList();
   }
 
-  static Stream<String> words(OptionSpec option) {
-    return option.arity().max() == 0
-        ? Stream.of(option.longestName())
-        : option.originalStringValues().stream()
-            .flatMap(value -> Stream.of(option.longestName(), value))
-            // An option whose value may be left out.
-            .filter(word -> !word.isEmpty());
+  private static String text(OptionSpec option, String value) {
+    return option.arity().max() == 0 || value.isEmpty()
+        ? option.longestName()
+        : option.longestName() + " " + ShellWord.of(SecretOptions.hide(value));
   }
 }

@@ -1,13 +1,15 @@
 package io.github.etcdbootstrap.owner.command;
 
-import io.github.etcdbootstrap.owner.up.step.Step;
-import io.github.etcdbootstrap.owner.up.step.UpContext;
-import io.github.etcdbootstrap.owner.up.volumes.CopyVolumesNow;
-import io.github.etcdbootstrap.owner.up.volumes.ListVolumeCopies;
-import java.util.List;
+import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.core.text.SafeText;
+import io.github.etcdbootstrap.owner.up.host.Job;
+import io.github.etcdbootstrap.owner.up.host.Job.VolumeCopyJob;
+import io.github.etcdbootstrap.owner.up.host.Job.VolumeListJob;
+import io.github.etcdbootstrap.owner.up.host.Job.VolumeRestoreJob;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.format.DateTimeParseException;
 import java.util.Optional;
-import java.util.function.Function;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -23,6 +25,16 @@ import picocli.CommandLine.Parameters;
       VolumeCommands.Restore.class
     })
 public final class VolumeCommands {
+  static Job restore(String claim, Optional<String> from) {
+    try {
+      return new VolumeRestoreJob(claim, from.map(LocalDate::parse));
+    } catch (DateTimeParseException e) {
+      throw new BadInput(
+          "--from %s is not a date".formatted(SafeText.text(from.orElseThrow())),
+          "write it as 2026-01-31");
+    }
+  }
+
   @Command(
       name = "list",
       description = {"Show all copies of one volume, or of all volumes.", "Changes nothing."},
@@ -34,14 +46,13 @@ public final class VolumeCommands {
         description = "The volume, such as home/photos (default: all).")
     private Optional<String> claim = Optional.empty();
 
-    @Override
-    Optional<Function<UpContext, List<Step>>> ownSteps() {
-      return Optional.of(hosts -> List.of(new ListVolumeCopies(hosts, claim)));
+    ListCopies() {
+      planAndWait.wait = Duration.ZERO;
     }
 
     @Override
-    Stream<String> words() {
-      return Stream.of("--wait", "0");
+    Job job() {
+      return new VolumeListJob(claim);
     }
   }
 
@@ -59,16 +70,11 @@ public final class VolumeCommands {
         description = "The volume, such as home/photos (default: all).")
     private Optional<String> claim = Optional.empty();
 
-    @Mixin private final PlanAndWait run = new PlanAndWait();
+    @Mixin private final PlanAndWait run = planAndWait;
 
     @Override
-    Optional<Function<UpContext, List<Step>>> ownSteps() {
-      return Optional.of(hosts -> List.of(new CopyVolumesNow(hosts, claim)));
-    }
-
-    @Override
-    Stream<String> words() {
-      return Stream.of();
+    Job job() {
+      return new VolumeCopyJob(claim);
     }
   }
 
@@ -88,14 +94,14 @@ public final class VolumeCommands {
         names = "--from",
         paramLabel = "DATE",
         description = "The day of the copy (default: the newest one).")
-    private String from;
+    private Optional<String> from = Optional.empty();
 
-    @Mixin private final YesOption yes = new YesOption();
-    @Mixin private final PlanAndWait run = new PlanAndWait();
+    @Mixin private final YesOption yes = answer;
+    @Mixin private final PlanAndWait run = planAndWait;
 
     @Override
-    Stream<String> words() {
-      return Stream.of("--restore-volume", claim);
+    Job job() {
+      return restore(claim, from);
     }
   }
 }

@@ -26,6 +26,15 @@ import io.github.etcdbootstrap.owner.up.etcd.ShowEtcdProblems;
 import io.github.etcdbootstrap.owner.up.etcd.ShrinkDatabases;
 import io.github.etcdbootstrap.owner.up.etcd.TakeNewerSeed;
 import io.github.etcdbootstrap.owner.up.etcd.UpdateSeed;
+import io.github.etcdbootstrap.owner.up.host.Job;
+import io.github.etcdbootstrap.owner.up.host.Job.DefragJob;
+import io.github.etcdbootstrap.owner.up.host.Job.DestroyJob;
+import io.github.etcdbootstrap.owner.up.host.Job.LockoutJob;
+import io.github.etcdbootstrap.owner.up.host.Job.RemovalJob;
+import io.github.etcdbootstrap.owner.up.host.Job.RestoreJob;
+import io.github.etcdbootstrap.owner.up.host.Job.VolumeCopyJob;
+import io.github.etcdbootstrap.owner.up.host.Job.VolumeListJob;
+import io.github.etcdbootstrap.owner.up.host.Job.VolumeRestoreJob;
 import io.github.etcdbootstrap.owner.up.host.OwnersTimeZone;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
@@ -52,19 +61,24 @@ import io.github.etcdbootstrap.owner.up.seed.UpSeed;
 import io.github.etcdbootstrap.owner.up.settings.FetchSettings;
 import io.github.etcdbootstrap.owner.up.settings.RestoreSettings;
 import io.github.etcdbootstrap.owner.up.spare.AdoptSpareCards;
+import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import io.github.etcdbootstrap.owner.up.step.SkipIfUnanswered;
 import io.github.etcdbootstrap.owner.up.step.Step;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 import io.github.etcdbootstrap.owner.up.stolen.AdmitReturnedHosts;
 import io.github.etcdbootstrap.owner.up.stolen.FinishLockout;
 import io.github.etcdbootstrap.owner.up.stolen.LockOutThief;
+import io.github.etcdbootstrap.owner.up.system.SystemRequest;
 import io.github.etcdbootstrap.owner.up.system.UpdateSystems;
 import io.github.etcdbootstrap.owner.up.volumes.CopyVolumes;
+import io.github.etcdbootstrap.owner.up.volumes.CopyVolumesNow;
+import io.github.etcdbootstrap.owner.up.volumes.ListVolumeCopies;
 import io.github.etcdbootstrap.owner.up.volumes.ReadOwnStore;
 import io.github.etcdbootstrap.owner.up.volumes.RestoreMissingVolumes;
 import io.github.etcdbootstrap.owner.up.volumes.RestoreVolume;
 import io.github.etcdbootstrap.owner.up.volumes.SaveVolumeSettings;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -77,7 +91,8 @@ record UpSteps(UpContext context, Installation alpine, OwnersFolder work, System
   /** Returns the steps of one pass. Most runs have only one; each does nothing if not needed. */
   List<Step> ofPass(UpOptions options) {
     RestoreDecision restore =
-        new RestoreDecision(seed(), work, view(), next(), clock.now(), options.restore());
+        new RestoreDecision(
+            seed(), work, view(), next(), clock.now(), options.job(RestoreJob.class));
     InstallK3s installK3s = new InstallK3s(context, options.k3s(), alpine, clock);
     return Stream.of(
             inspect(options, restore),
@@ -104,15 +119,18 @@ record UpSteps(UpContext context, Installation alpine, OwnersFolder work, System
 
   /** Decides which hosts belong to the cluster, and with which system, etcd and CA. */
   private List<Step> changeHosts(UpOptions options, RestoreDecision restore) {
+    Optional<LockoutJob> lockout = options.job(LockoutJob.class);
+    Optional<String> stolen = lockout.flatMap(LockoutJob::stolen);
+    Optional<Destination> removed =
+        options.job(RemovalJob.class).map(job -> context.line().hosts().get(0));
     return List.of(
-        new RemoveHost(context, options.remove(), options.yes(), clock),
+        new RemoveHost(context, removed, options.yes(), clock),
         new SetAgentsApart(context),
-        new AdoptSpareCards(context, options.spare(), options.stolen(), clock),
+        new AdoptSpareCards(context, options.edits().spare(), stolen, clock),
         new AskAboutK3s(context, options.k3s(), /* isBeforeAlpine= */ true),
         new InstallAlpine(alpine),
         new DropOutdatedRestore(restore),
-        new UnlessRestoring(
-            restore, new LockOutThief(context, options.stolen(), options.yes(), clock)),
+        new UnlessRestoring(restore, new LockOutThief(context, lockout, options.yes(), clock)),
         new UnlessRestoring(restore, new AdmitReturnedHosts(seed(), view(), next())),
         new UnlessRestoring(restore, new ChangeEtcdVersion(context, clock)),
         new ReplaceAuthority(seed(), view(), next(), restore, options.yes()));
@@ -123,19 +141,19 @@ record UpSteps(UpContext context, Installation alpine, OwnersFolder work, System
     LostClusterAdvice advice = new LostClusterAdvice(seed(), next(), clock.now());
     return List.of(
         new CheckHosts(context),
-        new CheckK3sAddress(context, options.k3sAddress()),
+        new CheckK3sAddress(context, options.edits().k3sAddress()),
         new AskAboutExistingK3s(options.k3s(), view()),
         new AskAboutK3s(context, options.k3s(), /* isBeforeAlpine= */ false),
         new CopyNewestSnapshot(seed().snapshots(), options.isBackupCopied(), clock, view()),
-        new ConfirmRestore(context, restore, options.gone(), options.yes()),
+        new ConfirmRestore(context, restore, options.yes()),
         new UnlessRestoring(restore, new RefuseNewCards(advice, view())));
   }
 
   private List<Step> saveSeed(UpOptions options) {
     return List.of(
-        new SaveAlertAddress(seed(), options.alert()),
-        new SaveK3sAddress(seed(), options.k3sAddress()),
-        new SaveVolumeSettings(seed().folder(), options.volumes()),
+        new SaveAlertAddress(seed(), options.edits().alert()),
+        new SaveK3sAddress(seed(), options.edits().k3sAddress()),
+        new SaveVolumeSettings(seed().folder(), options.edits().volumeCopies()),
         new UpdateSeed(context, clock));
   }
 
@@ -144,7 +162,7 @@ record UpSteps(UpContext context, Installation alpine, OwnersFolder work, System
         new RestoreSettings(context, clock),
         new RestoreOnFirstHost(context, clock),
         new ApplyOnHosts(context, clock),
-        new ShrinkDatabases(options.defrag(), view()),
+        new ShrinkDatabases(options.job(DefragJob.class).isPresent(), view()),
         new FindLeader(context),
         new ShowEtcdProblems(context),
         ifAnswered(
@@ -155,28 +173,29 @@ record UpSteps(UpContext context, Installation alpine, OwnersFolder work, System
   }
 
   private List<Step> k3s(UpOptions options, InstallK3s installK3s) {
-    boolean mayTurnCopiesOn = options.k3s().isWanted() && options.volumes().copies().isEmpty();
+    boolean mayTurnCopiesOn = options.k3s().isWanted() && options.edits().volumeCopies().isEmpty();
     return List.of(
         ifAnswered("renewing K3s' certificates", new RestartExpiringK3s(context, clock)),
         ifAnswered("checking K3s", installK3s, new ForgetRestore(context)),
-        new ShareK3sAddress(context, options.k3sAddress()),
+        new ShareK3sAddress(context, options.edits().k3sAddress()),
         ifAnswered(
             "checking K3s' agents",
             new SetUpAgents(context, alpine, options.k3s(), options.agents())),
         new ShareTimeZone(OwnersTimeZone.ofThisMachine()),
         ifAnswered("setting up the copies of volumes", new CopyVolumes(context, mayTurnCopiesOn)),
-        new RestoreVolume(context, options.volumes().restored(), options.yes(), clock));
+        new RestoreVolume(context, options.job(VolumeRestoreJob.class), options.yes(), clock));
   }
 
   private List<Step> finish(UpOptions options) {
+    SystemRequest system = options.job(SystemRequest.class).orElse(SystemRequest.NONE);
     return List.of(
         new ShareSeed(context, clock),
         new NameExpiringCertificates(seed(), view()),
         new FetchSettings(context, clock),
         ifAnswered(
             "finishing updates and restarts",
-            new UpdateSystems(context, options.system(), options.yes(), clock)),
-        new FetchAfterRestarts(context, options.system(), clock),
+            new UpdateSystems(context, system, options.yes(), clock)),
+        new FetchAfterRestarts(context, system, clock),
         new NoteAlpineRelease(seed().folder()));
   }
 
@@ -189,13 +208,19 @@ record UpSteps(UpContext context, Installation alpine, OwnersFolder work, System
         new ShowSummary(context, clock));
   }
 
-  /** Returns the steps of `cluster destroy`. */
-  List<Step> toRemoveCluster() {
-    return List.of(
-        new LookAtHosts(context),
-        new LockHosts(view()),
-        new TakeNewerSeed(seed().sync(), view()),
-        new RemoveCluster(context, clock));
+  /** Returns the steps of a job that runs in place of all others, and so repairs nothing. */
+  Optional<List<Step>> alone(Job job) {
+    Step look = new LookAtHosts(context);
+    if (job instanceof DestroyJob) {
+      Step takeSeed = new TakeNewerSeed(seed().sync(), view());
+      return Optional.of(
+          List.of(look, new LockHosts(view()), takeSeed, new RemoveCluster(context, clock)));
+    } else if (job instanceof VolumeListJob list) {
+      return Optional.of(List.of(look, new ListVolumeCopies(context, list.claim())));
+    } else if (job instanceof VolumeCopyJob copy) {
+      return Optional.of(List.of(look, new CopyVolumesNow(context, copy.claim())));
+    }
+    return Optional.empty();
   }
 
   private Step ifAnswered(String task, Step... steps) {

@@ -6,6 +6,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class SilentMembersTest {
+  private static final String RESTORE = "etcd-bootstrap cluster restore --seed s";
   private static final String UP = "etcd-bootstrap up --seed s";
   private static final CardAdvice NONE = new CardAdvice(List.of(), "");
 
@@ -24,7 +25,8 @@ class SilentMembersTest {
   @Test
   void givesBothWaysAsCommands() {
     assertThat(
-            new SilentMembers(List.of("a"), 3).remedies(UP, new CardAdvice(List.of(), " --seed s")))
+            new SilentMembers(List.of("a"), 3)
+                .remedies(UP, RESTORE, new CardAdvice(List.of(), " --seed s")))
         .isEqualTo(
             """
             If only power or network failed, fix that, then run:
@@ -34,7 +36,7 @@ class SilentMembersTest {
             Then put it in, switch the Pi on, and run:
               etcd-bootstrap up --seed s\
             """);
-    assertThat(new SilentMembers(List.of("a", "b"), 3).remedies(UP, NONE))
+    assertThat(new SilentMembers(List.of("a", "b"), 3).remedies(UP, RESTORE, NONE))
         .contains("  etcd-bootstrap card a\n  etcd-bootstrap card b\n")
         .endsWith("  etcd-bootstrap cluster restore --seed s");
   }
@@ -42,15 +44,15 @@ class SilentMembersTest {
   @Test
   void namesTheSpareCardsInTheDrawer() {
     CardAdvice cards = new CardAdvice(List.of("spare-1", "spare-2"), "");
-    assertThat(new SilentMembers(List.of("a"), 3).remedies(UP, cards))
+    assertThat(new SilentMembers(List.of("a"), 3).remedies(UP, RESTORE, cards))
         .endsWith(
             """
             If the card is dead, put in spare-1, switch the Pi on, wait a minute, and run:
               etcd-bootstrap up --seed s\
             """);
-    assertThat(new SilentMembers(List.of("a", "b"), 3).remedies(UP, cards))
+    assertThat(new SilentMembers(List.of("a", "b"), 3).remedies(UP, RESTORE, cards))
         .contains("put in spare-1 and spare-2, switch the Pis on, wait a minute, and restore");
-    assertThat(new SilentMembers(List.of("a", "b", "c"), 7).remedies(UP, cards))
+    assertThat(new SilentMembers(List.of("a", "b", "c"), 7).remedies(UP, RESTORE, cards))
         .contains("put in spare-1 and spare-2, or plug blank cards into this machine and run:")
         .contains("  etcd-bootstrap card c\nThen put them in, switch the Pis on, and run:");
   }

@@ -30,7 +30,7 @@ class TypedOptionsTest {
     @Parameters private List<String> hosts;
     @Spec private CommandSpec spec;
     private List<String> words;
-    private String options;
+    private List<String> options;
 
     @Override
     public void run() {
@@ -45,7 +45,7 @@ class TypedOptionsTest {
     new CommandLine(new Program())
         .addSubcommand(up)
         .execute("--seed", "my seed", "up", "root@one", "--etcd=3.5.36", "root@two");
-    assertThat(up.words).containsExactly("--seed", "my seed", "--etcd=3.5.36");
+    assertThat(up.words).containsExactly("up", "--seed", "my seed", "--etcd=3.5.36");
   }
 
   @Test
@@ -53,6 +53,6 @@ class TypedOptionsTest {
     Up up = new Up();
     new CommandLine(up).execute("--k3s-extra-args", "--agent-token swordfish --debug", "root@one");
     assertThat(up.words).containsExactly("--k3s-extra-args", "--agent-token <hidden> --debug");
-    assertThat(up.options).isEqualTo(" --k3s-extra-args '--agent-token <hidden> --debug'");
+    assertThat(up.options).containsExactly("--k3s-extra-args '--agent-token <hidden> --debug'");
   }
 }

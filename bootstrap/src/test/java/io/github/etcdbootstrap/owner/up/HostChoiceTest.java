@@ -65,8 +65,7 @@ class HostChoiceTest {
   private HostSurvey visit(String... named) {
     UpSeed seed = new UpSeed(OwnersFolder.at(folder.toString()), null, "", Optional.empty());
     List<Destination> hosts = Stream.of(named).map(Destination::of).toList();
-    TypedCommand line =
-        new TypedCommand(List.of(), hosts, Duration.ZERO, new SuggestedCommand("", ""));
+    TypedCommand line = new TypedCommand(List.of(), hosts, Duration.ZERO, new SuggestedCommand(""));
     return UpContext.surveyAll(seed, line, this::look);
   }
 

@@ -21,6 +21,13 @@ import io.github.etcdbootstrap.owner.up.etcd.LookAtHosts;
 import io.github.etcdbootstrap.owner.up.etcd.ShrinkDatabases;
 import io.github.etcdbootstrap.owner.up.etcd.UpdateSeed;
 import io.github.etcdbootstrap.owner.up.host.HostResult;
+import io.github.etcdbootstrap.owner.up.host.Job;
+import io.github.etcdbootstrap.owner.up.host.Job.DefragJob;
+import io.github.etcdbootstrap.owner.up.host.Job.DestroyJob;
+import io.github.etcdbootstrap.owner.up.host.Job.LockoutJob;
+import io.github.etcdbootstrap.owner.up.host.Job.RemovalJob;
+import io.github.etcdbootstrap.owner.up.host.Job.RestoreJob;
+import io.github.etcdbootstrap.owner.up.host.Job.VolumeRestoreJob;
 import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import io.github.etcdbootstrap.owner.up.k3s.K3sRequest;
 import io.github.etcdbootstrap.owner.up.seed.TypedCommand;
@@ -32,7 +39,6 @@ import io.github.etcdbootstrap.owner.up.step.Step;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 import io.github.etcdbootstrap.owner.up.system.SystemRequest;
 import io.github.etcdbootstrap.owner.up.system.SystemRequest.Work;
-import io.github.etcdbootstrap.owner.up.volumes.VolumeRequest;
 import io.github.etcdbootstrap.owner.up.volumes.VolumeSettings.Copies;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -144,7 +150,7 @@ class UpPlanTest {
     Content none = Content.of("");
     return new UpContext(
         new UpSeed(seed, maker(seed), "k3s", etcd),
-        new TypedCommand(List.of(), named, Duration.ZERO, new SuggestedCommand("", "")),
+        new TypedCommand(List.of(), named, Duration.ZERO, new SuggestedCommand("")),
         ssh.readOnly(),
         new BootFiles(none, none, none, none, none),
         view,
@@ -152,43 +158,38 @@ class UpPlanTest {
   }
 
   private UpOptions options(Typed typed) {
-    Destination agent = Destination.of("root@192.168.7.14");
-    Destination third = Destination.of("root@192.168.7.13");
+    boolean installsK3s = typed == Typed.K3S || typed == Typed.AGENT;
     return new UpOptions(
+        jobs(typed),
+        false,
+        new K3sRequest(installsK3s, false, InstallLine.USUAL, false, Optional.empty(), false),
+        typed == Typed.AGENT ? List.of(Destination.of("root@192.168.7.14")) : List.of(),
         true,
-        typed == Typed.DEFRAG,
-        new K3sRequest(
-            typed == Typed.K3S || typed == Typed.AGENT,
-            false,
-            InstallLine.USUAL,
-            false,
+        new UpOptions.SeedEdits(
+            typed == Typed.ALERT ? Optional.of(Content.of("echo")) : Optional.empty(),
+            typed == Typed.K3S_ADDRESS
+                ? Optional.of(Content.of("192.168.7.10\n"))
+                : Optional.empty(),
             Optional.empty(),
-            false),
-        Optional.of(top.resolve("backup.db").toString()).filter(any -> typed == Typed.RESTORE),
-        List.of(),
-        Optional.of(Content.of("echo")).filter(any -> typed == Typed.ALERT),
-        Optional.of(Content.of("192.168.7.10\n")).filter(any -> typed == Typed.K3S_ADDRESS),
-        new VolumeRequest(
-            Optional.of(Copies.OFF).filter(any -> typed == Typed.VOLUME_COPIES),
-            Optional.of(new VolumeRequest.Restored("home/photos", Optional.empty()))
-                .filter(any -> typed == Typed.RESTORE_VOLUME)),
-        typed == Typed.AGENT ? List.of(agent) : List.of(),
-        Optional.of(third).filter(any -> typed == Typed.REMOVE),
-        typed == Typed.REMOVE_ALL,
-        Optional.of("x-k3s-m-3").filter(any -> typed == Typed.STOLEN),
-        Optional.empty(),
-        system(typed),
-        false);
+            typed == Typed.VOLUME_COPIES ? Optional.of(Copies.OFF) : Optional.empty()));
   }
 
-  private static SystemRequest system(Typed typed) {
-    if (typed == Typed.REPLACE) {
-      return new SystemRequest(
-          Work.REPLACE, Optional.empty(), Optional.of(Destination.of("x-k3s-m-3")));
+  private List<Job> jobs(Typed typed) {
+    if (typed == Typed.REMOVE) {
+      named = List.of(Destination.of("root@192.168.7.13"));
     }
-    Work work =
-        typed == Typed.UPDATE ? Work.UPDATE : typed == Typed.REBOOT ? Work.RESTART : Work.NONE;
-    return new SystemRequest(work, Optional.empty(), Optional.empty());
+    return switch (typed) {
+      case DEFRAG -> List.of(new DefragJob());
+      case RESTORE -> List.of(RestoreJob.of(top.resolve("backup.db").toString()));
+      case RESTORE_VOLUME -> List.of(new VolumeRestoreJob("home/photos", Optional.empty()));
+      case REMOVE -> List.of(new RemovalJob("x-k3s-m-3"));
+      case REMOVE_ALL -> List.of(new DestroyJob());
+      case STOLEN -> List.of(new LockoutJob(Optional.of("x-k3s-m-3")));
+      case UPDATE -> List.of(new SystemRequest(Work.UPDATE, Optional.empty(), Optional.empty()));
+      case REBOOT -> List.of(new SystemRequest(Work.RESTART, Optional.empty(), Optional.empty()));
+      case REPLACE -> List.of(SystemRequest.of(Work.REPLACE, "x-k3s-m-3"));
+      default -> List.of();
+    };
   }
 
   private int plan(UpOptions options, List<FakeRemote> reached) {

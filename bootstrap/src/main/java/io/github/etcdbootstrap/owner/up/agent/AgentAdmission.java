@@ -5,6 +5,7 @@ import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
+import io.github.etcdbootstrap.owner.up.host.Job.RemovalJob;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import io.github.etcdbootstrap.owner.up.seed.AgentList;
@@ -46,7 +47,7 @@ public record AgentAdmission(UpContext context) {
   static Problem isMember(ReachedHost host, SuggestedCommand next) {
     return host.problem(
         "this is a member of the cluster, and runs pods as a K3s server",
-        "leave it out, or remove it first: " + next.with("--remove " + host.name()));
+        "leave it out, or remove it first: " + next.of(new RemovalJob(host.name())));
   }
 
   /** Returns the hosts without agents that were named like members, and says so. */
@@ -61,7 +62,7 @@ public record AgentAdmission(UpContext context) {
                         "%s is a K3s agent, and is repaired as one. To make it a member, first run: %s"
                             .formatted(
                                 agent.login(),
-                                context.line().next().with("--remove " + agent.name()))));
+                                context.line().next().of(new RemovalJob(agent.name())))));
     return new HostSurvey(
         named.hosts().stream().filter(host -> !isAgent(host)).toList(),
         named.missing().stream().filter(host -> !isAgent(host.destination())).toList());
@@ -86,7 +87,7 @@ public record AgentAdmission(UpContext context) {
                       "%s is a member, so it is no longer in the list of agents. To make it an agent:\n  %s\n  %s"
                           .formatted(
                               member.name(),
-                              context.line().next().with("--remove " + member.name()),
+                              context.line().next().of(new RemovalJob(member.name().value())),
                               context.line().next().with("--agent " + agent.login()))));
     }
   }

@@ -6,6 +6,7 @@ import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.seed.NextAuthority.State;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
+import io.github.etcdbootstrap.owner.up.host.Job.LockoutJob;
 import io.github.etcdbootstrap.owner.up.host.ListedMembers;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
@@ -88,7 +89,7 @@ public record ReplaceAuthority(
           && !Lockout.isRunning(seed)
           && Stream.of(Seed.K3S_TOKEN, Seed.KUBECONFIG)
               .anyMatch(file -> seed.folder().read(file).isPresent())) {
-        view.say(ALSO_STOLEN + nextUp.with("--stolen"));
+        view.say(ALSO_STOLEN + nextUp.of(LockoutJob.KEYS_ONLY));
       }
       return true;
     }

@@ -10,6 +10,7 @@ import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.text.Json;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
+import io.github.etcdbootstrap.owner.up.host.Job.RestoreJob;
 import io.github.etcdbootstrap.owner.up.host.ListedMembers;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
@@ -149,7 +150,9 @@ public record ChangeEtcdVersion(UpContext context, Clock clock) implements Step 
                 .formatted(reader.series(), enabled.reason()),
             "stay with the version that runs, or restore a snapshot from before the upgrade, which"
                 + " `snapshot list` shows: "
-                + context.line().next().with("--etcd %s --restore FILE".formatted(reader)));
+                + context.line().next().of(RestoreJob.of("FILE"))
+                + " --etcd "
+                + reader);
       }
       clock.sleep(PAUSE);
       // After an upgrade or downgrade, etcd refuses another one for some seconds.

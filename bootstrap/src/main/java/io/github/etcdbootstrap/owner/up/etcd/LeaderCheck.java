@@ -37,6 +37,6 @@ public record LeaderCheck(List<Member> members, List<ReachedHost> healthy) {
             + " minute, and check the network between the Pis if this stays: "
             + next
         : "error: etcd has no leader. %s\n%s"
-            .formatted(others.state(), others.remedies(next.again(Stream.of()), cards));
+            .formatted(others.state(), next.remedies(others, cards));
   }
 }

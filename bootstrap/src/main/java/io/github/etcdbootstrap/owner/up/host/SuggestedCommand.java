@@ -1,19 +1,34 @@
 package io.github.etcdbootstrap.owner.up.host;
 
-import io.github.etcdbootstrap.core.message.JobSpelling;
+import io.github.etcdbootstrap.core.message.CardAdvice;
+import io.github.etcdbootstrap.core.message.SilentMembers;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The `up` command that a message tells the reader to type next. It is complete, and uses the same
- * seed.
+ * The command that a message tells the reader to type next. It is complete, and uses the same seed.
  *
  * @param seed the option for the seed, with a space before it; empty if `up` finds the seed without
  *     it
- * @param unfinished the options that a failed run may not have carried out, in the same form
+ * @param job the job that a failed run may not have finished
+ * @param unfinished the options that a failed run may not have carried out, each with its value
  */
-public record SuggestedCommand(String seed, String unfinished) {
+public record SuggestedCommand(String seed, Optional<Job> job, List<String> unfinished) {
+  /** The options that mean the same for `up` and for each job that has them. */
+  public static final Set<String> SHARED_OPTIONS =
+      Set.of(
+          "--plan --wait --verbose --color --etcd --ca-dir --validity --passphrase --passphrase-file"
+              .split(" "));
+
+  /** Creates the command after a run of `up` that had no job. */
+  public SuggestedCommand(String seed, String... unfinished) {
+    this(seed, Optional.empty(), List.of(unfinished));
+  }
+
   @Override
   public String toString() {
     return "etcd-bootstrap up" + seed;
@@ -24,9 +39,14 @@ public record SuggestedCommand(String seed, String unfinished) {
     return "etcd-bootstrap status" + seed;
   }
 
-  /** Returns the command with further options or hosts. */
+  /** Returns `up` with further options or hosts. */
   public String with(String options) {
-    return JobSpelling.of(this + " " + options);
+    return this + " " + options;
+  }
+
+  /** Returns the command for a job. */
+  public String of(Job other) {
+    return "etcd-bootstrap " + other.command() + seed;
   }
 
   /**
@@ -35,7 +55,29 @@ public record SuggestedCommand(String seed, String unfinished) {
    * @param hosts those that are not in the inventory yet
    */
   public String again(Stream<Destination> hosts) {
-    return JobSpelling.of(
-        this + unfinished + hosts.map(host -> " " + host).collect(Collectors.joining()));
+    return job.map(this::of).orElseGet(this::toString) + words(unfinished.stream()) + words(hosts);
+  }
+
+  /** Returns the restore that needs no terminal, followed by the rest of what was typed. */
+  public String withoutQuestion(Job.RestoreJob restore) {
+    return first(restore, " --yes");
+  }
+
+  /** Returns the ways to bring silent members back. */
+  public String remedies(SilentMembers silent, CardAdvice cards) {
+    return silent.remedies(again(Stream.of()), first(Job.RestoreJob.NEWEST, ""), cards);
+  }
+
+  /** Returns a restore with the options of this run. Those that it lacks get a second command. */
+  private String first(Job.RestoreJob restore, String answer) {
+    List<String> options = unfinished.stream().filter(option -> !option.equals("--yes")).toList();
+    List<String> shared =
+        options.stream().filter(option -> SHARED_OPTIONS.contains(option.split(" ")[0])).toList();
+    String rest = job.isEmpty() && shared.equals(options) ? "" : " && " + again(Stream.of());
+    return of(restore) + words(shared.stream()) + answer + rest;
+  }
+
+  private static String words(Stream<?> words) {
+    return words.map(word -> " " + word).collect(Collectors.joining());
   }
 }

@@ -72,7 +72,7 @@ public record UpOutcome(
             .filter(host -> members.stream().noneMatch(host::leadsTo));
     return silent()
         .filter(SilentMembers::hasMajority)
-        .map(off -> off.state() + "\n" + off.remedies(next.again(Stream.of()), cards))
+        .map(off -> off.state() + "\n" + next.remedies(off, cards))
         .orElseGet(
             () ->
                 "Some hosts need attention, see above. Once that is fixed:\n  "

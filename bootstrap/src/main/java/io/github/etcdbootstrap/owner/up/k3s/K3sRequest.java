@@ -32,6 +32,9 @@ public record K3sRequest(
     boolean isReleaseNamed,
     Optional<K3sFiles> files,
     boolean agreed) {
+  public static final K3sRequest NONE =
+      new K3sRequest(false, false, InstallLine.USUAL, false, Optional.empty(), false);
+
   /**
    * Returns the hosts that would lose what is deployed in the old datastore of their K3s, unless
    * the owner has agreed to that by an option.

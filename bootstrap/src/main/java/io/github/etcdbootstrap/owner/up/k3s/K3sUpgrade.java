@@ -14,6 +14,7 @@ import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.core.text.ShellWord;
 import io.github.etcdbootstrap.owner.up.host.HostResult;
+import io.github.etcdbootstrap.owner.up.host.Job.RemovalJob;
 import io.github.etcdbootstrap.owner.up.host.K3sNodes;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
@@ -150,7 +151,7 @@ record K3sUpgrade(
         new Problem(
             "K3s was not upgraded to %s: that is too new for %s".formatted(step, left),
             "upgrade K3s there, or remove it: %s. Then run the same command again"
-                .formatted(nextUp.with("--remove NAME"))));
+                .formatted(nextUp.of(new RemovalJob("NAME")))));
     return ExitCode.FAILED;
   }
 

@@ -10,6 +10,7 @@ import io.github.etcdbootstrap.core.seed.EditedClusterFile;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.owner.up.gate.MemberGate;
 import io.github.etcdbootstrap.owner.up.host.HostResult;
+import io.github.etcdbootstrap.owner.up.host.Job.DestroyJob;
 import io.github.etcdbootstrap.owner.up.host.ListedMembers;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
@@ -75,7 +76,7 @@ final class MemberRemoval {
     if (spec.members().equals(List.of(member))) {
       throw new BadInput(
           member.name() + " is the only member",
-          "to remove the whole cluster: " + context.line().next().with("--remove"));
+          "to remove the whole cluster: " + context.line().next().of(new DestroyJob()));
     }
   }
 

@@ -6,6 +6,7 @@ import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.text.ShellWord;
 import io.github.etcdbootstrap.owner.up.host.HostSnapshot;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
+import io.github.etcdbootstrap.owner.up.host.Job.RestoreJob;
 import io.github.etcdbootstrap.owner.up.host.PastTime;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
@@ -38,7 +39,7 @@ public record LostClusterAdvice(UpSeed seed, SuggestedCommand next, Instant now)
                             Refusal.stands(
                                 "no Pi has any data of " + cluster() + ": all cards are new",
                                 "restore %s: %s"
-                                    .formatted(state(newest), next.with("--restore")))));
+                                    .formatted(state(newest), next.of(RestoreJob.NEWEST)))));
   }
 
   /** Refuses to start if all cards are new and there is no snapshot either. */
@@ -60,7 +61,7 @@ public record LostClusterAdvice(UpSeed seed, SuggestedCommand next, Instant now)
             .with(
                 List.of(
                     "If you have a backup somewhere else, such as on a NAS: "
-                        + next.with("--restore FILE"))));
+                        + next.of(RestoreJob.of("FILE")))));
   }
 
   private boolean isAllLost(HostSurvey survey) {
@@ -94,14 +95,14 @@ public record LostClusterAdvice(UpSeed seed, SuggestedCommand next, Instant now)
     if (left > 0) {
       view.say(
           "Only if the other Pis are gone for good, restore the data that is left:\n  "
-              + next.with("--restore"));
+              + next.of(RestoreJob.NEWEST));
     } else {
       newest()
           .ifPresent(
               newest ->
                   view.say(
                       "Only if the other Pis are gone for good, restore %s:\n  %s"
-                          .formatted(state(newest), next.with("--restore"))));
+                          .formatted(state(newest), next.of(RestoreJob.NEWEST))));
     }
   }
 }

@@ -6,7 +6,9 @@ import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.ShellWord;
 import io.github.etcdbootstrap.core.text.YamlFields;
 import io.github.etcdbootstrap.core.text.YamlString;
+import io.github.etcdbootstrap.owner.up.host.Job.RestoreJob;
 import io.github.etcdbootstrap.owner.up.seed.MembershipHistory;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -29,15 +31,17 @@ record PendingRestore(String birth, String from, boolean own, String kept, Stage
   private static final String FILE = "restore.yml";
 
   enum Stage {
-    /** `--restore` was typed, but its data has not been read or the owner has not confirmed it. */
+    /**
+     * The restore was requested, but its data has not been read or the owner has not confirmed it.
+     */
     TYPED,
     CONFIRMED,
     /** All members that could be reached have the data; the others are still missing. */
     RESTORED
   }
 
-  static PendingRestore typed(String file) {
-    return new PendingRestore("", file, false, "", Stage.TYPED);
+  static PendingRestore typed(RestoreJob job) {
+    return new PendingRestore("", job.file().orElse(""), false, "", Stage.TYPED);
   }
 
   /** Reads the saved restore. An unreadable file counts as none: the owner is asked again. */
@@ -76,13 +80,14 @@ record PendingRestore(String birth, String from, boolean own, String kept, Stage
         && records.birth().filter(b -> b.observed() && !b.token().equals(birth)).isPresent();
   }
 
-  /**
-   * Returns true if this is the restore that the owner means.
-   *
-   * @param file the value of `--restore`, or empty for the newest data
-   */
-  boolean matches(String file) {
-    return file.isEmpty() || file.equals(from);
+  /** Returns true if this is the restore that the owner means. Without a file, any one is. */
+  boolean matches(Optional<String> file) {
+    return file.map(from::equals).orElse(true);
+  }
+
+  /** Returns what was named or chosen; nothing while the newest data has yet to be found. */
+  Optional<String> source() {
+    return from.isEmpty() ? Optional.empty() : Optional.of(from);
   }
 
   /** Returns true if the current data needs no further copy before it is replaced. */
@@ -90,9 +95,9 @@ record PendingRestore(String birth, String from, boolean own, String kept, Stage
     return own || !kept.isEmpty();
   }
 
-  /** The option of `up` that requests this restore again. */
-  String option() {
-    return "--restore" + (own || from.isEmpty() ? "" : " " + ShellWord.of(from));
+  /** Returns the job that requests this restore again. */
+  RestoreJob job() {
+    return own ? RestoreJob.NEWEST : new RestoreJob(source(), List.of());
   }
 
   /** The command that cancels the restore. */

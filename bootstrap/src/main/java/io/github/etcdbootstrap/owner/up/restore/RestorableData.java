@@ -9,7 +9,7 @@ import io.github.etcdbootstrap.core.model.MinorStep;
 import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.release.PinnedReleases;
 import io.github.etcdbootstrap.core.text.SafeText;
-import io.github.etcdbootstrap.core.text.ShellWord;
+import io.github.etcdbootstrap.owner.up.host.Job.RestoreJob;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import io.github.etcdbootstrap.owner.up.seed.SeedChanges;
@@ -90,9 +90,12 @@ record RestorableData(
       return Optional.of("use a newer etcd-bootstrap that knows this etcd version");
     }
     // If the restore fails, the existing data has to continue with the etcd that it has.
-    String options = "--etcd %s --restore %s".formatted(newer, ShellWord.of(from.from()));
-    return Optional.of("upgrade all members with the same command: " + next.with(options))
-        .filter(any -> hosts.stream().anyMatch(RestoreChoice::hasData));
+    if (hosts.stream().noneMatch(RestoreChoice::hasData)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "upgrade all members with the same command: %s --etcd %s"
+            .formatted(next.of(RestoreJob.of(from.from())), newer));
   }
 
   static RestorableData refused(

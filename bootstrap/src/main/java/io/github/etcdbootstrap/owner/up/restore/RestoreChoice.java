@@ -8,6 +8,7 @@ import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.owner.up.host.HostSnapshot;
+import io.github.etcdbootstrap.owner.up.host.Job.RestoreJob;
 import io.github.etcdbootstrap.owner.up.host.PastTime;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
@@ -87,11 +88,11 @@ public record RestoreChoice(
    *
    * @throws BadInput if there is no such data, or no cluster can start from it
    */
-  Source of(String file, List<ReachedHost> hosts) {
+  Source of(Optional<String> file, List<ReachedHost> hosts) {
     if (file.isEmpty() && !runs(hosts) && hasNewestData(furthest(hosts))) {
       return new Source(furthest(hosts).name(), true, Optional.empty(), Optional.empty());
     }
-    String chosen = file.isEmpty() ? newestFile() : file;
+    String chosen = file.orElseGet(this::newestFile);
     String name = nameOf(chosen);
     return onThisMachine(chosen)
         .or(
@@ -152,7 +153,7 @@ public record RestoreChoice(
             () ->
                 new BadInput(
                     "there is no snapshot in " + here.folder().place(),
-                    "name a file: " + next.with("--restore FILE")));
+                    "name a file: " + next.of(RestoreJob.of("FILE"))));
   }
 
   /** Unpacks the file, so that it is ready to be sent to a host. */

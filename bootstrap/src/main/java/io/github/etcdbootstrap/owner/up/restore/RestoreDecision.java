@@ -7,6 +7,7 @@ import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
+import io.github.etcdbootstrap.owner.up.host.Job.RestoreJob;
 import io.github.etcdbootstrap.owner.up.host.PastTime;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
@@ -23,7 +24,7 @@ import java.util.Optional;
 
 /**
  * Decides, before anything is changed, whether to restore the cluster and from which data. A
- * `--restore` that was typed stays in force until it is finished or cancelled: on new hosts, an
+ * restore that was requested stays in force until it is finished or cancelled: on new hosts, an
  * interrupted or refused restore must not be followed by an `up` that starts an empty cluster.
  */
 public final class RestoreDecision {
@@ -33,12 +34,11 @@ public final class RestoreDecision {
   private final Progress view;
   private final SuggestedCommand next;
   private final Instant now;
-  private final Optional<String> typed;
+  private final Optional<RestoreJob> typed;
 
   /**
    * @param work the folder on this machine into which a file is unpacked
-   * @param typed the value of `--restore`, which is empty for the newest data; without the option,
-   *     only a restore that was requested earlier is continued
+   * @param typed the job of this run; without one, only an earlier restore is continued
    */
   public RestoreDecision(
       UpSeed seed,
@@ -46,7 +46,7 @@ public final class RestoreDecision {
       Progress view,
       SuggestedCommand next,
       Instant now,
-      Optional<String> typed) {
+      Optional<RestoreJob> typed) {
     this.seed = seed;
     this.snapshots = seed.snapshots().folder();
     this.choice = new RestoreChoice(seed.snapshots(), work, next, now);
@@ -77,7 +77,7 @@ public final class RestoreDecision {
    */
   public void note() {
     if (typed.isEmpty()
-        || pending().filter(o -> o.stage() != Stage.TYPED && o.matches(typed.get())).isPresent()) {
+        || pending().filter(o -> o.stage() != Stage.TYPED && o.matches(file())).isPresent()) {
       return;
     }
     if (pending().isEmpty() || notStarted().isPresent()) {
@@ -93,7 +93,7 @@ public final class RestoreDecision {
    * @throws BadInput if no cluster can start from that file
    */
   public void read() {
-    typed.filter(file -> !file.isEmpty()).ifPresent(choice::onThisMachine);
+    typed.flatMap(RestoreJob::file).ifPresent(choice::onThisMachine);
   }
 
   /**
@@ -134,29 +134,25 @@ public final class RestoreDecision {
    *
    * @param spec the cluster as it will be
    * @param changes what this run changes in the seed
-   * @param gone the members that the owner has named as gone for good
    * @param yes skips the question, unless the cluster may be running or newer data may exist
    * @param terminal true if somebody can be asked
    * @return what this run changes, with the data that was confirmed; empty if `up` must not go on
    */
   public Optional<SeedChanges> confirm(
-      HostSurvey survey,
-      ClusterSpec spec,
-      SeedChanges changes,
-      List<String> gone,
-      boolean yes,
-      boolean terminal) {
+      HostSurvey survey, ClusterSpec spec, SeedChanges changes, boolean yes, boolean terminal) {
     List<ReachedHost> hosts = survey.hosts();
     if (hosts.isEmpty()) {
       // The reason is printed at the end.
       return Optional.of(changes);
     }
-    SilentMembers silent = SilentMembers.of(spec, survey, gone);
-    String file = file();
+    SilentMembers silent = SilentMembers.of(spec, survey, gone());
+    Optional<String> file = file();
     if (typed.isEmpty()) {
       view.say(
           "Continuing to restore %s. To cancel the restore: %s"
-              .formatted(shown(file), PendingRestore.cancelCommand(snapshots)));
+              .formatted(
+                  file.map(SafeText::text).orElse("the newest data"),
+                  PendingRestore.cancelCommand(snapshots)));
     }
     if (continues(file, hosts)) {
       typed.ifPresent(any -> view.say(continuing()));
@@ -190,13 +186,13 @@ public final class RestoreDecision {
     return Optional.empty();
   }
 
-  /** Returns the file that is to be restored; an empty text for the newest data. */
-  private String file() {
-    return typed.or(() -> pending().map(PendingRestore::from)).orElse("");
+  /** Returns the file that is to be restored; none for the newest data. */
+  private Optional<String> file() {
+    return typed.isPresent() ? typed.get().file() : pending().flatMap(PendingRestore::source);
   }
 
-  private static String shown(String file) {
-    return file.isEmpty() ? "the newest data" : SafeText.text(file);
+  private List<String> gone() {
+    return typed.map(RestoreJob::gone).orElse(List.of());
   }
 
   private String continuing() {
@@ -204,7 +200,7 @@ public final class RestoreDecision {
   }
 
   /** Returns true if this restore was confirmed earlier and continues without another question. */
-  private boolean continues(String file, List<ReachedHost> hosts) {
+  private boolean continues(Optional<String> file, List<ReachedHost> hosts) {
     return pending()
         .filter(pending -> pending.stage() == Stage.CONFIRMED && pending.matches(file))
         .filter(
@@ -220,7 +216,7 @@ public final class RestoreDecision {
    * Returns true if the running cluster was started from this data and only waits for missing
    * members.
    */
-  private boolean isRestored(String file, List<ReachedHost> hosts) {
+  private boolean isRestored(Optional<String> file, List<ReachedHost> hosts) {
     return pending()
         .filter(pending -> pending.stage() == Stage.RESTORED && pending.matches(file))
         .filter(pending -> pending.hasStarted(seed.history()) && RestoreChoice.runs(hosts))
@@ -244,7 +240,11 @@ public final class RestoreDecision {
   }
 
   private RestorableData read(
-      String file, HostSurvey survey, SilentMembers silent, ClusterSpec spec, SeedChanges changes) {
+      Optional<String> file,
+      HostSurvey survey,
+      SilentMembers silent,
+      ClusterSpec spec,
+      SeedChanges changes) {
     List<ReachedHost> hosts = survey.hosts();
     Optional<Refusal> nothing = file.isEmpty() ? withoutData(survey, silent) : Optional.empty();
     return nothing.isPresent()
@@ -269,12 +269,11 @@ public final class RestoreDecision {
    * Says what would be restored.
    *
    * @param spec the cluster as it will be
-   * @param gone the members that the owner has named as gone for good
    */
-  public Plan plan(Fleet fleet, ClusterSpec spec, List<String> gone) {
+  public Plan plan(Fleet fleet, ClusterSpec spec) {
     HostSurvey survey = fleet.survey();
-    SilentMembers silent = SilentMembers.of(spec, survey, gone);
-    String file = file();
+    SilentMembers silent = SilentMembers.of(spec, survey, gone());
+    Optional<String> file = file();
     if (continues(file, survey.hosts())) {
       return Plan.changes(List.of(continuing()), fleet);
     }

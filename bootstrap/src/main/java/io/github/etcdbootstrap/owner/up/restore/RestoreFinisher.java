@@ -5,9 +5,9 @@ import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.port.Folder;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.Seed;
-import io.github.etcdbootstrap.core.text.ShellWord;
 import io.github.etcdbootstrap.owner.up.host.HostResult;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
+import io.github.etcdbootstrap.owner.up.host.Job.RestoreJob;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
@@ -125,7 +125,7 @@ public record RestoreFinisher(UpSeed seed, ClusterSpec spec, Progress view, Sugg
   /** The message when the old cluster continues in place of the requested restore. */
   static String notRestored(ClusterSpec spec, PendingRestore pending, SuggestedCommand next) {
     return "Nothing was restored: %s runs as before. To restore it after all: %s"
-        .formatted(spec.cluster(), next.with(pending.option()));
+        .formatted(spec.cluster(), next.of(pending.job()));
   }
 
   private void done(
@@ -142,7 +142,7 @@ public record RestoreFinisher(UpSeed seed, ClusterSpec spec, Progress view, Sugg
     if (!pending.kept().isEmpty()) {
       view.say(
           "The data from before the restore was kept. To go back to it:\n  "
-              + next.with("--restore " + ShellWord.of(pending.kept())));
+              + next.of(RestoreJob.of(pending.kept())));
     }
     if (!missing.isEmpty()) {
       view.say(missingMembers(missing));

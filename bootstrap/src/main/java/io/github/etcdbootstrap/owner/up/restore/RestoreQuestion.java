@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.owner.up.restore;
 import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
+import io.github.etcdbootstrap.owner.up.host.Job.RestoreJob;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import java.time.Instant;
@@ -14,7 +15,7 @@ import java.util.Optional;
  * Asks the owner to confirm a restore. If the cluster may be running, the answer is its name, which
  * nobody types by mistake.
  *
- * @param file the value of `--restore`; empty if the program has chosen the data
+ * @param file the backup that was named; none if the program has chosen the data
  * @param isFirst true if no cluster has run on these hosts: nothing can be lost then, and no
  *     question is asked
  */
@@ -22,7 +23,7 @@ record RestoreQuestion(
     ClusterSpec spec,
     HostSurvey survey,
     SilentMembers silent,
-    String file,
+    Optional<String> file,
     RestoreChoice.Source source,
     boolean isFirst,
     SuggestedCommand next,
@@ -55,7 +56,7 @@ record RestoreQuestion(
             Refusal.stands(
                 "a majority of the members has its data, so nothing is lost",
                 "start the cluster with its data: " + next,
-                "or name the backup that should replace it: " + next.with("--restore FILE")))
+                "or name the backup that should replace it: " + next.of(RestoreJob.of("FILE"))))
         : Optional.empty();
   }
 
@@ -129,7 +130,7 @@ record RestoreQuestion(
     List<String> remedies =
         new ArrayList<>(List.of(silent.switchOn(), silent.declareGone(file, next)));
     if (!mayRunElsewhere()) {
-      remedies.add("or name the backup: " + SilentMembers.command(next, "--restore FILE"));
+      remedies.add("or name the backup: " + next.withoutQuestion(RestoreJob.of("FILE")));
     }
     return Refusal.stands(
         "%s; --yes is not enough while %s may have newer data".formatted(reason, missing()),

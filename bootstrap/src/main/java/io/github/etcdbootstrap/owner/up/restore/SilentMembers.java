@@ -6,12 +6,12 @@ import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.seed.MemberIdentity;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.SafeText;
-import io.github.etcdbootstrap.core.text.ShellWord;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
+import io.github.etcdbootstrap.owner.up.host.Job.RestoreJob;
 import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The members that do not answer at a restore. Any of them may have the newest data, and only the
@@ -92,7 +92,7 @@ record SilentMembers(List<Member> all, List<Member> gone, List<HostSurvey.Missin
         "only %s can have the data: the other cards are new, and there is no snapshot in %s"
             .formatted(expectedNames(), snapshots),
         switchOn(),
-        "or name a backup: " + command(next, "--restore FILE"));
+        "or name a backup: " + next.withoutQuestion(RestoreJob.of("FILE")));
   }
 
   /** Returns the advice that loses no data. */
@@ -103,21 +103,13 @@ record SilentMembers(List<Member> all, List<Member> gone, List<HostSurvey.Missin
   /**
    * Returns the advice to restore without all silent members.
    *
-   * @param file the value of `--restore`; empty for the newest data
+   * @param file the backup; none for the newest data
    */
-  String declareGone(String file, SuggestedCommand next) {
-    String options =
-        Stream.concat(
-                Stream.of(file).filter(named -> !named.isEmpty()).map(ShellWord::of),
-                all.stream().map(member -> "--gone " + member.name()))
-            .collect(Collectors.joining(" ", "--restore ", ""));
+  String declareGone(Optional<String> file, SuggestedCommand next) {
+    RestoreJob job =
+        new RestoreJob(file, all.stream().map(member -> member.name().value()).toList());
     return "or, only if %s %s gone for good: %s"
-        .formatted(expectedNames(), expected().size() == 1 ? "is" : "are", command(next, options));
-  }
-
-  /** Returns the restore command that needs no terminal, with the other options of this run. */
-  static String command(SuggestedCommand next, String options) {
-    boolean hasYes = List.of(next.unfinished().split(" ")).contains("--yes");
-    return next.with((next.unfinished() + " " + options + (hasYes ? "" : " --yes")).strip());
+        .formatted(
+            expectedNames(), expected().size() == 1 ? "is" : "are", next.withoutQuestion(job));
   }
 }

@@ -9,19 +9,19 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The command line of this `up`.
+ * The command line of this run.
  *
- * @param options everything except the hosts, as it was typed
+ * @param words the command and everything else that was typed, except the hosts
  * @param hosts the named hosts; none stands for all members
  * @param timeout how long to wait for hosts that are still starting
  * @param next the command to suggest after this one
  */
 public record TypedCommand(
-    List<String> options, List<Destination> hosts, Duration timeout, SuggestedCommand next) {
+    List<String> words, List<Destination> hosts, Duration timeout, SuggestedCommand next) {
   /** Returns the same command for other hosts. */
   String with(List<Destination> others) {
-    return Stream.concat(options.stream(), others.stream().map(Destination::toString))
+    return Stream.concat(words.stream(), others.stream().map(Destination::toString))
         .map(ShellWord::of)
-        .collect(Collectors.joining(" ", "etcd-bootstrap up ", ""));
+        .collect(Collectors.joining(" ", "etcd-bootstrap ", ""));
   }
 }

@@ -22,6 +22,7 @@ import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.Plan;
 import io.github.etcdbootstrap.owner.up.step.Step;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
+import io.github.etcdbootstrap.owner.up.system.SystemRequest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -211,7 +212,11 @@ public record RestoreSettings(UpContext context, Clock clock) implements Step {
               () ->
                   "%s uses its boot files after a restart: %s"
                       .formatted(
-                          host.name(), context.line().next().with("--reboot " + host.name())));
+                          host.name(),
+                          context
+                              .line()
+                              .next()
+                              .of(SystemRequest.of(SystemRequest.Work.RESTART, host.name()))));
       return host;
     }
     String message = "restarting with your boot files";

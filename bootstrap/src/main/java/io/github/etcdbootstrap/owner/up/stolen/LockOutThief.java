@@ -8,6 +8,7 @@ import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.seed.NextAuthority.State;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
+import io.github.etcdbootstrap.owner.up.host.Job.LockoutJob;
 import io.github.etcdbootstrap.owner.up.host.K3sNodes;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
@@ -31,11 +32,11 @@ import java.util.stream.Stream;
  * part of a {@link Lockout}. Without a theft, it takes ssh keys that were stolen earlier off hosts
  * that still let them in.
  *
- * @param reported the value of `--stolen`: the stolen member, or an empty text for anything else
+ * @param reported the theft that the owner reports with this run
  * @param yes true if the owner is not asked
  */
-public record LockOutThief(UpContext context, Optional<String> reported, boolean yes, Clock clock)
-    implements Step {
+public record LockOutThief(
+    UpContext context, Optional<LockoutJob> reported, boolean yes, Clock clock) implements Step {
   /**
    * The theft that the owner has reported.
    *
@@ -159,7 +160,7 @@ public record LockOutThief(UpContext context, Optional<String> reported, boolean
   }
 
   private Report read(HostSurvey survey) {
-    Optional<String> typed = reported.filter(name -> !name.isEmpty());
+    Optional<String> typed = reported.flatMap(LockoutJob::stolen);
     Optional<StolenAgent> agent = typed.flatMap(name -> StolenAgent.of(context, name));
     Optional<StolenMember> member =
         typed.filter(name -> agent.isEmpty()).map(name -> StolenMember.of(context, name));

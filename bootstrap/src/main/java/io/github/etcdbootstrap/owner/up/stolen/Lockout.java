@@ -36,7 +36,7 @@ public final class Lockout {
   /**
    * Checks that only one Pi is named. A second name would be taken for a host to log in to.
    *
-   * @param stolen the value of `--stolen`
+   * @param stolen the Pi that was named
    * @param others the hosts that were typed besides
    * @throws BadInput if one of them is a member or agent, and was typed without a user
    */
@@ -44,7 +44,7 @@ public final class Lockout {
     List<Member> members = seed.spec().map(ClusterSpec::members).orElse(List.of());
     AgentList agents = new AgentList(seed.folder());
     others.stream()
-        .filter(other -> !stolen.isEmpty() && other.user().isEmpty())
+        .filter(other -> other.user().isEmpty())
         .filter(o -> members.stream().anyMatch(o::leadsTo) || agents.find(o).isPresent())
         .findFirst()
         .ifPresent(

@@ -6,6 +6,7 @@ import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.seed.SpareCards;
 import io.github.etcdbootstrap.core.text.Enumeration;
 import io.github.etcdbootstrap.core.text.ShellWord;
+import io.github.etcdbootstrap.owner.up.host.Job.LockoutJob;
 import io.github.etcdbootstrap.owner.up.host.K3sNodes;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
@@ -61,7 +62,7 @@ record RemainingAccess(UpContext context, Theft theft, List<ReachedHost> members
         : Optional.of(
             "no ssh key was removed. If one was stolen, the new keys may be stolen too. Run this"
                 + " again on a terminal, without --yes: "
-                + context.line().next().with("--stolen"));
+                + context.line().next().of(LockoutJob.KEYS_ONLY));
   }
 
   Optional<String> spareCards() {

@@ -11,6 +11,8 @@ import io.github.etcdbootstrap.core.seed.SeedCertificates;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.owner.up.host.HostResult;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
+import io.github.etcdbootstrap.owner.up.host.Job.LockoutJob;
+import io.github.etcdbootstrap.owner.up.host.Job.RestoreJob;
 import io.github.etcdbootstrap.owner.up.host.ListedMembers;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
@@ -43,7 +45,8 @@ record StolenMember(UpContext context, Member member) {
           member.name() + " is the only member, so the cluster was stolen with it",
           "restore a backup on another Pi: %s; then lock out anybody who has the old keys: %s"
               .formatted(
-                  context.line().next().with("--restore"), context.line().next().with("--stolen")));
+                  context.line().next().of(RestoreJob.NEWEST),
+                  context.line().next().of(LockoutJob.KEYS_ONLY)));
     }
     return new StolenMember(context, member);
   }
@@ -58,7 +61,7 @@ record StolenMember(UpContext context, Member member) {
                     .map(member -> member.name().value())
                     .collect(Collectors.joining(", "))),
         "name one of them; or none, if it was a laptop, a stick or a replaced card: "
-            + context.line().next().with("--stolen"));
+            + context.line().next().of(LockoutJob.KEYS_ONLY));
   }
 
   /** Refuses to lock out a Pi that answers. */
@@ -67,7 +70,7 @@ record StolenMember(UpContext context, Member member) {
         "%s answers at %s, so it is not stolen".formatted(name, address),
         "if another Pi has its address, or somebody else uses it, take it off your network,"
             + " then run this again",
-        "if only its old card is gone: " + context.line().next().with("--stolen"));
+        "if only its old card is gone: " + context.line().next().of(LockoutJob.KEYS_ONLY));
   }
 
   /** Returns why the member cannot be removed; empty if the others can do without it. */
@@ -88,7 +91,7 @@ record StolenMember(UpContext context, Member member) {
                     .formatted(member.name(), healthy, members),
                 "switch on the others, then run this again",
                 "if they are gone too, first start the cluster again without them: "
-                    + context.line().next().with("--restore")));
+                    + context.line().next().of(RestoreJob.NEWEST)));
   }
 
   /** Returns whether the cluster does not list it any more, as after a restore without it. */

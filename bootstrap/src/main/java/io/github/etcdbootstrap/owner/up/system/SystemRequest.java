@@ -1,5 +1,7 @@
 package io.github.etcdbootstrap.owner.up.system;
 
+import io.github.etcdbootstrap.core.text.ShellWord;
+import io.github.etcdbootstrap.owner.up.host.Job;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import java.util.Optional;
 
@@ -9,7 +11,8 @@ import java.util.Optional;
  * @param release the release of Alpine to update to, such as 3.23; empty to keep the current one
  * @param only the machine that is meant; empty for all
  */
-public record SystemRequest(Work work, Optional<String> release, Optional<Destination> only) {
+public record SystemRequest(Work work, Optional<String> release, Optional<Destination> only)
+    implements Job {
   public static final SystemRequest NONE =
       new SystemRequest(Work.NONE, Optional.empty(), Optional.empty());
 
@@ -22,6 +25,33 @@ public record SystemRequest(Work work, Optional<String> release, Optional<Destin
     OFF,
     /** Switch it off for a new card, after a last copy of its volumes. */
     REPLACE
+  }
+
+  /** Returns the request for one machine. */
+  public static SystemRequest of(Work work, String host) {
+    return new SystemRequest(work, Optional.empty(), Optional.of(Destination.of(host)));
+  }
+
+  @Override
+  public String command() {
+    String verb =
+        switch (work) {
+          case NONE -> "up";
+          case UPDATE -> "host update";
+          case RESTART -> "host reboot";
+          case OFF -> "host shutdown";
+          case REPLACE -> "host replace-card";
+        };
+    return verb
+        + release
+            .or(() -> only.map(Destination::toString))
+            .map(word -> " " + ShellWord.of(word))
+            .orElse("");
+  }
+
+  @Override
+  public boolean isRepeated() {
+    return true;
   }
 
   boolean isRestart() {

@@ -4,6 +4,7 @@ import io.github.etcdbootstrap.core.k3s.K3sNode;
 import io.github.etcdbootstrap.core.k3s.LocalVolume;
 import io.github.etcdbootstrap.core.port.Clock;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
+import io.github.etcdbootstrap.owner.up.host.Job.VolumeRestoreJob;
 import io.github.etcdbootstrap.owner.up.host.K3sNodes;
 import io.github.etcdbootstrap.owner.up.host.K3sService;
 import io.github.etcdbootstrap.owner.up.host.ListedVolumes;
@@ -82,7 +83,10 @@ public record RestoreMissingVolumes(UpContext context, Clock clock) implements S
                     .formatted(
                         off.destination().login(),
                         String.join(", ", claims),
-                        context.line().next().with("--restore-volume NAMESPACE/CLAIM")));
+                        context
+                            .line()
+                            .next()
+                            .of(new VolumeRestoreJob("NAMESPACE/CLAIM", Optional.empty()))));
       }
     }
     return survey.hosts();

@@ -8,6 +8,7 @@ import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.core.text.ShellWord;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
+import io.github.etcdbootstrap.owner.up.host.Job.VolumeRestoreJob;
 import io.github.etcdbootstrap.owner.up.host.K3sNodes;
 import io.github.etcdbootstrap.owner.up.host.ListedVolumes;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
@@ -27,7 +28,7 @@ import java.util.stream.Collectors;
  * @param wanted the volume that was typed; empty for most runs
  */
 public record RestoreVolume(
-    UpContext context, Optional<VolumeRequest.Restored> wanted, boolean yes, Clock clock)
+    UpContext context, Optional<VolumeRestoreJob> wanted, boolean yes, Clock clock)
     implements Step {
   @Override
   public Plan plan(Fleet now) {

@@ -46,7 +46,7 @@ class AgentAdmissionTest {
         Content.of("cluster: k3s\nmembers:\n  x-k3s-m-1: 192.168.7.11\n"),
         Folder.Access.ALL);
     TypedCommand line =
-        new TypedCommand(List.of(), List.of(), Duration.ZERO, new SuggestedCommand("", ""));
+        new TypedCommand(List.of(), List.of(), Duration.ZERO, new SuggestedCommand(""));
     admission =
         new AgentAdmission(
             new UpContext(

@@ -19,9 +19,7 @@ class AgentCheckTest {
   private List<String> causes() {
     AgentCheck check =
         new AgentCheck(
-            Optional.empty(),
-            new NetworkCheck(List.of(), K3sNodes.NONE),
-            new SuggestedCommand("", ""));
+            Optional.empty(), new NetworkCheck(List.of(), K3sNodes.NONE), new SuggestedCommand(""));
     BadInput found =
         catchThrowableOfType(BadInput.class, () -> check.requireGood(List.of(host.reached())));
     return found == null ? List.of() : found.problems().stream().map(Problem::cause).toList();

@@ -39,7 +39,7 @@ class ReplaceAuthorityTest {
       {"changes": [], "refusal": null, "healthy": true, "certificates": {"served": true}}
       """;
 
-  private static final SuggestedCommand NEXT = new SuggestedCommand(" --seed /x", "");
+  private static final SuggestedCommand NEXT = new SuggestedCommand(" --seed /x");
 
   @TempDir private Path top;
   private final List<String> done = new ArrayList<>();

@@ -36,7 +36,7 @@ class LeaderCheckTest {
 
   @Test
   void saysWhoIsMissingForAMajority() {
-    SuggestedCommand next = new SuggestedCommand("", "");
+    SuggestedCommand next = new SuggestedCommand("");
     assertThat(check(2).problem(next, new CardAdvice(List.of(), "")))
         .startsWith("error: etcd has no leader. x-k3s-m-3, x-k3s-m-4 and x-k3s-m-5 do not answer")
         .contains("2 of 5 members are up, and 3 are needed");

@@ -98,7 +98,7 @@ class UpOutcomeTest {
   /** The command also names hosts that are not in the inventory yet. */
   @Test
   void suggestsWholeCommands() {
-    SuggestedCommand next = new SuggestedCommand(" --seed other", " --defrag");
+    SuggestedCommand next = new SuggestedCommand(" --seed other", "--defrag");
     ClusterSpec spec = ExampleCluster.spec(1);
 
     assertThat(
@@ -115,7 +115,7 @@ class UpOutcomeTest {
     message.request();
     for (HostResult end : List.of(ended("one", ExitCode.FAILED, ""), QUIET, QUIET)) {
       UpOutcome outcome = new UpOutcome(List.of(), List.of(), List.of(end), "seed");
-      assertThat(message.send(outcome, view, new SuggestedCommand("", ""))).isZero();
+      assertThat(message.send(outcome, view, new SuggestedCommand(""))).isZero();
     }
     assertThat(view.said).containsExactly("A first message was sent: check that it has arrived");
   }

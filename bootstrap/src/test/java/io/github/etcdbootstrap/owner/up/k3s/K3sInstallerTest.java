@@ -61,7 +61,7 @@ class K3sInstallerTest {
         nodes,
         () -> 0,
         view,
-        new SuggestedCommand("", " --k3s"));
+        new SuggestedCommand("", "--k3s"));
   }
 
   private static void runK3sOn(FakeRemote host) {

@@ -87,7 +87,7 @@ class K3sUpgradeTest {
             request,
             () -> upgradeAgents(),
             view,
-            new SuggestedCommand("", " --k3s"))
+            new SuggestedCommand("", "--k3s"))
         .run(FakeRemote.reached(hosts), Instant.EPOCH);
   }
 

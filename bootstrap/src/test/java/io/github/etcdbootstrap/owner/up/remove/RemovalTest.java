@@ -89,7 +89,7 @@ class RemovalTest {
   private UpContext line(Destination... named) {
     UpSeed whole = new UpSeed(seed, null, "k3s", Optional.empty());
     TypedCommand typed =
-        new TypedCommand(List.of(), List.of(named), Duration.ZERO, new SuggestedCommand("", ""));
+        new TypedCommand(List.of(), List.of(named), Duration.ZERO, new SuggestedCommand(""));
     return new UpContext(whole, typed, null, null, view, true);
   }
 

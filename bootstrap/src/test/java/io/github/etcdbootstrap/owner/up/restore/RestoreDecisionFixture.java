@@ -12,6 +12,7 @@ import io.github.etcdbootstrap.member.plan.ExampleCluster;
 import io.github.etcdbootstrap.owner.up.FakeRemote;
 import io.github.etcdbootstrap.owner.up.RecordedProgress;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
+import io.github.etcdbootstrap.owner.up.host.Job.RestoreJob;
 import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import io.github.etcdbootstrap.owner.up.restore.PendingRestore.Stage;
 import io.github.etcdbootstrap.owner.up.seed.SeedChanges;
@@ -32,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 abstract class RestoreDecisionFixture {
   static final Instant NOW = Instant.parse("2026-12-22T01:00:00Z");
-  static final SuggestedCommand NEXT = new SuggestedCommand("", "");
+  static final SuggestedCommand NEXT = new SuggestedCommand("");
   static final Optional<String> NEWEST = Optional.of("");
   static final Optional<String> PLAIN = Optional.empty();
   static final String DATA = "data /var/lib/etcd/member/wal/0.wal";
@@ -78,7 +79,11 @@ abstract class RestoreDecisionFixture {
   }
 
   RestoreDecision decision(Optional<String> typed) {
-    return new RestoreDecision(upSeed(), snapshots(), progress, NEXT, NOW, typed);
+    return new RestoreDecision(upSeed(), snapshots(), progress, NEXT, NOW, typed.map(this::job));
+  }
+
+  private RestoreJob job(String file) {
+    return new RestoreJob(file.isEmpty() ? Optional.empty() : Optional.of(file), gone);
   }
 
   /** Returns the decision after the questions that an `up` asks. */
@@ -95,7 +100,7 @@ abstract class RestoreDecisionFixture {
     decision.judge(survey.hosts());
     return decision.isWanted(survey.hosts())
         ? decision
-            .confirm(survey, spec, SeedChanges.NONE, gone, true, terminal)
+            .confirm(survey, spec, SeedChanges.NONE, true, terminal)
             .flatMap(SeedChanges::restored)
         : Optional.empty();
   }

@@ -18,7 +18,7 @@ class RestoreQuestionTest extends RestoreDecisionFixture {
   private boolean isConfirmed(
       HostSurvey survey, RestoreChoice.Source source, boolean yes, boolean terminal) {
     SilentMembers silent = SilentMembers.of(spec, survey, gone);
-    return new RestoreQuestion(spec, survey, silent, "x.db", source, false, NEXT, NOW)
+    return new RestoreQuestion(spec, survey, silent, Optional.of("x.db"), source, false, NEXT, NOW)
         .isConfirmed(progress, yes, terminal);
   }
 

@@ -18,6 +18,7 @@ import io.github.etcdbootstrap.owner.up.host.HostFiles;
 import io.github.etcdbootstrap.owner.up.host.HostResult;
 import io.github.etcdbootstrap.owner.up.host.HostSnapshot;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
+import io.github.etcdbootstrap.owner.up.host.Job.RestoreJob;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import io.github.etcdbootstrap.owner.up.restore.PendingRestore.Stage;
@@ -46,7 +47,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class RestoreStepsTest {
   private static final Instant NOW = Instant.parse("2026-12-22T01:00:00Z");
-  private static final SuggestedCommand NEXT = new SuggestedCommand("", "");
+  private static final SuggestedCommand NEXT = new SuggestedCommand("");
   private static final ClusterSpec SPEC = ExampleCluster.spec(2);
   private static final String DATA = "data /var/lib/etcd/member/wal/0.wal";
   private static final Birth OLD = Birth.of(SPEC, "old", "2026-12-01T00:00:00Z", "x-k3s-m-1");
@@ -105,13 +106,20 @@ class RestoreStepsTest {
   /** Restores the cluster in the same way as `up --yes`. */
   private List<HostResult> up(Optional<String> typed) {
     UpSeed whole = new UpSeed(seed, null, "k3s", Optional.empty());
-    RestoreDecision decision = new RestoreDecision(whole, snapshots, view, NEXT, NOW, typed);
+    RestoreDecision decision =
+        new RestoreDecision(
+            whole,
+            snapshots,
+            view,
+            NEXT,
+            NOW,
+            typed.map(file -> file.isEmpty() ? RestoreJob.NEWEST : RestoreJob.of(file)));
     decision.note();
     HostSurvey survey = new HostSurvey(FakeRemote.reached(hosts), List.of());
     decision.judge(survey.hosts());
     Optional<SeedChanges> changes =
         decision.isWanted(survey.hosts())
-            ? decision.confirm(survey, SPEC, SeedChanges.NONE, List.of(), true, true)
+            ? decision.confirm(survey, SPEC, SeedChanges.NONE, true, true)
             : Optional.of(SeedChanges.NONE);
     if (changes.isEmpty()) {
       return List.of();

@@ -11,6 +11,7 @@ import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.seed.TemporaryFolder;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.owner.up.FakeRemote;
+import io.github.etcdbootstrap.owner.up.host.Job.RestoreJob;
 import io.github.etcdbootstrap.owner.up.restore.PendingRestore.Stage;
 import io.github.etcdbootstrap.owner.up.seed.PreflightResult;
 import io.github.etcdbootstrap.owner.up.seed.SeedChanges;
@@ -156,11 +157,11 @@ class RestoreTest extends RestoreDecisionFixture {
     left.add(DATA);
     for (String revision : List.of("700", "1.2e+07", "")) {
       left.add(0, "etcd_debugging_mvcc_current_revision " + revision);
-      assertThat(choice.of("", survey(3).hosts()).from()).isEqualTo("x-k3s-m-3");
+      assertThat(choice.of(Optional.empty(), survey(3).hosts()).from()).isEqualTo("x-k3s-m-3");
       left.remove(0);
     }
     left.add("etcd_debugging_mvcc_current_revision 699");
-    assertThat(choice.of("", survey(3).hosts()).from()).endsWith(stem + ".db");
+    assertThat(choice.of(Optional.empty(), survey(3).hosts()).from()).endsWith(stem + ".db");
   }
 
   /** `snapshot list` prints file names without a folder. */
@@ -171,10 +172,9 @@ class RestoreTest extends RestoreDecisionFixture {
         .get(2)
         .files
         .put("/var/lib/etcd-bootstrap/snapshots/saved-20261220T160000Z.db", new byte[] {1});
-    assertThatThrownBy(
-            () -> decision(Optional.of("saved-20261220T160000Z.db")).plan(fleet(), spec, gone))
+    assertThatThrownBy(() -> decision(Optional.of("saved-20261220T160000Z.db")).plan(fleet(), spec))
         .hasMessageContaining("fetched.db is not an etcd database");
-    assertThatThrownBy(() -> decision(Optional.of("x/saved-1.db")).plan(fleet(), spec, gone))
+    assertThatThrownBy(() -> decision(Optional.of("x/saved-1.db")).plan(fleet(), spec))
         .hasMessageContaining("x/saved-1.db: there is no such file here or on a host");
   }
 
@@ -187,9 +187,9 @@ class RestoreTest extends RestoreDecisionFixture {
     try (TemporaryFolder work = new TemporaryFolder()) {
       RestoreDecision decision =
           new RestoreDecision(
-              upSeed(), work.folder(), progress, NEXT, NOW, Optional.of("other.db"));
+              upSeed(), work.folder(), progress, NEXT, NOW, Optional.of(RestoreJob.of("other.db")));
       decision.read();
-      Plan plan = decision.plan(fleet(), spec, gone);
+      Plan plan = decision.plan(fleet(), spec);
       assertThat(plan.exit()).isEqualTo(ExitCode.CHANGES_PENDING);
       assertThat(plan.lines().get(0)).contains("starts with the state in other.db");
     }

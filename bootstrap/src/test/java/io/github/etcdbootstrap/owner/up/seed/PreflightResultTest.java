@@ -31,10 +31,10 @@ class PreflightResultTest {
 
   private static final TypedCommand LINE =
       new TypedCommand(
-          List.of("--etcd", "3.5.36", "--cluster", "my k3s"),
+          List.of("up", "--etcd", "3.5.36", "--cluster", "my k3s"),
           List.of(),
           Duration.ZERO,
-          new SuggestedCommand("", ""));
+          new SuggestedCommand(""));
 
   @TempDir private Path folder;
 

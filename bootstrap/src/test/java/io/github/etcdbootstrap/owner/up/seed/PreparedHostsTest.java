@@ -24,7 +24,7 @@ class PreparedHostsTest {
     Member host = new Member(new MemberName("pi-4"), new IpAddress("192.168.9.14"));
     new PreparedCards(seed).issue(new PreparedCards.Card(host, "0".repeat(32)), "ssh-ed25519 AAAA");
     PreparedHosts prepared = new PreparedHosts(new UpSeed(seed, null, "k3s", Optional.empty()));
-    SuggestedCommand next = new SuggestedCommand("", "");
+    SuggestedCommand next = new SuggestedCommand("");
 
     assertThat(prepared.firstMembers()).containsExactly(Destination.of("root@192.168.9.14"));
     assertThat(prepared.toAdd(ExampleCluster.spec(3), agent -> false, next))

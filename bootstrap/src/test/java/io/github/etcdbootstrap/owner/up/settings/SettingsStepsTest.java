@@ -50,7 +50,7 @@ class SettingsStepsTest {
     return new UpContext(
         new UpSeed(
             folder, SeedMaker.quiet(folder, folder, new SystemClock()), "k3s", Optional.empty()),
-        new TypedCommand(List.of(), List.of(), Duration.ZERO, new SuggestedCommand("", "")),
+        new TypedCommand(List.of(), List.of(), Duration.ZERO, new SuggestedCommand("")),
         (to, mayAsk) -> pi,
         new BootFiles(none, none, none, none, none),
         view,

@@ -131,7 +131,7 @@ class AdoptSpareCardsTest {
     UpContext hosts =
         new UpContext(
             new UpSeed(seed(), maker, "k3s", Optional.empty()),
-            new TypedCommand(List.of(), typed, Duration.ZERO, new SuggestedCommand("", "")),
+            new TypedCommand(List.of(), typed, Duration.ZERO, new SuggestedCommand("")),
             network,
             new BootFiles(none, none, none, none, none),
             view,

@@ -21,6 +21,7 @@ import io.github.etcdbootstrap.owner.up.FailingQuestions;
 import io.github.etcdbootstrap.owner.up.FakeRemote;
 import io.github.etcdbootstrap.owner.up.RecordedProgress;
 import io.github.etcdbootstrap.owner.up.host.HostResult;
+import io.github.etcdbootstrap.owner.up.host.Job.LockoutJob;
 import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import io.github.etcdbootstrap.owner.up.seed.TypedCommand;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
@@ -105,7 +106,7 @@ class LockoutTest {
 
   private UpContext hosts() {
     Content none = Content.of("");
-    SuggestedCommand next = new SuggestedCommand("", "");
+    SuggestedCommand next = new SuggestedCommand("");
     return new UpContext(
         seed,
         new TypedCommand(List.of(), List.of(), Duration.ZERO, next),
@@ -120,7 +121,14 @@ class LockoutTest {
     Fleet before = Fleet.unknown().with(FakeRemote.survey(hosts, reached));
     Fleet begun;
     try {
-      begun = new LockOutThief(hosts(), stolen, yes, clock).run(before);
+      begun =
+          new LockOutThief(
+                  hosts(),
+                  stolen.map(
+                      name -> name.isEmpty() ? LockoutJob.KEYS_ONLY : new LockoutJob(stolen)),
+                  yes,
+                  clock)
+              .run(before);
     } catch (StepRefused e) {
       return ExitCode.REFUSED;
     }
@@ -269,7 +277,7 @@ class LockoutTest {
   @CsvSource({OLD_KEYS + ", true", NEW_KEYS + ", false"})
   void repairsAgentsMeanwhileUnlessTheKeysOfK3sAreHalfReplaced(String keys, boolean isRepaired) {
     Fleet all = Fleet.unknown().with(FakeRemote.survey(hosts, 3));
-    new LockOutThief(hosts(), Optional.of(""), yes, clock).run(all);
+    new LockOutThief(hosts(), Optional.of(LockoutJob.KEYS_ONLY), yes, clock).run(all);
     hosts.forEach(host -> host.says.put("keys", keys));
     List<HostResult> applied =
         List.of(
@@ -285,7 +293,7 @@ class LockoutTest {
   /** The thief can read the token of a repair as long as etcd accepts the old keys. */
   @Test
   void admitsTheRepairOfAnEndedK3sAndReplacesItsTokenToo() {
-    new LockOutThief(hosts(), Optional.of(""), yes, clock)
+    new LockOutThief(hosts(), Optional.of(LockoutJob.KEYS_ONLY), yes, clock)
         .run(Fleet.unknown().with(FakeRemote.survey(hosts, 3)));
     assertThat(Lockout.admitsTokenRepair(seed, FakeRemote.reached(hosts))).isFalse();
     hosts.get(0).look.add("k3s-ended cred/passwd newer than datastore");
@@ -442,7 +450,7 @@ class LockoutTest {
     found.says.put("/etc/etcd/ca.pem", "an earlier CA");
     String listed = "1, started, x-k3s-m-1, https://192.168.7.11:2380, , false\n";
 
-    AdmitReturnedHosts step = new AdmitReturnedHosts(seed, view, new SuggestedCommand("", ""));
+    AdmitReturnedHosts step = new AdmitReturnedHosts(seed, view, new SuggestedCommand(""));
     Fleet now = Fleet.unknown().with(FakeRemote.survey(hosts, 3));
 
     hosts.get(0).says.put("members", listed + listed.replace("1,", "3,").replace("m-1", "m-3"));

@@ -86,7 +86,7 @@ abstract class SystemsFixture {
     UpSeed whole = new UpSeed(seed, null, "k3s", Optional.empty());
     TypedCommand line =
         new TypedCommand(
-            List.of(), List.of(), Duration.ofMinutes(5), new SuggestedCommand("", " --up"));
+            List.of(), List.of(), Duration.ofMinutes(5), new SuggestedCommand("", "--up"));
     return new UpContext(
         whole,
         line,

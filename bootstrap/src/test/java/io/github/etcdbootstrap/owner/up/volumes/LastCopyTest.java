@@ -95,7 +95,7 @@ class LastCopyTest {
 
   @Test
   void namesVolumesThatNothingCopies() {
-    SuggestedCommand next = new SuggestedCommand("", "");
+    SuggestedCommand next = new SuggestedCommand("");
     assertThat(new LastCopy(host.reached()).problem(PHOTOS, next)).isEmpty();
     host.look.removeIf(line -> line.startsWith("sum "));
     assertThat(new LastCopy(host.reached()).problem(PHOTOS, next).orElseThrow().toString())

@@ -83,7 +83,7 @@ class OwnStoreTest {
     assertThat(environment(text.replace('|', '\n')))
         .startsWith("REFUSED=seed/volume-store" + reason)
         .doesNotContain("s3cret");
-    new VolumeRequest(Optional.empty(), Optional.empty()).checked(seed);
+    new SaveVolumeSettings(seed, Optional.empty()).requireValidFiles();
   }
 
   @Test

@@ -51,7 +51,7 @@ class VolumeCopiesTest {
 
   private int run() {
     done.clear();
-    VolumeCopies copies = new VolumeCopies(seed, MEMBERS, view, new SuggestedCommand("", ""));
+    VolumeCopies copies = new VolumeCopies(seed, MEMBERS, view, new SuggestedCommand(""));
     int onNodes = copies.onNodes(FakeRemote.reached(hosts), () -> nodes);
     return Math.max(onNodes, copies.onMembers(FakeRemote.reached(hosts)));
   }

@@ -1,0 +1,202 @@
+package io.github.etcdbootstrap.owner.command;
+
+import io.github.etcdbootstrap.core.command.MessageStream;
+import io.github.etcdbootstrap.core.command.SignalHandler;
+import io.github.etcdbootstrap.core.command.Subcommand;
+import io.github.etcdbootstrap.core.command.WaitOption;
+import io.github.etcdbootstrap.core.conf.TemplateLint;
+import io.github.etcdbootstrap.core.host.LiveHost;
+import io.github.etcdbootstrap.core.model.BootFiles;
+import io.github.etcdbootstrap.core.program.Program;
+import io.github.etcdbootstrap.core.seed.ExposedSecrets;
+import io.github.etcdbootstrap.core.seed.OwnersFolder;
+import io.github.etcdbootstrap.core.seed.PreparedCards;
+import io.github.etcdbootstrap.core.seed.SeedMaker;
+import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.owner.up.UpOptions;
+import io.github.etcdbootstrap.owner.up.UpRun;
+import io.github.etcdbootstrap.owner.up.alpine.Installation;
+import io.github.etcdbootstrap.owner.up.host.Job;
+import io.github.etcdbootstrap.owner.up.host.Job.DestroyJob;
+import io.github.etcdbootstrap.owner.up.host.Job.LockoutJob;
+import io.github.etcdbootstrap.owner.up.host.Job.RemovalJob;
+import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
+import io.github.etcdbootstrap.owner.up.seed.AgentList;
+import io.github.etcdbootstrap.owner.up.seed.PreparedHosts;
+import io.github.etcdbootstrap.owner.up.seed.SshLogins;
+import io.github.etcdbootstrap.owner.up.seed.TypedCommand;
+import io.github.etcdbootstrap.owner.up.seed.UpSeed;
+import io.github.etcdbootstrap.owner.up.ssh.Destination;
+import io.github.etcdbootstrap.owner.up.ssh.RemoteHosts;
+import io.github.etcdbootstrap.owner.up.ssh.Ssh;
+import io.github.etcdbootstrap.owner.up.step.UpContext;
+import io.github.etcdbootstrap.owner.up.stolen.Lockout;
+import io.github.etcdbootstrap.owner.up.volumes.OwnStore;
+import io.github.etcdbootstrap.owner.up.volumes.SaveVolumeSettings;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/**
+ * The base of `up` and of the commands for jobs, which all take the steps of `up`. A command offers
+ * those of the option groups here that it declares as a mixin; the others keep their defaults.
+ */
+public abstract class FleetCommand extends Subcommand implements Callable<Integer> {
+  static final String DEFAULT_CLUSTER = "k3s";
+
+  final PlanAndWait planAndWait = new PlanAndWait();
+  final EtcdOption etcd = new EtcdOption();
+  final AuthorityOptions authority = new AuthorityOptions();
+
+  @Spec CommandSpec spec;
+
+  /** The options of all commands that change the cluster. */
+  static final class PlanAndWait {
+    @Option(names = "--plan", description = "Only print what would be done.")
+    boolean planOnly;
+
+    @Option(
+        names = "--wait",
+        paramLabel = "SECONDS",
+        converter = WaitOption.Seconds.class,
+        description = "How long to wait for a Pi to start (default: 300).")
+    Duration wait = Duration.ofMinutes(5);
+  }
+
+  /**
+   * Returns the jobs that were typed.
+   *
+   * @throws BadInput if one of their values is wrong
+   */
+  public abstract List<Job> jobs();
+
+  /** Returns the hosts as they were typed. */
+  public abstract List<String> hosts();
+
+  /**
+   * Checks what can be checked before the seed is read.
+   *
+   * @throws BadInput if the line cannot be carried out
+   */
+  abstract void check(SeedMaker maker);
+
+  /** Returns all work that was typed. This may ask a question. */
+  abstract UpOptions work();
+
+  /** Returns the command that messages suggest. */
+  abstract SuggestedCommand next();
+
+  String cluster() {
+    return DEFAULT_CLUSTER;
+  }
+
+  boolean erasesCards() {
+    return false;
+  }
+
+  @Override
+  public Integer call() {
+    OwnersFolder writable = options.ownersSeed();
+    OwnersFolder folder = planAndWait.planOnly ? writable.readOnly() : writable;
+    SeedMaker maker = authority.maker(folder, line -> {});
+    check(maker);
+    UpSeed seed = new UpSeed(folder, maker, cluster(), etcd.wanted());
+    List<Destination> named = namedHosts(seed);
+    PreparedHosts prepared = new PreparedHosts(seed);
+    List<Destination> destinations =
+        named.isEmpty() && seed.spec().isEmpty() ? prepared.firstMembers() : named;
+    if (destinations.isEmpty() && seed.spec().isEmpty()) {
+      throw new BadInput(
+          "no host is named, and there is no seed in " + seed.place(),
+          "name each host: up root@192.168.7.11 root@192.168.7.12 root@192.168.7.13");
+    }
+    UpOptions work = work();
+    new SaveVolumeSettings(folder, work.edits().volumeCopies()).requireValidFiles();
+    UpView view = new UpView(new MessageStream(System.out), System.console() != null);
+    warn(seed, view);
+    if (named.isEmpty()) {
+      showPreparedHosts(prepared, seed, view);
+    }
+    return run(seed, destinations, work, view);
+  }
+
+  /** Returns the typed hosts, after checking that the jobs can be done with them and this seed. */
+  private List<Destination> namedHosts(UpSeed seed) {
+    List<Destination> named = hosts().stream().map(Destination::of).toList();
+    for (Job job : jobs()) {
+      if (job instanceof LockoutJob lockout) {
+        authority.requireEncryptionToo(authority.folder(seed.folder()));
+        lockout.stolen().ifPresent(stolen -> Lockout.requireOne(seed, stolen, named));
+      } else if ((job instanceof RemovalJob || job instanceof DestroyJob)
+          && seed.spec().isEmpty()) {
+        throw new BadInput(
+            "there is no seed in " + seed.place(),
+            "name the folder with the seed of this cluster: --seed FOLDER");
+      } else if (job instanceof RemovalJob removal) {
+        return List.of(login(Destination.of(removal.host()), seed));
+      }
+    }
+    return named;
+  }
+
+  /** Returns the login of a host that may be named like a member or agent, without a user. */
+  private static Destination login(Destination typed, UpSeed seed) {
+    return seed.spec().orElseThrow().members().stream()
+        .filter(member -> typed.user().isEmpty() && typed.leadsTo(member))
+        .findFirst()
+        .map(new SshLogins(seed.folder())::destinationOf)
+        .or(() -> new AgentList(seed.folder()).find(typed))
+        .orElse(typed);
+  }
+
+  /** Names what is wrong in the seed but stops nothing. */
+  private void warn(UpSeed seed, UpView view) {
+    authority.warnings(seed.folder()).forEach(warning -> view.say("warning: " + warning));
+    TemplateLint.unread(seed.folder()).ifPresent(warning -> view.say("warning: " + warning));
+    protectKeys(seed.maker(), view);
+  }
+
+  /** Names hosts with a prepared card that do not belong to the cluster yet. */
+  private void showPreparedHosts(PreparedHosts prepared, UpSeed seed, UpView view) {
+    AgentList list = new AgentList(seed.folder());
+    seed.spec()
+        .map(spec -> prepared.toAdd(spec, host -> list.find(host).isPresent(), next()))
+        .filter(text -> !text.isEmpty())
+        .ifPresent(view::say);
+  }
+
+  private int run(UpSeed seed, List<Destination> destinations, UpOptions work, UpView view) {
+    boolean planOnly = planAndWait.planOnly;
+    Duration timeout = planOnly ? Duration.ZERO : planAndWait.wait;
+    TypedCommand line =
+        new TypedCommand(TypedOptions.without(hosts(), spec), destinations, timeout, next());
+    SignalHandler onSignal = new SignalHandler(view::stopped);
+    try (Ssh ssh =
+        Ssh.create(System.getenv()).withKnownHosts(new PreparedCards(seed.folder()).knownHosts())) {
+      BootFiles program = Program.bootFiles(Program.runningJar());
+      RemoteHosts remotes = planOnly ? ssh.readOnly() : ssh;
+      UpContext all = new UpContext(seed, line, remotes, program, view, view.isTerminal());
+      UpRun run = new UpRun(all, Installation.of(all, erasesCards()));
+      return planOnly ? run.plan(work) : run.run(work);
+    } finally {
+      onSignal.disarm();
+      // A run that ends with an error has not shown its summary.
+      view.summary().show(view::say);
+    }
+  }
+
+  /**
+   * Makes keys private that others can read: a copy of the seed or a stick may have lost the modes
+   * of its files.
+   */
+  private void protectKeys(SeedMaker maker, UpView view) {
+    List<String> named = OwnStore.secretFiles(maker.folder());
+    ExposedSecrets.in(
+            LiveHost.readOnly(), named, maker.folder().asSeed(), maker.authority().asSeed())
+        .map(open -> planAndWait.planOnly ? "warning: " + open.warning() : open.close())
+        .ifPresent(view::say);
+  }
+}
