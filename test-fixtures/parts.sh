@@ -160,7 +160,7 @@ classes() { # surefire|failsafe
 
 # Repeats the warning of pom.xml, which has scrolled away by now.
 note_unchecked_format() {
-  if [[ $(mvn --batch-mode --version) != *'Java version: 17'* ]]; then
+  if [[ $(mvn --batch-mode --version 2>&1) != *'Java version: 17'* ]]; then
     echo "warning: format and lint were not checked, since that needs JDK 17. CI checks both."
   fi
 }
