@@ -37,7 +37,7 @@ class ChangedTableTest {
   void eachPlaceExists() {
     String missing =
         """
-        names=$({ %s; ls test demo pom.xml bootstrap/pom.xml; find $test_code -type f; } |
+        names=$({ %s; ls test demo pom.xml bootstrap/pom.xml; find bootstrap/src/test -type f; } |
           while read -r file; do name_in_table $file; done)
         for place in "${!tests_of_place[@]}"; do
           for name in $names; do [[ $name != $place && ${name%%/*}/ != "$place" ]] || continue 2; done
