@@ -31,6 +31,7 @@ class BakeHostsTest {
       "rc-update del etcd && rc-update del etcd-bootstrap && sync";
   private static final String ETCD_STARTS =
       "rc-update add etcd && rc-update add etcd-bootstrap && rc-service etcd start";
+  private static final String FAILURE_IN_OPENRC = "failed to start";
   private static final Duration LONG_ENOUGH_TO_START = Duration.ofSeconds(20);
   private static final Duration UNTIL_HEALTHY = Duration.ofMinutes(6);
   private static final Duration LATE = Duration.ofMinutes(2);
@@ -311,7 +312,7 @@ class BakeHostsTest {
     awaitAll();
     assertThat(cluster.hosts.console(LOST))
         .contains("etcd waits for etcd-bootstrap")
-        .doesNotContain("failed to start");
+        .doesNotContain(FAILURE_IN_OPENRC);
     System.out.printf("%s: healthy after %.1f s%n", what, (System.nanoTime() - start) / 1e9);
   }
 

@@ -177,7 +177,7 @@ class CertsCommandsTest {
   /** The CA's own certificate is only renewed if the others would lose half of their time. */
   @Test
   void saysThatTheCaExpiresEarlier() {
-    assertThat(certs("renew").out()).doesNotContain("sooner than was asked for");
+    assertThat(certs("renew").out()).doesNotContain("sooner than you asked for");
     assertThat(certs("renew", "--validity", "12y").out())
         .contains(
             seed + "/ca.pem: the CA certificate expires on 20", "sooner than you asked for\n");

@@ -161,7 +161,7 @@ class SeedInitCommandTest {
         init("--cluster", "x", "--member", "a=10.0.0.1", "--passphrase-file", secret.toString());
     assertThat(ran.exit()).as(ran.err()).isZero();
     openssl(seed, "verify -purpose sslserver -CAfile ca.pem a-server.pem");
-    assertThat(ran.out()).doesNotContain("made an authority");
+    assertThat(ran.out()).doesNotContain("created a certificate authority");
   }
 
   private static void openssl(Path folder, String arguments) throws Exception {
