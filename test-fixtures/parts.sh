@@ -124,23 +124,24 @@ ensure_built() {
 
 # The end-to-end tests with these tags, six classes at a time on two cores, on the JAR as it is built now.
 on_hosts() { # NAME TAGS [OPTION-OF-MAVEN...]
+  local name=$1 tags=$2
   ensure_built
   rm -rf bootstrap/target/failsafe-reports
-  timed "$1" maven -pl bootstrap failsafe:integration-test failsafe:verify "-Dpart=$2" "${@:3}"
+  timed "$name" maven -pl bootstrap failsafe:integration-test failsafe:verify "-Dpart=$tags" "${@:3}"
   classes failsafe
 }
 
 # Goes on after a failure, since the other parts have their own to tell. What fails ends its own shell at once, which
 # it would not do as a condition.
 timed() { # NAME COMMAND...
-  local begun=$SECONDS status=0
-  say "$1"
+  local name=$1 begun=$SECONDS status=0
+  say "$name"
   set +e
   (set -e; "${@:2}")
   status=$?
   set -e
-  ((status == 0)) || echo "FAILED: $1" >>"$work/failed"
-  printf '%6d s  %s\n' $((SECONDS - begun)) "$1" >>"$work/parts"
+  if ((status != 0)); then echo "FAILED: $name" >>"$work/failed"; fi
+  printf '%6d s  %s\n' $((SECONDS - begun)) "$name" >>"$work/parts"
 }
 
 beside() { # NAME COMMAND...: while others go on
@@ -171,7 +172,10 @@ conclude() {
   echo
   sort -rn "$work/classes" | awk 'NR <= 20 { printf "%6.0f s  %s\n", $1, $2 }'
   if ! can_run_hosts; then missing_hosts; lacks=yes; elif ! can_cut_power; then missing_cards; lacks=yes; fi
-  [ "${parts[*]}" != usual ] || echo "Left to ./test --all: ${every[*]}"
+  if [ "${parts[*]}" = usual ]; then
+    echo "Left to ./test --all: ${every[*]}"
+    echo "Of those, ./test --changed runs the tests that your change touches."
+  fi
   note_unchecked_format
   cat "$work/failed"
   [ ! -s "$work/failed" ] && { [ -z "$lacks" ] || [ -z "${CI:-}" ]; }

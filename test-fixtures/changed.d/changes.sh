@@ -2,7 +2,8 @@
 # shellcheck shell=bash disable=SC2154 # work: set by parts.sh
 
 refuse() { # CAUSE REMEDY
-  printf 'error: %s\n  %s\n' "$1" "$2" >&2
+  local cause=$1 remedy=$2
+  printf 'error: %s\n  do: %s\n' "$cause" "$remedy" >&2
   exit 2
 }
 
@@ -10,7 +11,7 @@ refuse() { # CAUSE REMEDY
 base_commit() { # [REV]
   local rev=${1-HEAD} branch answer
   answer=$(git rev-parse --verify HEAD 2>&1) ||
-    refuse "git cannot tell what has changed in $PWD: ${answer%%$'\n'*}" "Use a clone that git can read, or run ./test"
+    refuse "git cannot tell what has changed in $PWD: ${answer%%$'\n'*}" "use a clone that git can read, or run ./test"
   if (($# == 0)); then
     for branch in main origin/main; do
       if git merge-base "$branch" HEAD >/dev/null 2>&1; then rev=$branch; fi
@@ -18,10 +19,10 @@ base_commit() { # [REV]
   fi
   git rev-parse --quiet --verify "$rev^{commit}" >/dev/null 2>&1 ||
     refuse "\"$rev\" is not a commit of this repository" \
-      "Name a branch, a tag or a commit from \`git log --oneline\`, as in: ./test --changed HEAD~1"
+      "name a branch, a tag or a commit from \`git log --oneline\`, as in: ./test --changed HEAD~1"
   git merge-base "$rev" HEAD ||
     refuse "\"$rev\" has no history in common with HEAD" \
-      "Name a commit from \`git log --oneline\`. In a shallow clone, run first: git fetch --unshallow"
+      "name a commit from \`git log --oneline\`. In a shallow clone, run first: git fetch --unshallow"
 }
 
 # Prints "MODE:HASH FILE" for each file that differs from a commit, whether it is committed, untracked or deleted. A

@@ -1,10 +1,11 @@
 # Runs tests side by side, and judges their logs.
 # shellcheck shell=bash disable=SC2154 # work, base, test_code: set by the other files
 
+# The tests of this script name a file of their own.
 : "${LOADAVG:=/proc/loadavg}"
 
 run_test() { # TEST
-  local test=$1 tags='!alpine' # The part alpine has the image that this tag needs.
+  local test=$1
   case $(kind_of "$test"):$test in
     quick:pages) maven -pl bootstrap test -Dtest="$(tests_of_pages)" ;;
     quick:shellcheck) test-fixtures/shellcheck ;;
@@ -16,14 +17,14 @@ run_test() { # TEST
     cell:*) run_class "$test" JobsHostsTest jobs "-Djobs.cells=$test" ;;
     class:*@usual) run_class "$test" "${test%@*}" 'none()' ;;
     class:*@*) run_class "$test" "${test%@*}" "${test#*@}" ;;
-    class:*) run_class "$test" "$test" "$tags" ;;
+    class:*) run_class "$test" "$test" '!alpine' ;; # Only the part alpine has the image for that tag.
   esac
 }
 
 # Each class has a Maven of its own, with its own folders, so that its result is known as soon as it ends.
 run_class() { # TEST CLASS TAGS [OPTION-OF-MAVEN...]
-  local folder class=$2 tags=$3
-  folder=$(folder_of "$1")
+  local test=$1 class=$2 tags=$3 folder
+  folder=$(folder_of "$test")
   rm -rf "$folder/reports"
   maven -pl bootstrap failsafe:integration-test failsafe:verify "-Dit.test=$class" "-Dpart=$tags" \
     "-Dit.reports=$PWD/$folder/reports" "-DtempDir=${folder#bootstrap/target/}/temp" "${@:4}"
@@ -47,7 +48,8 @@ verdict() { # TEST EXIT-STATUS LOG
   elif grep -qE 'NOT RUN|did not run: |Tests run: .*Skipped: [1-9]' "$log"; then
     echo skipped
   elif [[ $test =~ ^(shellcheck|build|simulation|kills)$ ]] || grep -qE 'Tests run: [1-9]|^[1-9][0-9]* passed' "$log"; then
-    echo passed # The tests that are named here print no such count.
+    # The four that are named print no such count.
+    echo passed
   else
     echo "No test has run." >>"$log"
     echo failed

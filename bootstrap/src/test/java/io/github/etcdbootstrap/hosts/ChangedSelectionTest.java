@@ -88,7 +88,7 @@ class ChangedSelectionTest {
   void wrongInputGetsACauseAndARemedy(String command, String cause) {
     assertThat(checkout.shell(command).expect(2).err())
         .startsWith("error: ")
-        .contains(cause)
+        .contains(cause, "\n  do: ")
         .hasLineCount(2);
   }
 }
