@@ -42,9 +42,6 @@ public final class BlankCard implements MountedCard {
   private static final long SMALLEST = 3_500_000L * 512;
 
   private static final int LARGEST_MARKER = 1 << 16;
-  private static final String ERASE =
-      "if it is the card, and you need nothing on it, choose Erase in Raspberry Pi Imager, and plug"
-          + " it back in";
 
   private final Drive drive;
   private final Path folder;
@@ -88,39 +85,29 @@ public final class BlankCard implements MountedCard {
   /** Returns why Alpine must not be written here, or why a Pi would not boot it. */
   Optional<Problem> problem() {
     if (drive.format().equals(Drive.UNKNOWN)) {
-      return problem(
+      return drive.problem(
           "is a drive of Windows, and powershell.exe does not say which format it has",
           "write alpine-rpi-…-aarch64.img.gz to the card with Raspberry Pi Imager, and mount it"
               + " again");
     } else if (!drive.format().equals(Drive.FAT)) {
-      return problem(
-          "has the format %s, but a Pi boots from FAT32".formatted(drive.format()), ERASE);
+      return drive.bootProblem();
     }
     List<String> files = ownersFiles();
     if (!files.isEmpty()) {
-      return problem("is not empty: it has " + SafeText.text(String.join(", ", files)), ERASE);
+      return drive.problem(
+          "is not empty: it has " + SafeText.text(String.join(", ", files)), Drive.ERASE);
     } else if (drive.partitions() > 1) {
       // `up` erases the whole card without a question, with whatever the other ones contain.
-      return problem(
-          "is only one of %d partitions on its disk".formatted(drive.partitions()), ERASE);
-    } else if (drive.label().equalsIgnoreCase("boot")) {
-      // The firmware takes the label for Alpine's folder `boot`: raspberrypi/firmware#1529.
-      return problem(
-          "has the label %s, with which a Pi does not find Alpine's kernel"
-              .formatted(drive.label()),
-          "rename the card in your file manager, for example to ALPINE, and plug it back in");
+      return drive.problem(
+          "is only one of %d partitions on its disk".formatted(drive.partitions()), Drive.ERASE);
     } else if (drive.isReadOnly()) {
-      return problem("is mounted read-only", BootMedium.UNLOCK);
+      return drive.problem("is mounted read-only", BootMedium.UNLOCK);
     } else if (!Files.isWritable(folder)) {
-      return problem(
+      return drive.problem(
           "is mounted for another user",
           "mount it with your file manager, or with -o uid=$(id -u)");
     }
-    return Optional.empty();
-  }
-
-  private Optional<Problem> problem(String what, String remedy) {
-    return Optional.of(new Problem(describe() + " " + what, remedy));
+    return drive.bootProblem();
   }
 
   private List<String> ownersFiles() {

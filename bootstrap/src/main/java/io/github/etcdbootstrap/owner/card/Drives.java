@@ -23,7 +23,8 @@ record Drives(Commands commands, Path devices) {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   /** A partition's name, with the name of its disk first: sdb1, mmcblk0p1, or disk4s1 on macOS. */
-  private static final Pattern PARTITION = Pattern.compile("((?:[shv]d|ubd)[a-z]+|.*\\d[ps])\\d+");
+  private static final Pattern PARTITION =
+      Pattern.compile("((?:[shv]d|ubd)[a-z]+|.*\\d[ps])(\\d{1,4})");
 
   /** The source of a mount of the type `lifs` on macOS, such as msdos://disk4s1/NAME. */
   private static final Pattern LIFS = Pattern.compile("(\\w+)://(\\w+)/.*");
@@ -32,6 +33,10 @@ record Drives(Commands commands, Path devices) {
   private static final Pattern FORMAT = Pattern.compile("\\b(?:FS)?TYPE=\"(\\w+)\"");
 
   private static final Pattern LABEL = Pattern.compile("\\bLABEL=\"([^\"]*)\"");
+
+  /** The type of a partition, as lsblk, blkid and macOS' diskutil print it. */
+  private static final Pattern PARTITION_TYPE =
+      Pattern.compile("\\b(?:PARTTYPE=\"|PART_ENTRY_TYPE=\"|Partition Type: +)(\\w[\\w -]*)");
 
   /** The types that WSL shows for all drives of Windows. */
   private static final Set<String> WINDOWS = Set.of("9p", "drvfs", "virtiofs");
@@ -42,16 +47,24 @@ record Drives(Commands commands, Path devices) {
 
   private static final Pattern WINDOWS_ANSWER = Pattern.compile("(\\w+)/(\\d{1,4})/(.*)");
 
+  private static final String ASK_WINDOWS_FOR_PARTITION =
+      "$p = Get-Partition -DriveLetter %s; '{0}/0x{1:x}/{2}' -f $p.PartitionNumber, $p.MbrType,"
+          + " $p.GptType";
+
+  /** The number, and the type in an MBR or in a GPT. */
+  private static final Pattern WINDOWS_PARTITION =
+      Pattern.compile("(\\d{1,4})/(?:(0x\\w+)/|0x0?/\\{([\\w-]+)})");
+
   /** A line of the mount table, with the size of its file system. */
   record Mount(Path folder, String source, String type, long size, boolean isReadOnly) {
-    Drive drive(String format, String label, int partitions) {
+    Drive drive(String format, String label, Optional<Partition> partition, int partitions) {
       String known =
           switch (format.toLowerCase(Locale.ROOT)) {
             case "vfat", "msdos", "fat", "fat32", "fuse.fusefat" -> Drive.FAT;
             case "exfat" -> Drive.EXFAT;
             default -> format;
           };
-      return new Drive(folder, known, label, partitions, size, isReadOnly);
+      return new Drive(folder, known, label, partition, partitions, size, isReadOnly);
     }
 
     String name() {
@@ -87,16 +100,19 @@ record Drives(Commands commands, Path devices) {
     }
     Matcher lifs = LIFS.matcher(mount.source());
     boolean isLifs = mount.type().equals("lifs") && lifs.matches();
-    int partitions = partitions(isLifs ? lifs.group(2) : mount.source().replaceFirst(".*/", ""));
+    String device = isLifs ? lifs.group(2) : mount.source().replaceFirst(".*/", "");
+    Optional<Partition> partition = partition(device);
+    int partitions = partitions(device);
     String listed = mount.source().startsWith("/dev/") ? list(mount.source()) : "";
     Matcher format = FORMAT.matcher(listed);
     if (format.find()) {
       Matcher label = LABEL.matcher(listed);
-      return mount.drive(format.group(1), label.find() ? label.group(1) : "", partitions);
+      return mount.drive(
+          format.group(1), label.find() ? label.group(1) : "", partition, partitions);
     }
     // The folder is named after the label. macOS adds a number if that name is taken.
     String label = mount.name().replaceFirst(" \\d$", "");
-    return mount.drive(isLifs ? lifs.group(1) : mount.type(), label, partitions);
+    return mount.drive(isLifs ? lifs.group(1) : mount.type(), label, partition, partitions);
   }
 
   /**
@@ -106,6 +122,23 @@ record Drives(Commands commands, Path devices) {
   private String list(String device) {
     String listed = ask("lsblk", "-dnPo", "FSTYPE,LABEL", device);
     return FORMAT.matcher(listed).find() ? listed : ask("blkid", "-c", "/dev/null", device);
+  }
+
+  private Optional<Partition> partition(String device) {
+    Matcher name = PARTITION.matcher(device);
+    if (!name.matches()) {
+      return Optional.empty();
+    }
+    String path = "/dev/" + device;
+    Optional<String> type =
+        typeIn(ask("lsblk", "-dnPo", "PARTTYPE", path))
+            .or(() -> typeIn(ask("blkid", "-p", path)))
+            .or(() -> typeIn(ask("diskutil", "info", path)));
+    return Optional.of(new Partition(Integer.parseInt(name.group(2)), type));
+  }
+
+  private static Optional<String> typeIn(String answer) {
+    return PARTITION_TYPE.matcher(answer).results().map(type -> type.group(1).strip()).findFirst();
   }
 
   private int partitions(String device) throws IOException {
@@ -121,14 +154,32 @@ record Drives(Commands commands, Path devices) {
   private Drive ofWindows(Mount mount) {
     String letter =
         mount.source().matches("[A-Za-z]:\\\\?") ? mount.source().substring(0, 1) : mount.name();
-    Matcher answer =
-        WINDOWS_ANSWER.matcher(
-            letter.matches("[A-Za-z]")
-                ? ask("powershell.exe", "-NoProfile", "-Command", ASK_WINDOWS.formatted(letter))
-                : "");
-    return answer.matches()
-        ? mount.drive(answer.group(1), answer.group(3), Integer.parseInt(answer.group(2)))
-        : mount.drive(Drive.UNKNOWN, "", 1);
+    Matcher answer = WINDOWS_ANSWER.matcher(askWindows(ASK_WINDOWS, letter));
+    if (!answer.matches()) {
+      return mount.drive(Drive.UNKNOWN, "", Optional.empty(), 1);
+    }
+    // PowerShell starts slowly, and only a drive with FAT can be used.
+    Optional<Partition> partition =
+        answer.group(1).startsWith(Drive.FAT)
+            ? Optional.of(partitionOfWindows(letter))
+            : Optional.empty();
+    return mount.drive(
+        answer.group(1), answer.group(3), partition, Integer.parseInt(answer.group(2)));
+  }
+
+  private Partition partitionOfWindows(String letter) {
+    Matcher answer = WINDOWS_PARTITION.matcher(askWindows(ASK_WINDOWS_FOR_PARTITION, letter));
+    if (!answer.matches()) {
+      return new Partition(1, Optional.empty());
+    }
+    String type = answer.group(2) == null ? answer.group(3) : answer.group(2);
+    return new Partition(Integer.parseInt(answer.group(1)), Optional.of(type));
+  }
+
+  private String askWindows(String question, String letter) {
+    return letter.matches("[A-Za-z]")
+        ? ask("powershell.exe", "-NoProfile", "-Command", question.formatted(letter))
+        : "";
   }
 
   /** Returns the output of a program; empty if this machine cannot run it. */

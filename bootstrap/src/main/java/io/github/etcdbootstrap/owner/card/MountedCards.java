@@ -50,7 +50,8 @@ public final class MountedCards {
     Found found = new Found(new ArrayList<>(), new ArrayList<>());
     for (Path folder : places()) {
       if (hasAlpine(folder)) {
-        found.cards().add(BootMedium.of(folder));
+        bootProblem(folder)
+            .ifPresentOrElse(found.unusable()::add, () -> found.cards().add(BootMedium.of(folder)));
       } else {
         drives.apply(folder).filter(Drive::mayBeCard).ifPresent(drive -> add(drive, found));
       }
@@ -94,13 +95,38 @@ public final class MountedCards {
   }
 
   /**
+   * Checks the drive of a folder that has Alpine's files. A folder that is not on a card passes:
+   * its files may be copied to one later.
+   */
+  private Optional<Problem> bootProblem(Path folder) {
+    return drives
+        .apply(folder)
+        .filter(drive -> drive.mayBeCard() || drive.partition().isPresent())
+        .flatMap(Drive::bootProblem);
+  }
+
+  /** Returns a warning if this machine does not say whether a Pi boots from a card's partition. */
+  public Optional<String> warning(MountedCard card) {
+    return drives
+        .apply(Path.of(card.place()))
+        .flatMap(Drive::partition)
+        .filter(partition -> partition.type().isEmpty())
+        .map(
+            unknown ->
+                "the partition type of %s cannot be read: if the Pi does not boot from it, choose"
+                        .formatted(card.place())
+                    + " Erase in Raspberry Pi Imager, and run this again");
+  }
+
+  /**
    * Returns the card that is mounted in this folder.
    *
-   * @throws BadInput if it neither has Alpine nor is blank
+   * @throws BadInput if it neither has Alpine nor is blank, or if a Pi does not boot from it
    */
   public MountedCard at(String place) {
     Path folder = folder(place);
     if (hasAlpine(folder)) {
+      BadInput.throwIfAny(bootProblem(folder).stream().toList());
       return BootMedium.of(folder);
     }
     BlankCard card =

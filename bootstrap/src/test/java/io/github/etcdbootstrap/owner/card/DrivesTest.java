@@ -6,6 +6,7 @@ import io.github.etcdbootstrap.core.host.Commands;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -52,12 +53,47 @@ class DrivesTest {
             .split(" ")) {
       Files.createFile(top.resolve(device));
     }
-    Path script =
-        Files.writeString(top.resolve(program), "#!/bin/sh\nprintf '%s\\r\\n' '" + answer + "'");
-    assertThat(script.toFile().setExecutable(true)).isTrue();
+    install(program, "printf '%s\\r\\n' '" + answer + "'");
 
     assertThat(drives().of(new Drives.Mount(folder, source, type, 1, false)))
-        .isEqualTo(new Drive(folder, format, label, partitions, 1, false));
+        .extracting(Drive::folder, Drive::format, Drive::label, Drive::partitions)
+        .containsExactly(folder, format, label, partitions);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          /dev/sdb1          | vfat  | lsblk    | PARTTYPE="0x7"                                | 1 | 0x7
+          /dev/mmcblk0p2     | vfat  | blkid    | TYPE="vfat" PART_ENTRY_TYPE="0xc" A="B"       | 2 | 0xc
+          /dev/sdb1          | vfat  | lsblk    | PARTTYPE=""                                   | 1 |
+          /dev/disk4s1       | msdos | diskutil | '   Partition Type:        Windows_NTFS'      | 1 | Windows_NTFS
+          msdos://disk5s2/A  | lifs  | diskutil | '   Partition Type:    Microsoft Basic Data'  | 2 | Microsoft Basic Data
+          D:                 | drvfs | powershell.exe | 1/0xc/                                  | 1 | 0xc
+          D:                 | drvfs | powershell.exe | 2/0x/{ebd0a0a2-b9e5}                    | 2 | ebd0a0a2-b9e5
+          D:                 | drvfs | powershell.exe | /0x/                                    | 1 |
+          """)
+  void readsThePartition(
+      String source, String mountType, String program, String answer, int number, String type)
+      throws IOException {
+    install(
+        program,
+        "case $* in *DriveInfo*) echo FAT32/1/ ;; *) printf '%s\\r\\n' '" + answer + "' ;; esac");
+
+    assertThat(drives().of(new Drives.Mount(top, source, mountType, 1, false)).partition())
+        .contains(new Partition(number, Optional.ofNullable(type)));
+  }
+
+  @Test
+  void aWholeDiskIsNoPartition() throws IOException {
+    assertThat(drives().of(new Drives.Mount(top, "/dev/mmcblk0", "vfat", 1, false)).partition())
+        .isEmpty();
+  }
+
+  private void install(String program, String line) throws IOException {
+    Path script = Files.writeString(top.resolve(program), "#!/bin/sh\n" + line);
+    assertThat(script.toFile().setExecutable(true)).isTrue();
   }
 
   @Test

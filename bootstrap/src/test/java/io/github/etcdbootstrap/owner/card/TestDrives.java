@@ -26,7 +26,15 @@ public final class TestDrives {
   Path mount(String place, String format, String label, int partitions, long size, boolean isLocked)
       throws IOException {
     Path folder = Files.createDirectories(root.resolve(place));
-    drives.put(folder, new Drive(folder, format, label, partitions, size, isLocked));
+    drives.put(
+        folder, new Drive(folder, format, label, Optional.empty(), partitions, size, isLocked));
+    return folder;
+  }
+
+  /** Mounts the only partition of a card. */
+  Path mount(String place, String format, String label, Partition partition) throws IOException {
+    Path folder = Files.createDirectories(root.resolve(place));
+    drives.put(folder, new Drive(folder, format, label, Optional.of(partition), 1, CARD, false));
     return folder;
   }
 
