@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.openrc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.core.model.ChronySettings;
 import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -120,6 +121,20 @@ class SettingsScriptsTest {
 
     own.forEach(file -> assertThat(file).content().contains("new").doesNotContain("old"));
     assertThat(cmdline).hasContent("root=x quirks=new other=old\nnote");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'', done", "allow 10.0.0.0/8, kept"})
+  void theOwnersChronyConfReplacesOnlyThatOfANewCard(String edit, String result)
+      throws IOException {
+    String ofNewCard = ChronySettings.OF_NEW_CARD.content().text();
+    host.put(STAGED + "chrony.conf", ofNewCard);
+    host.put(STAGED + "0", "server router iburst\n");
+    host.put(STAGED + "early", "0 644 root:root /etc/chrony/chrony.conf\n");
+    host.put("etc/chrony/chrony.conf", ofNewCard + edit);
+
+    assertThat(host.run(HostScript.UNPACK_SETTINGS, NEVER))
+        .contains(result + " /etc/chrony/chrony.conf");
   }
 
   @Test

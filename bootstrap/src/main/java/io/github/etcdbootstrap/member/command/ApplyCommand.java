@@ -10,6 +10,7 @@ import io.github.etcdbootstrap.core.port.MessageText;
 import io.github.etcdbootstrap.core.port.RefusedChange;
 import io.github.etcdbootstrap.core.port.RunOptions;
 import io.github.etcdbootstrap.member.membership.DisasterRecovery;
+import io.github.etcdbootstrap.member.plan.DesiredState;
 import io.github.etcdbootstrap.member.plan.DiskLatency;
 import io.github.etcdbootstrap.member.plan.HealthCheck;
 import io.github.etcdbootstrap.member.plan.HostsFile;
@@ -120,6 +121,7 @@ public final class ApplyCommand extends MemberCommand implements Callable<Intege
     private int finish(Reconciler.Outcome outcome) {
       session.facts().certificates().expiring().forEach(this::warnOnce);
       session.remarks().addressWarning().ifPresent(this::warnOnce);
+      DesiredState.chrony(session.facts()).warning().ifPresent(this::warnOnce);
       if (outcome.firstRun()) {
         // The disk's speed is printed once in a member's life: all members' settings depend on it.
         phase("disk", DiskLatency.measure(session.world().host(), config).words());

@@ -1,5 +1,6 @@
 package io.github.etcdbootstrap.member.plan;
 
+import io.github.etcdbootstrap.core.model.ChronySettings;
 import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.EtcdctlProfile;
@@ -94,6 +95,7 @@ public record DesiredState(
     files.add(conf(config));
     if (config.root().isEmpty()) {
       files.addAll(cronFiles(config, serviceFiles));
+      files.addAll(chrony(facts).missing());
     }
     files.addAll(program(config, facts, serviceFiles));
     return files;
@@ -136,6 +138,11 @@ public record DesiredState(
   private static boolean isFreeForEtcdctl(FileState there) {
     return there.is(FileState.Kind.ABSENT)
         || there.content().filter(content -> content.text().contains("etcd-bootstrap")).isPresent();
+  }
+
+  /** Returns the settings of chronyd that the host has now. */
+  public static ChronySettings chrony(Facts facts) {
+    return ChronySettings.read(file -> facts.file(file).content().map(Content::text));
   }
 
   /** Returns the scripts that cron runs. */

@@ -1,6 +1,7 @@
 package io.github.etcdbootstrap.member.plan;
 
 import io.github.etcdbootstrap.core.model.CertificateFiles;
+import io.github.etcdbootstrap.core.model.ChronySettings;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.model.NodeFile;
@@ -281,6 +282,9 @@ public record HostChanges(
       return "write " + wanted.path();
     } else if (wanted.path().equals(Layout.HOSTS)) {
       return "update the members' block in " + Layout.HOSTS;
+    } else if (Set.of(ChronySettings.CONF, ChronySettings.SERVICE_CONF).contains(wanted.path())) {
+      return "update %s, so that chronyd corrects the clock after a power cut"
+          .formatted(wanted.path());
     }
     String what = "replace " + wanted.path();
     if (there.target().isPresent()) {

@@ -287,6 +287,7 @@ public final class Planner {
       Preflight.names(facts, config).forEach(p -> warnings.add(p.cause()));
     }
     warnings.addAll(Preflight.alsoElsewhere(facts, config));
+    DesiredState.chrony(facts).warning().ifPresent(warnings::add);
     if (!facts.file(Layout.APK_PROGRAM).is(FileState.Kind.ABSENT)) {
       warnings.add(
           "%s belongs to another installation and is left alone; the service runs %s"

@@ -67,6 +67,8 @@ record BakedFiles(
     if (!keepsSetting()) {
       files.add(text(Layout.SEED_SETTING, seedSetting()));
     }
+    // chronyd starts before the run of the first boot.
+    files.addAll(DesiredState.chrony(facts).missing());
     // A name that the owner has chosen stays.
     if (request.isNamed() && NO_NAME.contains(facts.identity().hostname())) {
       files.add(text(Layout.HOSTNAME, config.self().name() + "\n"));

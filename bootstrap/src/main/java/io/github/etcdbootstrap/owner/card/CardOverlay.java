@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.owner.card;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.github.etcdbootstrap.core.model.ChronySettings;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.model.MemberName;
@@ -150,6 +151,7 @@ public record CardOverlay(
         text(Layout.HOSTS.value(), hosts()),
         text("/etc/network/interfaces", network.interfaces()),
         text("/etc/resolv.conf", network.resolvers()),
+        ChronySettings.OF_NEW_CARD,
         text("/etc/apk/world", PACKAGES),
         text("/etc/apk/repositories", repository("main") + repository("community")),
         // The files outside /etc that setup-disk copies to the new system.

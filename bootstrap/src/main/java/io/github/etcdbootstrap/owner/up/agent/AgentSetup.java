@@ -1,10 +1,13 @@
 package io.github.etcdbootstrap.owner.up.agent;
 
+import static java.util.function.Predicate.not;
+
 import io.github.etcdbootstrap.core.host.OutputListener;
 import io.github.etcdbootstrap.core.k3s.Agent;
 import io.github.etcdbootstrap.core.k3s.K3sNode;
 import io.github.etcdbootstrap.core.k3s.K3sVersion;
 import io.github.etcdbootstrap.core.k3s.ServerSettings;
+import io.github.etcdbootstrap.core.model.ChronySettings;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.model.NodeFile;
@@ -65,7 +68,7 @@ record AgentSetup(
       return Optional.of("install the K3s agent (%s)".formatted(version));
     }
     return hasSettings(host)
-        ? missingScripts(host).stream().map(file -> "write " + file.path()).findFirst()
+        ? missingFiles(host, chrony(host)).stream().map(file -> "write " + file.path()).findFirst()
         : Optional.of("restart the K3s agent with new settings");
   }
 
@@ -90,8 +93,18 @@ record AgentSetup(
 
   /** Returns the command that remains to be run, or an empty text if there is none. */
   private String prepare(ReachedHost host, boolean isInstalled) {
-    host.receive(new HostFiles(missingScripts(host), List.of()));
+    ChronySettings chrony = chrony(host);
+    chrony.warning().ifPresent(text -> view.say("warning: %s: %s".formatted(host.login(), text)));
+    host.receive(new HostFiles(missingFiles(host, chrony), List.of()));
     return isInstalled ? restart(host) : install(host);
+  }
+
+  private static ChronySettings chrony(ReachedHost host) {
+    return ChronySettings.read(file -> Optional.of(host.read(file)).filter(not(String::isEmpty)));
+  }
+
+  private static List<NodeFile> missingFiles(ReachedHost host, ChronySettings chrony) {
+    return Stream.concat(missingScripts(host).stream(), chrony.missing().stream()).toList();
   }
 
   /**

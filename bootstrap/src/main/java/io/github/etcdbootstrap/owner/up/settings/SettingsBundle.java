@@ -1,5 +1,6 @@
 package io.github.etcdbootstrap.owner.up.settings;
 
+import io.github.etcdbootstrap.core.model.ChronySettings;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.model.NodeFile;
@@ -76,6 +77,8 @@ final class SettingsBundle {
     }
     stage("early", early);
     stage("late", late);
+    // The script compares with this file, to tell it from one that the owner has written.
+    staged.put(ChronySettings.CONF.name(), ChronySettings.OF_NEW_CARD.content());
   }
 
   private void addList(SettingsCopy copy, String name, Predicate<String> mayComeBack) {
