@@ -4,7 +4,6 @@ import io.github.etcdbootstrap.core.model.IpAddress;
 import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.seed.CardSettings;
 import io.github.etcdbootstrap.core.text.BadInput;
-import java.math.BigInteger;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;
@@ -25,8 +24,7 @@ public record CardNetwork(
     List<IpAddress> nameServers)
     implements HostNetwork {
   private static final int USUAL = 24;
-  private static final int USUAL_OF_IPV6 = 64;
-  private static final int WIDEST = 8;
+  static final int USUAL_OF_IPV6 = 64;
 
   /**
    * Completes the settings that were not given with those of most home networks: 256 addresses, the
@@ -49,7 +47,8 @@ public record CardNetwork(
             Optional.empty(),
             List.of());
     alone.requireHost();
-    Optional<IpAddress> router = gateway.or(() -> old ? Optional.of(alone.first()) : gateway);
+    Optional<IpAddress> router =
+        gateway.or(() -> old ? Optional.of(alone.subnet().first()) : gateway);
     router.ifPresent(alone::requireRouter);
     List<IpAddress> resolvers =
         nameServers.isEmpty() && old ? router.stream().toList() : nameServers;
@@ -67,7 +66,7 @@ public record CardNetwork(
    */
   public static Optional<CardSettings.Card> earlier(Member host, List<CardSettings.Card> cards) {
     List<CardSettings.Card> near =
-        cards.stream().filter(card -> of(card).isNear(host.address())).toList();
+        cards.stream().filter(card -> of(card).subnet().contains(host.address())).toList();
     return near.stream()
         .filter(card -> card.host().name().equals(host.name()))
         .findFirst()
@@ -94,8 +93,8 @@ public record CardNetwork(
         card.cable(), card.host().address(), card.prefix(), card.gateway(), card.nameServers());
   }
 
-  private boolean isNear(IpAddress other) {
-    return other.isV4() == address.isV4() && network(other).equals(network(address));
+  private Subnet subnet() {
+    return new Subnet(address, prefix);
   }
 
   private void requireHost() {
@@ -105,15 +104,13 @@ public record CardNetwork(
           address + " is not an address at which others reach a host",
           "choose a free address in your network, outside the range that your router assigns");
     }
-    int most = bits() - 2;
-    if (prefix < WIDEST || prefix > most) {
+    if (!subnet().hasRoomForHosts()) {
       throw new BadInput(
-          "%s/%d: expected a network of %d to %d bits".formatted(address, prefix, WIDEST, most),
+          "%s/%d: expected a network of %d to %d bits"
+              .formatted(address, prefix, Subnet.WIDEST, subnet().narrowest()),
           "write it such as %s/%d".formatted(address, USUAL));
     }
-    BigInteger size = BigInteger.ONE.shiftLeft(bits() - prefix);
-    BigInteger host = number(address).mod(size);
-    if (host.signum() == 0 || address.isV4() && host.add(BigInteger.ONE).equals(size)) {
+    if (subnet().isWholeNetwork()) {
       throw new BadInput(
           "%s/%d is the address of a whole network, not of a host".formatted(address, prefix),
           "choose another one for this host");
@@ -127,7 +124,7 @@ public record CardNetwork(
           "choose another one for this host, or name your router: --gateway ADDRESS");
     }
     boolean isNear = router.inet().isLinkLocalAddress() && router.isV4() == address.isV4();
-    if (!isNear && !isNear(router)) {
+    if (!isNear && !subnet().contains(router)) {
       throw new BadInput(
           "--gateway %s is not in the network of %s/%d".formatted(router, address, prefix),
           "name your router's address there, or say how many bits the network has, such as %s/16"
@@ -135,29 +132,12 @@ public record CardNetwork(
     }
   }
 
-  private int bits() {
-    return address.isV4() ? 32 : 128;
-  }
-
-  private static BigInteger number(IpAddress address) {
-    return new BigInteger(1, address.inet().getAddress());
-  }
-
-  /** Returns the bits that all addresses in this network have in common. */
-  private BigInteger network(IpAddress other) {
-    return number(other).shiftRight(bits() - prefix);
-  }
-
-  private IpAddress first() {
-    return IpAddress.ofV4(network(address).shiftLeft(bits() - prefix).intValue() + 1);
-  }
-
   @Override
   public String interfaces() {
     return "auto lo\niface lo inet loopback\n\nauto %1$s\niface %1$s %2$s static\n"
             .formatted(cable, address.isV4() ? "inet" : "inet6")
         + "\taddress %s\n\tnetmask %s\n"
-            .formatted(address, address.isV4() ? IpAddress.ofV4(-1 << bits() - prefix) : prefix)
+            .formatted(address, address.isV4() ? subnet().netmask() : prefix)
         + gateway.map("\tgateway %s\n"::formatted).orElse("");
   }
 

@@ -23,6 +23,7 @@ import io.github.etcdbootstrap.owner.card.CardHost;
 import io.github.etcdbootstrap.owner.card.CardNetwork;
 import io.github.etcdbootstrap.owner.card.CardOverlay;
 import io.github.etcdbootstrap.owner.card.HostCard;
+import io.github.etcdbootstrap.owner.card.LocalNetworks;
 import io.github.etcdbootstrap.owner.card.LoginKeys;
 import io.github.etcdbootstrap.owner.card.MountedCard;
 import java.util.List;
@@ -43,8 +44,6 @@ import picocli.CommandLine.Spec;
           + " card once, to install Alpine on it."
     })
 public final class CardCommand extends Subcommand implements Callable<Integer> {
-  private static final int NUMBER = 16;
-
   @Parameters(
       arity = "0..*",
       paramLabel = "NAME[=ADDRESS]",
@@ -113,7 +112,8 @@ public final class CardCommand extends Subcommand implements Callable<Integer> {
     // Reports a damaged list of cards before the card is changed.
     List<PreparedCards.Card> unused = cards.unused();
     Optional<CardSettings.Card> earlier = CardNetwork.earlier(member, earlierCards);
-    CardNetwork network = networkOptions.network(member.address(), typed.prefix(), earlier);
+    LocalNetworks local = LocalNetworks.here(System.getenv());
+    CardNetwork network = networkOptions.network(member.address(), typed.prefix(), earlier, local);
     List<String> earlierKeys =
         settings.withoutStolen(earlier.map(CardSettings.Card::keys).orElse(List.of()));
     LoginKeys logins = logins(earlierKeys, console);
@@ -124,7 +124,7 @@ public final class CardCommand extends Subcommand implements Callable<Integer> {
                 console.warning(
                     "%s belongs to %s: use another network, or `up --k3s` will ask for other ones"
                         .formatted(member.address(), range)));
-    MountedCard mounted = mediumOption.card(console);
+    MountedCard mounted = mediumOption.card(member.name(), console);
     List<String> replaced = mounted.numbers();
     cards.requireFreeAddress(member, replaced);
     BootMedium medium = alpineOptions.withAlpine(mounted, seed, console);
@@ -132,6 +132,7 @@ public final class CardCommand extends Subcommand implements Callable<Integer> {
         HostCard.of(member, network, logins, key == null ? earlierKeys : logins.lines());
     String before = write(card.overlay(medium.release()), medium, seed);
     card.recordIn(seed);
+    local.warning(member.address()).ifPresent(console::warning);
     List<String> words = TypedOptions.without(host, command);
     Optional<Member> without =
         unused.stream()
@@ -172,7 +173,7 @@ public final class CardCommand extends Subcommand implements Callable<Integer> {
                     .map(CardSettings.Card::keys)
                     .orElse(List.of())),
             console);
-    BootMedium medium = alpineOptions.withAlpine(mediumOption.card(console), seed, console);
+    BootMedium medium = alpineOptions.withAlpine(mediumOption.card(name, console), seed, console);
     SshHostKey hostKey = SshHostKey.generate();
     String number = HostCard.newNumber();
     String before =

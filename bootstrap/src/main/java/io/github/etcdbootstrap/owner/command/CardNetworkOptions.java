@@ -6,25 +6,28 @@ import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.owner.card.AssignedNetwork;
 import io.github.etcdbootstrap.owner.card.CardNetwork;
+import io.github.etcdbootstrap.owner.card.LocalNetworks;
+import io.github.etcdbootstrap.owner.card.Subnet;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
 /**
- * The options of `card` for the network. What is not typed comes from an earlier card, or is what
- * most home networks have.
+ * The options of `card` for the network. What is not typed comes from an earlier card or from this
+ * machine's own network, or is what most home networks have.
  */
 final class CardNetworkOptions {
   @Option(
       names = "--prefix",
       paramLabel = "BITS",
-      description = "The prefix length of the network (default: as before, or 24).")
+      description = "The prefix length of the network (default: as before, this machine's, or 24).")
   private Optional<Integer> prefix = Optional.empty();
 
   @Option(
       names = "--gateway",
       paramLabel = "ADDRESS",
-      description = "Your router (default: as before, or the network's first address).")
+      description =
+          "Your router (default: as before, this machine's, or the network's first address).")
   private Optional<String> gateway = Optional.empty();
 
   @Option(
@@ -48,7 +51,10 @@ final class CardNetworkOptions {
    * @throws BadInput if a host cannot have these settings
    */
   CardNetwork network(
-      IpAddress address, Optional<Integer> written, Optional<CardSettings.Card> earlier) {
+      IpAddress address,
+      Optional<Integer> written,
+      Optional<CardSettings.Card> earlier,
+      LocalNetworks local) {
     if (prefix.isPresent() && written.isPresent() && !prefix.equals(written)) {
       throw new BadInput(
           "--prefix %d: the address says /%d".formatted(prefix.get(), written.get()),
@@ -58,14 +64,17 @@ final class CardNetworkOptions {
     // In a network of another size the router may be another one.
     Optional<CardSettings.Card> same =
         earlier.filter(card -> typed.orElse(card.prefix()) == card.prefix());
+    Optional<Integer> bits =
+        typed.or(() -> same.map(CardSettings.Card::prefix)).or(() -> local.prefixOf(address));
     return CardNetwork.of(
         wired(
             cable.or(() -> earlier.map(CardSettings.Card::cable)).orElse(CardSettings.USUAL_CABLE)),
         address,
-        typed.or(() -> same.map(CardSettings.Card::prefix)),
+        bits,
         gateway
             .map(text -> address("--gateway", text))
-            .or(() -> same.flatMap(CardSettings.Card::gateway)),
+            .or(() -> same.flatMap(CardSettings.Card::gateway))
+            .or(() -> bits.flatMap(length -> local.gatewayIn(new Subnet(address, length)))),
         nameServers.isEmpty()
             ? same.map(CardSettings.Card::nameServers).orElse(List.of())
             : nameServers.stream().map(text -> address("--dns", text)).toList());

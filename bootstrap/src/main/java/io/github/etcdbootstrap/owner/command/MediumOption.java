@@ -1,9 +1,12 @@
 package io.github.etcdbootstrap.owner.command;
 
 import io.github.etcdbootstrap.core.command.Console;
+import io.github.etcdbootstrap.core.model.MemberName;
 import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.core.text.ShellWord;
 import io.github.etcdbootstrap.owner.card.BlankCard;
+import io.github.etcdbootstrap.owner.card.BootMedium;
 import io.github.etcdbootstrap.owner.card.MountedCard;
 import io.github.etcdbootstrap.owner.card.MountedCards;
 import java.util.List;
@@ -21,15 +24,50 @@ final class MediumOption {
   private String to;
 
   /**
-   * Returns the card. Asks if there are several, or if it is blank, since a USB stick is empty too.
+   * Returns the card to prepare for a host. On a terminal, asks before it takes that of another.
+   *
+   * @throws BadInput if there is none, or if the owner says no
+   */
+  MountedCard card(MemberName host, Console console) {
+    MountedCards mounted = MountedCards.here(System.getenv());
+    MountedCard card = to == null ? search(mounted, console) : mounted.at(to);
+    if (console.isTerminal()) {
+      confirmOverwrite(card, host, console::result, Console::answer);
+    }
+    mounted.warning(card).ifPresent(console::warning);
+    return card;
+  }
+
+  /** Asks if the card is for another host: the owner may have forgotten to swap the cards. */
+  static void confirmOverwrite(
+      MountedCard card, MemberName host, Consumer<String> out, Supplier<String> in) {
+    if (!(card instanceof BootMedium medium) || medium.numbers().isEmpty()) {
+      return;
+    }
+    String other = SafeText.text(medium.host().orElseThrow());
+    if (other.equalsIgnoreCase(host.value())) {
+      return;
+    }
+    out.accept(
+        "%s is the card of %s. Overwrite it for %s? Type yes:\n"
+            .formatted(card.place(), other, host));
+    if (!isYes(in.get())) {
+      throw new BadInput(
+          "%s is the card of %s; nothing was written".formatted(card.place(), other),
+          "eject it, plug in the card for %s, and run the same command again".formatted(host));
+    }
+  }
+
+  private static boolean isYes(String answer) {
+    return answer.matches("(?i)y|yes");
+  }
+
+  /**
+   * Finds the card. Asks if there are several, or if it is blank, since a USB stick is empty too.
    *
    * @throws BadInput if there is none
    */
-  MountedCard card(Console console) {
-    MountedCards mounted = MountedCards.here(System.getenv());
-    if (to != null) {
-      return mounted.at(to);
-    }
+  private static MountedCard search(MountedCards mounted, Console console) {
     MountedCards.Found found = mounted.search();
     if (found.cards().isEmpty()) {
       BadInput.throwIfAny(found.unusable());
@@ -63,7 +101,7 @@ final class MediumOption {
       MountedCard card = all.get(0);
       if (isEmpty(card)) {
         out.accept("Write Alpine to the empty drive %s? Type yes:\n".formatted(card.describe()));
-        if (!in.get().matches("(?i)y|yes")) {
+        if (!isYes(in.get())) {
           throw unconfirmed(card);
         }
       }

@@ -84,6 +84,26 @@ class CardCommandTest {
   }
 
   @Test
+  void warnsOfAnAddressOutsideThisMachinesNetworks() throws IOException {
+    Ran ran = card(TestMedium.make(top.resolve("1")), "pi-1=198.51.100.11");
+
+    assertThat(ran.exit()).isZero();
+    assertThat(ran.err()).contains("warning: 198.51.100.11 is in none of this machine's networks");
+    assertThat(card(top.resolve("1"), "pi-1=192.168.7.11").exit()).isZero();
+    assertThat(cards()).doesNotContain("198.51.100.11");
+  }
+
+  @Test
+  void everyCardLetsChronydStepTheClock() throws IOException {
+    Path medium = TestMedium.make(top.resolve("1"));
+    for (String kind : List.of("pi-1=192.168.7.11", "--spare")) {
+      card(medium, kind);
+      assertThat(BootedMedium.from(medium).texts().get("etc/chrony/chrony.conf"))
+          .contains("\npool pool.ntp.org iburst\n", "\nmakestep 1 3\n");
+    }
+  }
+
+  @Test
   void aCardCanBePreparedForAnotherHost() throws IOException {
     Path medium = TestMedium.make(top.resolve("1"));
     card(medium, "x-k3s-m-1=192.168.7.11");

@@ -3,7 +3,10 @@ package io.github.etcdbootstrap.owner.command;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.etcdbootstrap.core.model.MemberName;
 import io.github.etcdbootstrap.owner.bake.TestMedium;
+import io.github.etcdbootstrap.owner.card.BootMedium;
+import io.github.etcdbootstrap.owner.card.CardOverlay;
 import io.github.etcdbootstrap.owner.card.MountedCard;
 import io.github.etcdbootstrap.owner.card.TestDrives;
 import java.io.IOException;
@@ -40,6 +43,24 @@ class MediumOptionTest {
     String remedy = "--to '" + blank.place() + "'";
     assertThatThrownBy(() -> answering("")).hasMessageEndingWith(remedy);
     assertThatThrownBy(this::withoutTerminal).hasMessageEndingWith(remedy);
+  }
+
+  @Test
+  void asksBeforeItOverwritesTheCardOfAnotherPi() throws IOException {
+    MountedCard unused = drives.cards().at(TestMedium.make(top.resolve("media/A")).toString());
+    BootMedium card = (BootMedium) drives.cards().at("" + TestMedium.make(top.resolve("media/B")));
+    CardOverlay overlay = TestMedium.overlay("pi-1");
+    card.write(overlay);
+    MemberName other = new MemberName("pi-9");
+
+    MediumOption.confirmOverwrite(unused, other, said::append, () -> "");
+    MediumOption.confirmOverwrite(card, overlay.host(), said::append, () -> "");
+    assertThat(said).isEmpty();
+
+    MediumOption.confirmOverwrite(card, other, said::append, () -> "yes");
+    assertThat(said).contains("is the card of " + overlay.host() + ". Overwrite it for pi-9?");
+    assertThatThrownBy(() -> MediumOption.confirmOverwrite(card, other, said::append, () -> ""))
+        .hasMessageContainingAll("nothing was written", "plug in the card for pi-9");
   }
 
   @Test
