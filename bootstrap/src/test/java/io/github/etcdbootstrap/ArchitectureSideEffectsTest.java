@@ -55,7 +55,7 @@ import javax.net.ssl.X509TrustManager;
 class ArchitectureSideEffectsTest {
   /** The classes of bake that decide about a card. The others of the package write its files. */
   private static final DescribedPredicate<HasName> CARD_DECISIONS =
-      nameMatching(BAKE + "\\.(Bake|ImageRefusals).*");
+      nameMatching(BAKE + "\\.(Bake|ImageRefusals|ImageAddresses).*");
 
   /** InetAddress only parses literals here, and streams come from a port, never from a file. */
   @ArchTest

@@ -1,7 +1,9 @@
 package io.github.etcdbootstrap.owner.bake;
 
 import io.github.etcdbootstrap.core.model.HostPath;
+import io.github.etcdbootstrap.core.model.IpAddress;
 import io.github.etcdbootstrap.core.model.Mark;
+import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.model.MemberName;
 import io.github.etcdbootstrap.core.model.NodeConfig;
 import io.github.etcdbootstrap.core.port.Host;
@@ -16,7 +18,7 @@ import java.util.stream.Stream;
 
 /**
  * Refuses cards that already belong to a member, because they must not become another member, or
- * the same one twice.
+ * the same one twice, and cards with which their member cannot come up.
  */
 record ImageRefusals(Host image, Facts facts, NodeConfig config, boolean isNamed) {
   /** Returns the first reason why nothing may be baked; empty if there is none. */
@@ -25,6 +27,7 @@ record ImageRefusals(Host image, Facts facts, NodeConfig config, boolean isNamed
         .or(this::usedCard)
         .or(this::keysOfOthers)
         .or(this::nameOfOther)
+        .or(this::wrongAddress)
         .or(this::lostBirth);
   }
 
@@ -106,6 +109,34 @@ record ImageRefusals(Host image, Facts facts, NodeConfig config, boolean isNamed
                         .formatted(SafeText.text(hostname), self()),
                     "check that this is the right card; if so, write %s into its %s, then run again"
                         .formatted(self(), Layout.HOSTNAME)));
+  }
+
+  /** Refuses a card that has another member's address, or cannot get that of its own member. */
+  private Optional<Refusal> wrongAddress() {
+    if (!isNamed) {
+      return Optional.empty();
+    }
+    ImageAddresses addresses = new ImageAddresses(image);
+    for (ImageAddresses.Fixed fixed : addresses.fixed()) {
+      for (Member other : config.others()) {
+        if (other.address().equals(fixed.address())) {
+          return Optional.of(wrongAddress(fixed, other.name() + "'s address"));
+        }
+      }
+    }
+    return addresses
+        .inPlaceOf(config.self().address())
+        .map(fixed -> wrongAddress(fixed, "the address"));
+  }
+
+  private Refusal wrongAddress(ImageAddresses.Fixed fixed, String whose) {
+    String file = SafeText.text(fixed.file().value());
+    IpAddress own = config.self().address();
+    return Refusal.stands(
+        "this card has %s %s in %s, but is to be baked for %s, which has %s"
+            .formatted(whose, fixed.address(), file, self(), own),
+        "check that this is the right card; if so, replace %s with %s in its %s, then run again"
+            .formatted(fixed.address(), own, file));
   }
 
   /** Refuses to create a birth where a cluster may already exist. */

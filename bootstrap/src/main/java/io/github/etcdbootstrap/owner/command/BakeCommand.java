@@ -5,6 +5,7 @@ import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.member.command.MemberCommand;
 import io.github.etcdbootstrap.owner.bake.BakeRequest;
 import io.github.etcdbootstrap.owner.bake.ImageSession;
+import io.github.etcdbootstrap.owner.bake.ImageWarnings;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -44,7 +45,10 @@ public final class BakeCommand extends MemberCommand implements Callable<Integer
   public Integer call() {
     BakeRequest request = new BakeRequest(root, name, seedPlace);
     try (Console console = new Console(options.colors())) {
-      console.result(ImageSession.open(request, options.seed, sessions, console).run());
+      ImageSession session = ImageSession.open(request, options.seed, sessions, console);
+      String result = session.run();
+      ImageWarnings.of(session).forEach(console::warning);
+      console.result(result);
       return ExitCode.OK;
     }
   }
