@@ -1,4 +1,4 @@
-# shellcheck shell=bash disable=SC2034,SC2154 # apt_get: set by hosts.d/root.sh
+# shellcheck shell=bash disable=SC2034,SC2154 # apt_get: set by hosts.d/root.sh; here: by image
 # Packs what Alpine's image for the Pi has, and the unpacked disk has not: a kernel, the start files, and programs. They
 # are Debian's, and get the names that Alpine's packages have.
 
@@ -83,21 +83,23 @@ pack_openssh() {
     cp programs/usr/bin/{ssh,scp,sftp,ssh-keygen} openssh/usr/bin
     cp programs/usr/lib/openssh/sftp-server openssh/usr/lib/ssh
     printf '%s\n' 'Include /etc/ssh/sshd_config.d/*.conf' 'AuthorizedKeysFile .ssh/authorized_keys' \
-        'Subsystem sftp /usr/lib/ssh/sftp-server' 'PidFile /run/sshd.pid' >openssh/etc/ssh/sshd_config
-    write_service openssh sshd 'use logger dns; need net; after entropy' command=/usr/sbin/sshd pidfile=/run/sshd.pid \
+        'AllowTcpForwarding no' 'Subsystem sftp internal-sftp' >openssh/etc/ssh/sshd_config
+    # Debian's sshd needs the folder /run/sshd.
+    write_service openssh sshd 'use logger dns; after entropy' command=/usr/sbin/sshd pidfile=/run/sshd.pid \
         'start_pre() { mkdir -p /run/sshd; ssh-keygen -A; }'
     package openssh 9-r0 openssh 'depend = debian-libraries'
 }
 
+# The settings are Alpine's. Debian's chronyd would look for an account of its own, so it stays root.
 pack_chrony() {
-    mkdir -p chrony/{etc/chrony,usr/{sbin,bin}}
+    mkdir -p chrony/{etc/{chrony,conf.d},usr/{sbin,bin},var/lib/chrony}
     cp programs/usr/sbin/chronyd chrony/usr/sbin
     cp programs/usr/bin/chronyc chrony/usr/bin
-    printf '%s\n' 'pool pool.ntp.org iburst' 'driftfile /var/lib/chrony/chrony.drift' 'cmdport 0' \
-        'pidfile /run/chronyd.pid' >chrony/etc/chrony/chrony.conf
-    write_service chrony chronyd 'need net; provide ntp-client; use dns' \
-        command=/usr/sbin/chronyd 'command_args="-u root -f /etc/chrony/chrony.conf"' pidfile=/run/chronyd.pid \
-        'start_pre() { mkdir -p -m 750 /run/chrony /var/lib/chrony; }'
+    cp "$here/chrony/chrony.conf" chrony/etc/chrony
+    cp "$here/chrony/chronyd.confd" chrony/etc/conf.d/chronyd
+    # shellcheck disable=SC2016 # OpenRC expands these variables
+    write_service chrony chronyd 'need net; after firewall; provide ntp-client ntp-server; use dns' \
+        command=/usr/sbin/chronyd 'command_args="-u root -f $CFGFILE $ARGS"' pidfile=/run/chrony/chronyd.pid
     package chrony 4-r0 chrony 'depend = debian-libraries'
 }
 
