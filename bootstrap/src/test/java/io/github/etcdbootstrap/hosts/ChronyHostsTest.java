@@ -38,20 +38,21 @@ class ChronyHostsTest {
     laptop.up().expect(0);
     assertCorrected(MEMBER);
     assertCorrected(AGENT);
-    laptop.up("--plan").expect(0);
+    assertThat(laptop.up("--plan").expect(0).out()).doesNotContain("chrony");
 
     installChrony(MEMBER);
     shell(MEMBER, "/usr/local/bin/etcd-bootstrap apply");
     assertCorrected(MEMBER);
     assertThat(shell(MEMBER, "pidof etcd")).isEqualTo(etcd);
 
-    shell(MEMBER, "echo server router >" + CONF);
-    shell(AGENT, "echo server router >" + CONF);
+    shell(MEMBER, "printf 'server router' >" + CONF);
+    shell(AGENT, "printf 'server router' >" + CONF);
+    assertThat(shell(MEMBER, "/usr/local/bin/etcd-bootstrap apply 2>&1")).contains("makestep 1 3");
     Result result = laptop.up().expect(0);
     for (int host : new int[] {MEMBER, AGENT}) {
       assertThat(result.out() + result.err())
           .containsPattern(Laptop.login(host) + ".* add this line to it: makestep 1 3");
-      assertThat(shell(host, "cat " + CONF)).isEqualTo("server router\n");
+      assertThat(shell(host, "cat " + CONF)).isEqualTo("server router");
     }
   }
 

@@ -358,7 +358,7 @@ public final class HostReport {
   }
 
   /** Returns one of the files in the report. */
-  Optional<Content> file(String name) {
+  public Optional<Content> file(String name) {
     return Optional.ofNullable(files.get(name));
   }
 
