@@ -70,10 +70,9 @@ final class ChecksumMismatch {
     URI list = PublishedSums.address(release.version());
     String key = "`etcd.sha256.%s` in %s".formatted(release.architecture(), ClusterSpec.FILE);
     if (release.origin() == Release.SumOrigin.CLUSTER_FILE) {
+      String compare = "compare %s, which may be left from another version, with %s";
       return new Problem(
-          failure.cause(),
-          "compare %s with the published checksum in %s; if it is right, %s"
-              .formatted(key, list, failure.remedy()));
+          failure.cause(), compare.formatted(key, list) + "; if it is right, " + failure.remedy());
     }
     if (published.isEmpty() && lookupFailure.isPresent()) {
       Problem lookup = lookupFailure.get().problem();
