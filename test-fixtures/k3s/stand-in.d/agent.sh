@@ -1,0 +1,65 @@
+# shellcheck shell=sh disable=SC2154,SC2034,SC2086 # The parts share their variables, which have no blanks.
+# An agent, and the server that admits it.
+
+# Lets an agent join, or refuses it, like a server of K3s.
+admit() { # NAME TOKEN PASSWORD VERSION ADDRESS BOOT-ID ARGUMENTS-IN-BASE64 [HAS-CERTIFICATE]
+  secret=/registry/secrets/kube-system/$1.node-password.k3s
+  known=$(value "$secret")
+  if [ "${2##*:}" != "$(cat $memory/agents)" ]; then
+    echo "not authorized"
+  elif [ "${known:-$3}" != "$3" ]; then
+    echo "Node password rejected"
+  else
+    [ "$known" ] || store put "$secret" "$3" >/dev/null
+    lease=$(store lease grant 12 | awk '{ print $2 }')
+    store put --lease="$lease" "$alive$1" "$(time_of_lease)" >/dev/null
+    # An agent reports every few seconds, and mostly the same as before.
+    if [ "$(value "$lines$1") $7" != "$1 Ready control-plane 1m $4 $5 $6 $(cat "$memory/arguments-of-$1" 2>/dev/null)" ]; then
+      store put "$arguments$1" "$(echo "$7" | base64 -d)" >/dev/null &&
+        list "$1" True "$4" "$5" "$6" && echo "$7" >"$memory/arguments-of-$1"
+    fi
+    # Only an agent that has just started gets a certificate, and the addresses of all nodes.
+    echo "joined $(line $data/serving) $([ "${8-}" ] || {
+      issue | base64 | tr -d '\n'
+      store get --prefix --print-value-only $lines | awk '{ printf " %s", $6 }'
+    })"
+  fi
+}
+
+# Runs as an agent, which knows the address of a server instead of a datastore.
+serve_as_agent() {
+  config=/etc/rancher/k3s/config.yaml.d/agent.yaml
+  named=$(setting server | sed 's|https://||; s|:.*||')
+  server=$named
+  mkdir -p "${password%/*}" /var/lib/rancher/k3s/agent
+  [ -s $password ] || random >$password
+  kubelet=/var/lib/rancher/k3s/agent/client-kubelet.crt others=/var/lib/rancher/k3s/agent/servers
+  rm -f $kubelet
+  listed=$(arguments_as_json agent "$@" | base64 | tr -d '\n')
+  while :; do
+    said=$(echo "agent $(hostname) $(setting token) $(sum "$(cat $password)") $version $(address) $boot $listed $(
+      [ ! -s $kubelet ] || echo yes)" |
+      timeout 20 nc "$server" 6443)
+    case $said in
+      "joined "*)
+        # shellcheck disable=SC2086
+        set -- $said
+        authority=$2
+        if [ $# -gt 2 ]; then
+          echo "$3" | base64 -d >$kubelet
+          shift 3 && printf '%s\n' "$@" >$others
+        fi
+        printf 'server: https://%s:6443\ncertificate-authority-data: %s\nclient-certificate-data: %s\n' \
+          "$server" "$authority" "$(line $kubelet)" >${kubelet%/*}/kubelet.kubeconfig
+        ;;
+      "")
+        log info "the server does not answer"
+        # Like K3s' load balancer, it tries the next address that it has learnt.
+        server=$({ echo "$named" && grep -vxF "$named" $others; } 2>/dev/null | sed -n "/^$server$/{n;p;q}")
+        server=${server:-$named}
+        ;;
+      *) log info "$said" ;;
+    esac
+    sleep 4
+  done
+}
