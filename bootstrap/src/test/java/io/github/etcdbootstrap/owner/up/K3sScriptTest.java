@@ -3,19 +3,23 @@ package io.github.etcdbootstrap.owner.up;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.etcdbootstrap.core.host.Commands;
+import io.github.etcdbootstrap.core.program.Program;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs the script that installs K3s, in a folder that stands for a host. */
 class K3sScriptTest {
-  private static final Path SCRIPT = Path.of("src/main/sh/ssh/k3s").toAbsolutePath();
   private static final String INSTALL = "echo x >@/etc/init.d/k3s; ";
+  private static final String RUNS = "while [ -d @/bin ]; do sleep 0.1; done";
 
   @TempDir private Path host;
 
@@ -24,6 +28,9 @@ class K3sScriptTest {
     for (String folder : new String[] {"bin", "tmp", "var/log", "etc/init.d", "etc/rancher/k3s"}) {
       Files.createDirectories(host.resolve(folder));
     }
+    Files.createDirectories(host.resolve("run/openrc/options/k3s"));
+    Files.createDirectories(host.resolve("run/openrc/started/k3s"));
+    Files.writeString(host.resolve("uptime"), "100\n");
     Path k3s =
         Files.writeString(
             host.resolve("bin/k3s"),
@@ -37,12 +44,27 @@ class K3sScriptTest {
 
   private Commands.Outcome run(String line) throws IOException {
     String script =
-        Files.readString(SCRIPT)
-            .replaceAll("(?<=[ =\"])/(?=(var/log|etc|tmp)/)", there("@/"))
+        Program.script("ssh/k3s")
+            .text()
+            .replaceAll("(?<=[ =\"])/(?=(var/log|etc|tmp|run)/)", there("@/"))
             .replaceAll("(?m)^PATH=", there("PATH=@/bin:"))
-            .replace("sleep 5", "sleep 0.1");
+            // A tenth of a second counts as four seconds.
+            .replace("sleep 4", there("sleep 0.1; echo $(($(now) + 4)) >@/uptime"))
+            .replace("/proc/uptime", there("@/uptime"));
     return Commands.ofUser(Map.of("PATH", "/usr/bin:/bin"))
         .run(Duration.ofMinutes(1), "sh", "-c", script, "up", there(line));
+  }
+
+  /** Returns a line that starts K3s again whenever it ends, as OpenRC does, until the test ends. */
+  private static String supervising(String k3s) {
+    return ("(for start in $(seq 100); do [ -d @/bin ] || exit;"
+            + " sh -c 'echo $$ >@/run/openrc/options/k3s/child_pid; %s' k3s $start >>@/var/log/k3s.log;"
+            + " sleep 0.3; done) >/dev/null 2>&1 &")
+        .formatted(k3s);
+  }
+
+  private static String lastLine(Commands.Outcome ended) {
+    return ended.out().lines().reduce("", (earlier, later) -> later);
   }
 
   private void nodeAt(String address) throws IOException {
@@ -98,16 +120,75 @@ class K3sScriptTest {
     assertThat(run("echo '[ERROR]  Download failed'; exit 5").exit()).isEqualTo(1);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          time="now" level=fatal msg="no datastore"                                          | no datastore
+          time="now" level=error msg="Shutdown request received: \\"kube-proxy exited: no\\"" | kube-proxy exited: no
+          panic: runtime error                                                               | panic: runtime error
+          F1227 00:00:00.000000 1 server.go:1] leaderelection lost                           | F1227 00:00:00.000000 1 server.go:1] leaderelection lost
+          E1227 00:00:00.000000 1 kubelet.go:1] no memory                                    | E1227 00:00:00.000000 1 kubelet.go:1] no memory
+          """)
+  void saysWhyK3sEnds(String logged, String reason) throws IOException {
+    Files.writeString(host.resolve("var/log/k3s.log"), "level=fatal msg=\"earlier\"\n");
+    Files.writeString(
+        host.resolve("said"), "level=error msg=\"harmless\"\n" + logged + "\nshutting down\n");
+
+    Commands.Outcome ended = run(INSTALL + supervising("cat @/said"));
+
+    assertThat(ended.exit()).isEqualTo(3);
+    assertThat(ended.out()).contains("K3s has ended, and starts again: " + reason + "\n");
+    assertThat(lastLine(ended)).isEqualTo("K3s keeps ending: " + reason);
+  }
+
   @Test
-  void doesNotWaitForAK3sThatKeepsFailing() throws IOException {
-    Files.writeString(host.resolve("var/log/k3s.log"), "level=fatal msg=\"earlier\"\n".repeat(9));
+  void judgesByTheProcessAndNotByItsLog() throws IOException {
+    String fatal = "for i in 1 2 3 4 5 6; do echo level=fatal; done; ";
+    nodeAt("192.0.2.1");
+
     Commands.Outcome ended =
         run(
             INSTALL
-                + "for i in 1 2 3 4 5; do echo \"level=fatal msg=\\\"no $i\\\"\"; done"
-                + " >>@/var/log/k3s.log");
+                + supervising(fatal + "sleep 1; sed -i s/192.0.2.1/127.0.0.1/ @/nodes; " + RUNS));
+
+    assertThat(ended.exit()).as(ended.out()).isZero();
+  }
+
+  @Test
+  void waitsForAK3sThatEndsOnlyOnce() throws IOException {
+    nodeAt("127.0.0.1");
+
+    Commands.Outcome ended = run(INSTALL + supervising("[ $1 != 1 ] || exit; " + RUNS));
+
+    assertThat(ended.exit()).as(ended.out()).isZero();
+  }
+
+  @Test
+  void doesNotTrustANodeThatIsReadyBetweenTwoEnds() throws IOException {
+    nodeAt("127.0.0.1");
+    // Each time that K3s is asked, another process of it has ended.
+    Files.writeString(host.resolve("run/openrc/options/k3s/child_pid"), "0\n");
+    Files.writeString(
+        host.resolve("bin/k3s"),
+        there("echo 0$(cat @/uptime) >@/run/openrc/options/k3s/child_pid\n"),
+        StandardOpenOption.APPEND);
+
+    Commands.Outcome ended = run("");
+
     assertThat(ended.exit()).isEqualTo(3);
-    assertThat(ended.out()).isEqualTo("no 5");
+    assertThat(lastLine(ended)).startsWith("K3s keeps ending: ");
+  }
+
+  @Test
+  void doesNotWaitForAServiceThatIsStopped() throws IOException {
+    Files.delete(host.resolve("run/openrc/started/k3s"));
+
+    Commands.Outcome ended = run(INSTALL);
+
+    assertThat(ended.exit()).isEqualTo(3);
+    assertThat(lastLine(ended)).isEqualTo("its service k3s does not run");
   }
 
   /** K3s itself would try again for ever. */

@@ -226,14 +226,11 @@ public record AddressSetup(UpSeed seed, ClusterSpec spec, Progress view, String 
   }
 
   private void restartK3s(ReachedHost host) {
-    HostResult restarted =
-        new K3sInstallation(view, "restarting K3s").run(List.of(host), any -> RESTART).get(0);
-    if (!restarted.succeeded()) {
-      throw new HostFailure(
-          "K3s was restarted, but is not ready",
-          "find the cause in its log, then run the same command again: %s tail -n 50 /var/log/k3s.log"
-              .formatted(host.remote().rootCommand()));
-    } else if (hasOtherCertificate(host, CHECK_AFTER_RESTART)) {
+    view.step(host.destination(), "restarting K3s");
+    new K3sInstallation(view, "restarting K3s")
+        .require(host, Optional.of(RESTART), "K3s was restarted, but is not ready");
+    view.summary().done("restarting K3s", host);
+    if (hasOtherCertificate(host, CHECK_AFTER_RESTART)) {
       throw new HostFailure(
           "K3s was restarted, but its certificate does not carry the shared address",
           "look for a `tls-san` in /etc/rancher/k3s/config.yaml.d there that replaces the one in %s"

@@ -6,6 +6,7 @@ import io.github.etcdbootstrap.core.host.OutputListener;
 import io.github.etcdbootstrap.core.message.KnownReasons;
 import io.github.etcdbootstrap.core.message.Message;
 import io.github.etcdbootstrap.core.port.ExitCode;
+import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.MessageText;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.owner.up.host.HostResult;
@@ -57,7 +58,7 @@ public record K3sInstallation(Progress progress, String activity, String version
    */
   private static final List<Map.Entry<String, String>> REMEDIES =
       List.of(
-          Map.entry("No space left", "make room on its card, then run the same command again"),
+          Map.entry("[Nn]o space left", "make room on its card, then run the same command again"),
           Map.entry(
               "Download failed",
               "check that it can reach github.com and that this version of K3s exists, then run the"
@@ -72,6 +73,9 @@ public record K3sInstallation(Progress progress, String activity, String version
                   + " command again: %1$s /usr/local/bin/k3s kubectl -n kube-system delete secret"
                   + " %2$s.node-password.k3s"),
           Map.entry(
+              "[Oo]ut of memory",
+              "K3s needs 2 GB: stop other programs on this Pi, then run the same command again"),
+          Map.entry(
               "default route",
               "set a gateway in its /etc/network/interfaces and restart it; without Internet, any"
                   + " address of its network works"),
@@ -85,7 +89,7 @@ public record K3sInstallation(Progress progress, String activity, String version
    */
   private static final String STEP = "\\[INFO] +";
 
-  private static final String WAIT = "\\d+ MB of K3s downloaded|.*waiting for its node .*";
+  private static final String WAIT = "\\d+ MB of K3s downloaded|waiting for its node .*";
 
   /**
    * Runs the installation until a host fails.
@@ -115,25 +119,50 @@ public record K3sInstallation(Progress progress, String activity, String version
     return result;
   }
 
-  /** Waits until the node of K3s on a machine that was restarted is ready. */
+  /** Waits until the node of a K3s that is starting is ready. */
   public HostResult awaitNode(ReachedHost host) {
     progress.detail(host.destination(), activity);
     return HostResult.of(host, () -> finish(host, /* line= */ ""));
   }
 
-  private HostResult finish(ReachedHost host, String line) {
-    List<String> last = new ArrayList<>();
-    OutputListener output = new OutputListener(text -> hear(host, text, last), text -> {});
-    Commands.Outcome text =
-        host.remote()
-            .run(LONGEST, CommandInput.NONE, output, HostScript.K3S.line(words(host, line)));
-    if (!text.succeeded()) {
-      progress.step(host.destination(), "failed");
-      String why = why(text.exit() == NOT_READY, last, host);
-      return HostResult.of(host, ExitCode.FAILED, new Message(Message.Kind.PROBLEM, why));
+  /**
+   * Runs a command that restarts K3s, if there is one, and waits until the node is ready.
+   *
+   * @param failure the message if it does not become ready; K3s' own reason is added
+   * @throws HostFailure if it does not become ready
+   */
+  public void require(ReachedHost host, Optional<String> line, String failure) {
+    progress.detail(host.destination(), activity);
+    List<String> output = new ArrayList<>();
+    int exit = runScript(host, line.orElse(""), output);
+    if (exit != 0) {
+      String reason = output.isEmpty() ? "exit code " + exit : output.get(output.size() - 1);
+      throw new HostFailure(
+          host.problem(
+              failure + ": " + SafeText.text(reason, LONGEST_LINE),
+              remedy(exit == NOT_READY, output, host)));
     }
-    progress.step(host.destination(), "its node is ready");
-    return HostResult.of(host, ExitCode.OK);
+  }
+
+  private HostResult finish(ReachedHost host, String line) {
+    List<String> output = new ArrayList<>();
+    int exit = runScript(host, line, output);
+    return exit == 0
+        ? HostResult.of(host, ExitCode.OK)
+        : HostResult.of(
+            host,
+            ExitCode.FAILED,
+            new Message(Message.Kind.PROBLEM, why(exit == NOT_READY, output, host)));
+  }
+
+  /** Returns the exit code of the script, and adds what it prints to {@code output}. */
+  private int runScript(ReachedHost host, String line, List<String> output) {
+    OutputListener listener = new OutputListener(text -> hear(host, text, output), text -> {});
+    Commands.Outcome outcome =
+        host.remote()
+            .run(LONGEST, CommandInput.NONE, listener, HostScript.K3S.line(words(host, line)));
+    progress.step(host.destination(), outcome.succeeded() ? "its node is ready" : "failed");
+    return outcome.exit();
   }
 
   /** Returns the arguments of the script: the later ones are only needed for an agent. */
@@ -160,36 +189,40 @@ public record K3sInstallation(Progress progress, String activity, String version
   /**
    * Explains a failure by the last lines of the output.
    *
-   * @param isThere true if K3s is installed and only its node is not ready; the last line then
-   *     gives the reason
+   * @param isInstalled true if only the node is not ready; the last line then gives the reason
    */
-  private String why(boolean isInstalled, List<String> text, ReachedHost host) {
-    List<String> last = text.subList(Math.max(0, text.size() - LAST_LINES), text.size());
-    String all = String.join("\n", last);
-    Optional<String> known =
-        KnownReasons.remedy(String.join("\n", text))
-            .filter(any -> !isInstalled && !all.contains("No space left"))
-            .map(way -> way + "; or copy the files of K3s to it: --k3s-airgap FOLDER");
-    String remedy =
-        REMEDIES.stream()
-            .filter(way -> Pattern.compile(way.getKey()).matcher(all).find())
-            .map(Map.Entry::getValue)
-            .findFirst()
-            .orElse(
-                isInstalled
-                    ? "find the cause in its log, then run the same command again: %1$s tail -n 50"
-                        + " /var/log/%3$s.log"
-                    : "fix the problem above, then run the same command again")
-            .formatted(host.remote().rootCommand(), host.name(), service);
+  private String why(boolean isInstalled, List<String> output, ReachedHost host) {
     return "error: %s\n%s\n%s"
         .formatted(
             isInstalled
                 ? "K3s is installed, but its node is not ready"
                 : "K3s could not be installed or started",
-            last.stream()
-                .skip(isInstalled ? Math.max(0, last.size() - 1) : 0)
+            evidence(isInstalled, output).stream()
                 .map(line -> MessageText.evidence(SafeText.text(line, LONGEST_LINE)))
                 .collect(Collectors.joining("\n")),
-            MessageText.toDo(known.orElse(remedy)));
+            MessageText.toDo(remedy(isInstalled, output, host)));
+  }
+
+  private static List<String> evidence(boolean isInstalled, List<String> output) {
+    int count = isInstalled ? 1 : LAST_LINES;
+    return output.subList(Math.max(0, output.size() - count), output.size());
+  }
+
+  private String remedy(boolean isInstalled, List<String> output, ReachedHost host) {
+    String last = String.join("\n", evidence(isInstalled, output));
+    Optional<String> known = KnownReasons.remedy(String.join("\n", output));
+    if (known.isPresent() && !isInstalled && !last.contains("No space left")) {
+      return known.get() + "; or copy the files of K3s to it: --k3s-airgap FOLDER";
+    }
+    return REMEDIES.stream()
+        .filter(way -> Pattern.compile(way.getKey()).matcher(last).find())
+        .map(Map.Entry::getValue)
+        .findFirst()
+        .orElse(
+            isInstalled
+                ? "find the cause in its log, then run the same command again: %1$s tail -n 50"
+                    + " /var/log/%3$s.log"
+                : "fix the problem above, then run the same command again")
+        .formatted(host.remote().rootCommand(), host.name(), service);
   }
 }

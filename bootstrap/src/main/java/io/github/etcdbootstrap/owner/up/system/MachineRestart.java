@@ -7,7 +7,6 @@ import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.owner.up.gate.MemberGate;
 import io.github.etcdbootstrap.owner.up.gate.StopPermit;
 import io.github.etcdbootstrap.owner.up.host.HostReport;
-import io.github.etcdbootstrap.owner.up.host.HostResult;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.K3sService;
 import io.github.etcdbootstrap.owner.up.host.ListedMembers;
@@ -176,20 +175,7 @@ record MachineRestart(
     // K3s may still be starting, so the earlier report tells where its files are.
     ReachedHost host =
         new ReachedHost(after.destination(), after.host().remote(), machine.host().report());
-    HostResult ready =
-        new K3sInstallation(context.view(), "waiting for K3s", "", k3s.get().name())
-            .awaitNode(host);
-    if (!ready.succeeded()) {
-      throw new HostFailure(ready.failure().orElseGet(() -> notReady(k3s.get())));
-    }
-  }
-
-  private Problem notReady(K3sService k3s) {
-    return machine
-        .host()
-        .problem(
-            "its node of K3s is not ready after the restart",
-            "see its log: %s tail -n 50 /var/log/%s.log"
-                .formatted(machine.host().remote().rootCommand(), k3s.name()));
+    new K3sInstallation(context.view(), "waiting for K3s", "", k3s.get().name())
+        .require(host, Optional.empty(), "its node of K3s is not ready after the restart");
   }
 }
