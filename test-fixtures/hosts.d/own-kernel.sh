@@ -68,6 +68,7 @@ write_memory() {
             [[ -e $merged/$program ]] || cp -L --parents "$program" "$merged"
         done
     done
+    mkdir "$merged/usr/local/sbin"
     cp "$folder/programs"/{copy-modloop,lbu,setup-disk,uname} "$merged/usr/local/sbin"
     cp "$folder/programs"/{apk,openrc} "$merged/sbin"
     mkdir -p "$merged/usr/share/udhcpc"

@@ -10,7 +10,13 @@ packages=(openrc libeinfo1 librc1 libc6 libgcc-s1 libstdc++6 zlib1g libselinux1 
 applets=(adduser addgroup ash init setsid sha256sum sleep stat tar wget nslookup nc httpd pidof poweroff)
 # Alpine's busybox does not have these applets, which get no link here, and these options, which are switched off here. It
 # has no start-stop-daemon either, because Alpine's OpenRC brings its own. Debian's OpenRC does not, so it is kept here.
-lacking_applets=(httpd patch ed xz taskset chrt telnet)
+lacking_applets=(ascii base32 bootchartd chat chpst chrt conspy crc32 cttyhack devmem dhcprelay dnsd dpkg dpkg-deb
+    dumpleases ed envdir envuidgid fakeidentd fdformat fgconsole freeramdisk fsck.minix fsfreeze ftpd ftpget ftpput hdparm
+    hexedit httpd hush i2cdetect i2cdump i2cget i2cset i2ctransfer ifplugd inetd logname lpd lpq lpr lspci lsscsi makedevs
+    man mim mke2fs mkfs.ext2 mkfs.minix mt patch popmaildir powertop readprofile resume rpm rpm2cpio rtcwake run-init
+    runlevel runsv runsvdir rx script scriptreplay setarch setfattr setuidgid smemcap softlimit sulogin sv svc svlogd svok
+    taskset tcpsvd telnet telnetd tftp tftpd ts ubiattach ubidetach ubimkvol ubirename ubirmvol ubirsvol ubiupdatevol udhcpd
+    udpsvd uevent users w wall xz)
 lacking_options=(FIND_AMIN FIND_CMIN FIND_SAMEFILE CUT_REGEX MOUNT_OTHERTAB RUN_PARTS_FANCY)
 
 root_file_system() {

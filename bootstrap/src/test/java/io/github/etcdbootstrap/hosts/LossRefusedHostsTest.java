@@ -205,7 +205,8 @@ class LossRefusedHostsTest extends RefusedRun {
     String loops =
         "mknod /dev/loop-control c 10 237; i=0\n"
             + "while [ $i -lt 64 ]; do mknod /dev/loop$i b 7 $i; i=$((i + 1)); done\n";
-    String small = "truncate -s 64M /run/small; mke2fs -F /run/small; mount -o loop /run/small ";
+    String small =
+        "truncate -s 64M /run/small; busybox mke2fs -F /run/small; mount -o loop /run/small ";
     byHand(HOST, loops + small + DATA + "; chown etcd:etcd " + DATA + "; chmod 700 " + DATA);
     isRefused(List.of(DATA, "MiB"));
     byHand(HOST, "umount " + DATA + "; rm /run/small");
