@@ -15,6 +15,7 @@ await_keys() {
 
 serve() {
   check_arguments "$@"
+  log info "Starting k3s $version"
   ip route | grep -q '^default' || fail 'no default routes found in "/proc/net/route" or "/proc/net/ipv6_route"'
   [ -s "$config" ] || fail "no datastore"
   token=$(setting token)
@@ -40,6 +41,7 @@ serve() {
   trap 'kill $api $! 2>/dev/null' EXIT
   trap exit TERM
   note_password
+  start_kube_proxy
   store put "$arguments$(hostname)" "$(arguments_as_json server "$@")" >/dev/null || fail "the datastore does not answer"
   sleep 2
   # Until kubelet registers, its node is listed as it was before this machine was switched on.

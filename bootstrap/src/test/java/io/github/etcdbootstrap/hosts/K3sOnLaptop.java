@@ -27,6 +27,12 @@ final class K3sOnLaptop {
     return folder;
   }
 
+  /** Lets a host have a kernel before 6.18, which K3s needs if an earlier program installs it. */
+  static void giveLegacyTables(TestHosts hosts, int host) {
+    String setting = "mkdir -p /boot; echo CONFIG_NETFILTER_XTABLES_LEGACY=y >/boot/config-rpi";
+    hosts.shell(host, setting).expect(0);
+  }
+
   /** Writes these files into a folder, with a `curl` that returns only them. */
   static void into(Path folder, Class<?> test) {
     Result copied = LocalCommand.run(Map.of(), BUILDING, List.of(FILES, folder.toString(), KIND));

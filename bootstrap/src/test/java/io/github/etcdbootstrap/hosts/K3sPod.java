@@ -2,6 +2,8 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 
 /**
@@ -9,7 +11,9 @@ import java.time.Duration;
  * busybox of the host, since a test host can download no image.
  */
 final class K3sPod {
-  private static final String FREEZER = "/sys/fs/cgroup/freezer";
+  /** The cgroups in which a pod can be frozen. Those of version 1 have a hierarchy for that. */
+  private static final String FREEZER =
+      Files.exists(Path.of("/sys/fs/cgroup/freezer")) ? "/sys/fs/cgroup/freezer" : "/sys/fs/cgroup";
 
   /** Moves the processes of the pod into its cgroup. A child may have missed that, and ends. */
   private static final String FREEZABLE =

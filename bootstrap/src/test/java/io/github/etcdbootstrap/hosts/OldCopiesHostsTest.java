@@ -25,6 +25,7 @@ class OldCopiesHostsTest {
     ResticOnLaptop.into(laptop);
     laptop.seedWithRelease(3);
     Stream.of(1, 2, 3).forEach(host -> ResticOnLaptop.connect(laptop, host));
+    Stream.of(1, 2, 3).forEach(host -> K3sOnLaptop.giveLegacyTables(laptop.hosts, host));
     laptop.with(OLD_JAR).up("--k3s", "--yes").expect(0);
     WritingPod kept = new WritingPod(laptop, 2, "movies");
     WritingPod lost = new WritingPod(laptop, 3, "photos");

@@ -38,11 +38,17 @@ final class ScriptHost {
 
   /** Runs a script that has to succeed, and returns its output. */
   String run(HostScript script, String... arguments) {
+    return run(script.line(List.of(arguments)));
+  }
+
+  /** Runs shell lines that have to succeed, and returns their output. */
+  String run(String lines) {
+    String at = root.toString();
     Commands.Outcome ended =
         new Commands(
                 bin + ":" + commands,
-                Map.of("SETTINGS_ROOT", root.toString(), "VITALS_ROOT", root.toString()))
-            .run(Duration.ofMinutes(1), "sh", "-c", script.line(List.of(arguments)));
+                Map.of("SETTINGS_ROOT", at, "VITALS_ROOT", at, "K3S_NEEDS_ROOT", at))
+            .run(Duration.ofMinutes(1), "sh", "-c", lines);
     assertThat(ended.exit()).as(ended.toString()).isZero();
     return ended.out();
   }

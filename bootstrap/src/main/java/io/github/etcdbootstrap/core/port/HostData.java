@@ -14,10 +14,10 @@ import java.util.Optional;
 /** etcd's data on the machine: its write-ahead log, its database and snapshots of it. */
 public interface HostData {
   /**
-   * Runs the snapshot script that cron also runs, with `save`, `check FILE` or `database FILE`, and
-   * returns the lines that it prints.
+   * Runs one of this program's scripts, such as the one for snapshots, and returns the lines that
+   * it prints.
    */
-  default List<String> runSnapshotScript(String... arguments) {
+  default List<String> runScript(HostPath script, String... arguments) {
     throw SwitchedOffHost.error();
   }
 

@@ -55,6 +55,10 @@ public final class Program {
                 buildTime()));
   }
 
+  public static NodeFile k3sNeedsScript() {
+    return new NodeFile(Layout.K3S_NEEDS, script("bin/k3s-needs"), PROGRAM);
+  }
+
   /**
    * Returns the files that a machine needs to run this program at every boot.
    *

@@ -2,18 +2,23 @@ package io.github.etcdbootstrap.member.command;
 
 import io.github.etcdbootstrap.core.k3s.InstallLine;
 import io.github.etcdbootstrap.core.k3s.K3sCommandLine;
+import io.github.etcdbootstrap.core.k3s.K3sNeeds;
 import io.github.etcdbootstrap.core.message.Message;
 import io.github.etcdbootstrap.core.model.EtcdVersion;
 import io.github.etcdbootstrap.core.model.MemberName;
 import io.github.etcdbootstrap.core.model.VersionNotes;
 import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.HostFailure;
+import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.MessageText;
 import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.port.RefusedChange;
+import io.github.etcdbootstrap.core.program.Program;
 import io.github.etcdbootstrap.core.release.PinnedReleases;
+import io.github.etcdbootstrap.core.text.Enumeration;
 import io.github.etcdbootstrap.member.facts.Facts;
 import io.github.etcdbootstrap.member.facts.LastWriter;
+import io.github.etcdbootstrap.member.k3s.AlpineSetup;
 import io.github.etcdbootstrap.member.k3s.K3sKeyRemoval;
 import io.github.etcdbootstrap.member.k3s.OpenToken;
 import io.github.etcdbootstrap.member.k3s.ServerSetup;
@@ -88,6 +93,8 @@ public final class K3sCommand extends MemberCommand implements Callable<Integer>
       }
     }
     boolean changed = setup.run(session.facts().seed().shared(), own.isPresent());
+    AlpineSetup.Outcome alpine = new AlpineSetup(session.world(), Program.k3sNeedsScript()).run();
+    show(console, alpine.left());
     OpenToken.warning(session.world().host()).ifPresent(console::warning);
     MemberName self = session.config().self().name();
     Optional<String> aside = own.flatMap(any -> setup.aside());
@@ -103,9 +110,21 @@ public final class K3sCommand extends MemberCommand implements Callable<Integer>
     } else if (changed || setup.isOff()) {
       next(console, setup.restart());
     } else {
-      console.result("nothing to change: K3s runs on %s and uses the cluster\n".formatted(self));
+      String state = alpine.hasChanged() ? "" : "nothing to change: ";
+      console.result("%sK3s runs on %s and uses the cluster\n".formatted(state, self));
     }
     return ExitCode.OK;
+  }
+
+  private static void show(MemberConsole console, K3sNeeds needs) {
+    for (String need : needs.missing()) {
+      console.warning("K3s lacks %s. To see why: %s meet".formatted(need, Layout.K3S_NEEDS));
+    }
+    if (!needs.deferred().isEmpty()) {
+      console.result(
+          "At the next restart of this Pi, K3s gets %s.\n"
+              .formatted(Enumeration.and(needs.deferred())));
+    }
   }
 
   /** Prints the command that the owner has to run next. `up` runs it. */

@@ -58,7 +58,7 @@ public final class SnapshotCommand extends MemberCommand {
     return withSession(
         (session, console) -> {
           Host host = session.world().host();
-          HostPath file = HostPath.of(host.runSnapshotScript("save").get(0));
+          HostPath file = HostPath.of(host.runScript(Layout.SNAPSHOT_SCRIPT, "save").get(0));
           console.result(describe(file, DatabaseContent.ofSnapshot(host, file)));
         });
   }

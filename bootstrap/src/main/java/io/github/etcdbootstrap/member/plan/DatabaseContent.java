@@ -5,6 +5,7 @@ import io.github.etcdbootstrap.core.model.FileNameTime;
 import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.port.Host;
 import io.github.etcdbootstrap.core.port.HostFailure;
+import io.github.etcdbootstrap.core.port.Layout;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -36,7 +37,7 @@ public record DatabaseContent(
    */
   static DatabaseContent read(Host host, String command, HostPath file) {
     DatabaseState state = host.databaseState(file);
-    List<String> output = host.runSnapshotScript(command, file.value());
+    List<String> output = host.runScript(Layout.SNAPSHOT_SCRIPT, command, file.value());
     // Hash, revision, keys and size.
     String[] status = output.get(0).split(", ");
     return new DatabaseContent(

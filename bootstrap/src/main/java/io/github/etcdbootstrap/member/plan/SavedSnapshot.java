@@ -25,7 +25,7 @@ public record SavedSnapshot(HostPath file, Host.LastWrite written, boolean token
     List<String> names = host.list(Layout.SNAPSHOTS);
     boolean isInstalled = host.look(Layout.SNAPSHOT_SCRIPT).is(FileState.Kind.FILE);
     List<String> oldestFirst =
-        new ArrayList<>(isInstalled ? host.runSnapshotScript("list") : List.of());
+        new ArrayList<>(isInstalled ? host.runScript(Layout.SNAPSHOT_SCRIPT, "list") : List.of());
     Collections.reverse(oldestFirst);
     return names.stream()
         .filter(name -> name.endsWith(".db"))

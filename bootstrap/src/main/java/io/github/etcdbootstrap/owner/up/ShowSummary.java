@@ -17,6 +17,7 @@ import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.Plan;
 import io.github.etcdbootstrap.owner.up.step.Step;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
+import io.github.etcdbootstrap.owner.up.system.SystemRequest;
 import io.github.etcdbootstrap.owner.up.volumes.VolumeSettings;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,6 +53,9 @@ record ShowSummary(UpContext context, SystemClock clock) implements Step {
     }
     members.findings(new OwnersCommands(next.seed(), false), clock.now()).forEach(view::say);
     view.summary().show(view::say);
+    String restart =
+        "K3s gets this at the next restart (%s):".formatted(next.of(SystemRequest.RESTART_ALL));
+    Summary.list(restart, view.summary().deferred()).ifPresent(view::say);
     if (!outcome.succeeded()) {
       view.say(outcome.advice(next, context.cardAdvice()));
     } else if (now.exit() != ExitCode.OK) {

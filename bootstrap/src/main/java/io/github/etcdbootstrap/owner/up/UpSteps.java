@@ -42,6 +42,8 @@ import io.github.etcdbootstrap.owner.up.k3s.AskAboutExistingK3s;
 import io.github.etcdbootstrap.owner.up.k3s.AskAboutK3s;
 import io.github.etcdbootstrap.owner.up.k3s.CheckFilesForK3s;
 import io.github.etcdbootstrap.owner.up.k3s.CheckK3sAddress;
+import io.github.etcdbootstrap.owner.up.k3s.MeetK3sNeeds;
+import io.github.etcdbootstrap.owner.up.k3s.ReportK3sNeeds;
 import io.github.etcdbootstrap.owner.up.k3s.RestartExpiringK3s;
 import io.github.etcdbootstrap.owner.up.k3s.SaveK3sAddress;
 import io.github.etcdbootstrap.owner.up.k3s.ShareK3sAddress;
@@ -175,9 +177,11 @@ record UpSteps(UpContext context, Installation alpine, OwnersFolder work, System
   private List<Step> k3s(UpOptions options, InstallK3s installK3s) {
     boolean mayTurnCopiesOn = options.k3s().isWanted() && options.edits().volumeCopies().isEmpty();
     return List.of(
+        new MeetK3sNeeds(view()),
         ifAnswered("renewing K3s' certificates", new RestartExpiringK3s(context, clock)),
         ifAnswered("checking K3s", installK3s, new ForgetRestore(context)),
         new ShareK3sAddress(context, options.edits().k3sAddress()),
+        ifAnswered("checking what K3s needs", new ReportK3sNeeds(view())),
         ifAnswered(
             "checking K3s' agents",
             new SetUpAgents(context, alpine, options.k3s(), options.agents())),

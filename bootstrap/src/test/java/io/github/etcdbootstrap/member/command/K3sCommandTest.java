@@ -56,6 +56,7 @@ class K3sCommandTest {
             """
             write /etc/rancher/k3s/config.yaml.d/etcd.yaml: K3s stores its data in https://127.0.0.1:2379
             save K3s' token in /media/usb/k3s-token, for the other hosts
+            prepare Alpine for K3s
             x-k3s-m-1 is ready for K3s. Next, on one Pi after the other:
               apk add curl && curl -sfL https://get.k3s.io | INSTALL_K3S_CHANNEL=stable sh -s - server
             """);
@@ -98,6 +99,32 @@ class K3sCommandTest {
     assertThat(sessions.run("k3s").out())
         .as("after an interrupted installer")
         .endsWith(":\n  rc-update add k3s default; rc-service k3s restart\n");
+  }
+
+  @Test
+  void meetsTheNeedsOfARunningK3sWithoutRestartingIt() {
+    sessions.run("apply");
+    sessions.world.host.files.put(
+        HostPath.of("/etc/init.d/k3s"),
+        FileState.file(Content.of("#!/sbin/openrc-run\n"), Ownership.root(0755)));
+    sessions.run("k3s");
+    sessions.world.host.k3sNeeds =
+        action ->
+            action.contains("check")
+                ? List.of("missing a mount", "missing a log")
+                : List.of("missing a log", "deferred nftables", "deferred more files");
+
+    Ran ran = sessions.run("k3s");
+
+    assertThat(ran.exit()).isZero();
+    assertThat(ran.err()).startsWith("warning: K3s lacks a log. ").doesNotContain("a mount");
+    assertThat(ran.out())
+        .isEqualTo(
+            """
+            prepare Alpine for K3s
+            At the next restart of this Pi, K3s gets nftables and more files.
+            K3s runs on x-k3s-m-1 and uses the cluster
+            """);
   }
 
   @Test

@@ -38,6 +38,9 @@ public class FakeHost extends FakeFiles {
   /** Returns what the script that takes snapshots prints. */
   public Function<List<String>, List<String>> snapshots = arguments -> List.of();
 
+  /** Returns what the script `k3s-needs` prints. */
+  public Function<List<String>, List<String>> k3sNeeds = arguments -> List.of();
+
   public final Map<HostPath, Instant> leases = new HashMap<>();
   public final Map<String, List<IpAddress>> names = new HashMap<>();
   public final Map<HostPath, Mount> mounts =
@@ -108,8 +111,8 @@ public class FakeHost extends FakeFiles {
   }
 
   @Override
-  public List<String> runSnapshotScript(String... arguments) {
-    return snapshots.apply(List.of(arguments));
+  public List<String> runScript(HostPath script, String... arguments) {
+    return (script.equals(Layout.K3S_NEEDS) ? k3sNeeds : snapshots).apply(List.of(arguments));
   }
 
   @Override

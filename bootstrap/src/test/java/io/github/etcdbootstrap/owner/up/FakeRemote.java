@@ -239,7 +239,7 @@ public final class FakeRemote implements RemoteHost {
       case ROTATE_K3S -> rotateK3s(line);
       case SET_UP_ADDRESS -> setUpAddress(line);
       case CHECK_ADDRESS -> result(line.contains("shared") ? "shared" : "k3s-ready", "");
-      case COPY_VOLUMES -> {
+      case COPY_VOLUMES, MEET_K3S_NEEDS -> {
         String what = line.replaceFirst(".*/", "");
         record(what);
         yield result(what, says.getOrDefault(what, ""));

@@ -17,6 +17,7 @@ enum RemoteTask {
   SET_UP_ADDRESS("apk add keepalived"),
   CHECK_ADDRESS("^/etc/keepalived/|k3s-ready(;| shared)"),
   COPY_VOLUMES("^/usr/local/lib/etcd-bootstrap/(k3s-volumes|volume-store) "),
+  MEET_K3S_NEEDS("^/usr/local/lib/etcd-bootstrap/k3s-needs "),
   SHOW_TRUST("k3s-older"),
   CHANGE_LOGINS("authorized_keys2"),
   REMOVE("k3s-agent-uninstall\\.sh"),

@@ -25,7 +25,9 @@ import io.github.etcdbootstrap.owner.up.k3s.FirstStart;
 import io.github.etcdbootstrap.owner.up.k3s.K3sInstallation;
 import io.github.etcdbootstrap.owner.up.k3s.K3sRequest;
 import io.github.etcdbootstrap.owner.up.k3s.K3sSettings;
+import io.github.etcdbootstrap.owner.up.k3s.MeetK3sNeeds;
 import io.github.etcdbootstrap.owner.up.k3s.NewCards;
+import io.github.etcdbootstrap.owner.up.k3s.ReportK3sNeeds;
 import io.github.etcdbootstrap.owner.up.volumes.LostVolumes;
 import java.time.Duration;
 import java.util.List;
@@ -67,9 +69,13 @@ record AgentSetup(
     if (running.filter(wanted(running)::equals).isEmpty()) {
       return Optional.of("install the K3s agent (%s)".formatted(version));
     }
-    return hasSettings(host)
-        ? missingFiles(host, chrony(host)).stream().map(file -> "write " + file.path()).findFirst()
-        : Optional.of("restart the K3s agent with new settings");
+    if (!hasSettings(host)) {
+      return Optional.of("restart the K3s agent with new settings");
+    }
+    return missingFiles(host, chrony(host)).stream()
+        .map(file -> "write " + file.path())
+        .findFirst()
+        .or(() -> MeetK3sNeeds.plan(host));
   }
 
   /** An upgrade of the servers that was interrupted may have left a newer agent on a host. */
@@ -86,9 +92,14 @@ record AgentSetup(
     K3sVersion wanted = wanted(running);
     boolean isInstalled = running.filter(wanted::equals).isPresent();
     String activity = isInstalled ? "restarting K3s with new settings" : "installing the K3s agent";
-    return new K3sInstallation(view, activity, wanted.toString(), SERVICE)
-        .run(List.of(host), any -> prepare(host, isInstalled))
-        .get(0);
+    HostResult result =
+        new K3sInstallation(view, activity, wanted.toString(), SERVICE)
+            .run(List.of(host), any -> prepare(host, isInstalled))
+            .get(0);
+    if (result.succeeded()) {
+      new ReportK3sNeeds(view).report(host);
+    }
+    return result;
   }
 
   /** Returns the command that remains to be run, or an empty text if there is none. */
@@ -96,6 +107,7 @@ record AgentSetup(
     ChronySettings chrony = chrony(host);
     chrony.warning().ifPresent(text -> view.say("warning: %s: %s".formatted(host.login(), text)));
     host.receive(new HostFiles(missingFiles(host, chrony), List.of()));
+    new MeetK3sNeeds(view).meet(host);
     return isInstalled ? restart(host) : install(host);
   }
 

@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.owner.up.host;
 import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.k3s.Agent;
 import io.github.etcdbootstrap.core.k3s.Deployments;
+import io.github.etcdbootstrap.core.k3s.K3sNeeds;
 import io.github.etcdbootstrap.core.model.Architecture;
 import io.github.etcdbootstrap.core.model.Birth;
 import io.github.etcdbootstrap.core.model.Content;
@@ -313,6 +314,20 @@ public final class HostReport {
 
   public boolean runsK3s() {
     return value("k3s-runs").isPresent();
+  }
+
+  /** Returns whether the K3s server has just ended by itself. Its node may still look ready. */
+  public boolean isK3sRespawning() {
+    return value("k3s-respawns").isPresent();
+  }
+
+  /** Returns whether K3s is installed, as a server or an agent. It may be stopped. */
+  public boolean hasK3s() {
+    return value("k3s-installed").isPresent();
+  }
+
+  public K3sNeeds k3sNeeds() {
+    return K3sNeeds.read(values("k3s-need"));
   }
 
   /**

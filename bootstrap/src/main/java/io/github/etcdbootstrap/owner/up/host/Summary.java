@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 /** Collects what a run has done and lost, and what the owner does next, until the run ends. */
 public final class Summary {
   private final Map<String, Set<String>> done = new LinkedHashMap<>();
+  private final Map<String, Set<String>> deferred = new LinkedHashMap<>();
   private final Set<String> lost = new LinkedHashSet<>();
   private final List<Supplier<String>> last = new ArrayList<>();
 
@@ -26,6 +27,22 @@ public final class Summary {
    */
   public synchronized void done(String work, ReachedHost host) {
     done.computeIfAbsent(work, any -> new TreeSet<>()).add(host.name());
+  }
+
+  /** Notes a need of K3s that is only met when its host restarts. */
+  public synchronized void deferred(String need, ReachedHost host) {
+    deferred.computeIfAbsent(need, any -> new TreeSet<>()).add(host.name());
+  }
+
+  /** Forgets what was deferred on a host, since it has restarted. */
+  public synchronized void restarted(ReachedHost host) {
+    deferred.values().forEach(hosts -> hosts.remove(host.name()));
+    deferred.values().removeIf(Set::isEmpty);
+  }
+
+  /** Returns a line for each need that waits for a restart, with its hosts. */
+  public synchronized List<String> deferred() {
+    return withHosts(deferred);
   }
 
   /**
@@ -42,15 +59,16 @@ public final class Summary {
 
   /** Prints what was collected, and forgets it. */
   public synchronized void show(Consumer<String> out) {
-    list(
-            "Done:",
-            done.entrySet().stream()
-                .map(work -> work.getKey() + " on " + String.join(", ", work.getValue()))
-                .toList())
-        .ifPresent(out);
+    list("Done:", withHosts(done)).ifPresent(out);
     list("Lost:", lost).ifPresent(out);
     last.stream().map(Supplier::get).forEach(out);
     Stream.of(done.keySet(), lost, last).forEach(Collection::clear);
+  }
+
+  private static List<String> withHosts(Map<String, Set<String>> hosts) {
+    return hosts.entrySet().stream()
+        .map(entry -> entry.getKey() + " on " + String.join(", ", entry.getValue()))
+        .toList();
   }
 
   /** Returns a title with indented lines; empty if there are none. */

@@ -163,7 +163,7 @@ public record K3sInstaller(
     if (down.isEmpty()) {
       new Kubeconfig(seed.folder()).update(hosts);
       hosts.stream().filter(this::isStarting).forEach(this::tellOfLog);
-      return ExitCode.OK;
+      return watchRespawning(hosts);
     }
     view.say(
         "K3s does not run on %s, which it lists as a server: bringing it back"
@@ -177,7 +177,21 @@ public record K3sInstaller(
             .filter(end -> !end.succeeded() || down.contains(end.host()))
             .toList();
     int exit = tellProblems(prepared);
-    return exit == ExitCode.OK ? install(prepared) : exit;
+    return ExitCode.gravest(exit == ExitCode.OK ? install(prepared) : exit, watchRespawning(hosts));
+  }
+
+  /** Finds out whether the servers that have just ended keep running now, or why they do not. */
+  private int watchRespawning(List<ReachedHost> hosts) {
+    List<ReachedHost> respawning =
+        hosts.stream().filter(host -> host.report().isK3sRespawning()).toList();
+    if (respawning.isEmpty()) {
+      return ExitCode.OK;
+    }
+    view.resume(respawning);
+    List<HostResult> results =
+        HostTasks.map(respawning, new K3sInstallation(view, "waiting for K3s")::awaitNode);
+    view.end();
+    return tellProblems(results);
   }
 
   /** Repairs servers that K3s would not start again, and returns the exit code. */
@@ -216,7 +230,8 @@ public record K3sInstaller(
 
   /** Returns whether K3s runs on a host whose node is not ready. */
   private boolean isStarting(ReachedHost host) {
-    return nodes.server(host).filter(node -> !node.isReady()).isPresent();
+    return !host.report().isK3sRespawning()
+        && nodes.server(host).filter(node -> !node.isReady()).isPresent();
   }
 
   private void tellOfLog(ReachedHost host) {

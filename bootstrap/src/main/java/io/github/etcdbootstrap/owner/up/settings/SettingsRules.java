@@ -45,6 +45,7 @@ final class SettingsRules {
               // This program's files.
               "etc/(etcd|etcd-bootstrap|etcd-bootstrap[.]yml|keepalived|profile[.]d/etcd[.]sh)",
               "etc/((conf|init)[.]d/(etcd|etcd-bootstrap|keepalived|volume-store)|periodic/[^/]*/(etcd-.*|pi-heat|k3s-volumes|volume-store))",
+              "etc/(rc[.]conf[.]d|periodic/15min)/k3s-needs.*",
               "(usr/local/(bin|lib)/(etcd|etcdctl|etcdutl|etcd-bootstrap)|var/lib/(etcd|etcd-bootstrap|volume-store))",
               "etc/rancher/k3s/config[.]yaml[.]d/(etcd|agent|agent-token|zz-address)[.]yaml.*",
               // Files that K3s and its installer write.

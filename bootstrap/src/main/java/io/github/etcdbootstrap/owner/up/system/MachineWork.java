@@ -71,6 +71,9 @@ record MachineWork(
       needsRestart = install(task.update().get()) || !isUpdate;
     }
     Machine after = needsRestart ? restart.run(task.work() == SystemRequest.Work.OFF) : machine();
+    if (needsRestart) {
+      view().summary().restarted(after.host());
+    }
     restart.awaitNode(after);
     // Another member may have failed meanwhile.
     Machines now = machines.with(after).again();

@@ -15,6 +15,8 @@ public record SystemRequest(Work work, Optional<String> release, Optional<Destin
     implements Job {
   public static final SystemRequest NONE =
       new SystemRequest(Work.NONE, Optional.empty(), Optional.empty());
+  public static final SystemRequest RESTART_ALL =
+      new SystemRequest(Work.RESTART, Optional.empty(), Optional.empty());
 
   /** The kinds of work, each done on one machine after the other. */
   public enum Work {

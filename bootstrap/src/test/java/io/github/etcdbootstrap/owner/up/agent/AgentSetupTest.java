@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.github.etcdbootstrap.core.k3s.InstallLine;
 import io.github.etcdbootstrap.core.k3s.K3sVersion;
 import io.github.etcdbootstrap.core.model.Content;
+import io.github.etcdbootstrap.core.model.NodeFile;
 import io.github.etcdbootstrap.core.port.Folder;
 import io.github.etcdbootstrap.core.program.Program;
 import io.github.etcdbootstrap.core.program.SystemClock;
@@ -34,6 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class AgentSetupTest {
   private static final String TOKEN = "drawn-by-up";
+  private static final NodeFile NEEDS = Program.k3sNeedsScript();
   private static final String SETTINGS =
       "server: \"https://192.168.7.11:6443\"\ntoken: \"" + TOKEN + "\"";
 
@@ -77,6 +79,12 @@ class AgentSetupTest {
   }
 
   @Test
+  void meetsTheNeedsOfK3sBeforeItIsInstalled() {
+    setUp();
+    assertThat(String.join("\n", done)).containsSubsequence("k3s-needs meet", "sh -s - agent");
+  }
+
+  @Test
   void changesNothingOnAnAgentThatIsSetUpCorrectly() {
     agent.says.put("/etc/rancher/k3s/config.yaml.d/agent.yaml", SETTINGS);
     agent.says.put("rc-service", "k3s version v1.35.1+k3s1 (1234)");
@@ -101,6 +109,7 @@ class AgentSetupTest {
   void letsAnAgentCheckItsAddress() {
     agent.says.put("/etc/rancher/k3s/config.yaml.d/agent.yaml", SETTINGS);
     agent.says.put("rc-service", "k3s version v1.35.1+k3s1 (1234)");
+    agent.look.add("sum %s  %s".formatted(NEEDS.content().sum(), NEEDS.path()));
     String script = "/etc/network/if-pre-up.d/etcd-address";
     assertThat(setup().plan(agent.reached())).contains("write " + script);
 

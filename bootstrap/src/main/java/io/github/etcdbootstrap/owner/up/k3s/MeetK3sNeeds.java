@@ -1,0 +1,76 @@
+package io.github.etcdbootstrap.owner.up.k3s;
+
+import io.github.etcdbootstrap.core.model.NodeFile;
+import io.github.etcdbootstrap.core.port.ExitCode;
+import io.github.etcdbootstrap.core.port.HostFailure;
+import io.github.etcdbootstrap.core.program.Program;
+import io.github.etcdbootstrap.owner.up.host.HostFiles;
+import io.github.etcdbootstrap.owner.up.host.Progress;
+import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.step.Fleet;
+import io.github.etcdbootstrap.owner.up.step.Plan;
+import io.github.etcdbootstrap.owner.up.step.Step;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Gives K3s what it needs of Alpine on the members where it is installed, without restarting it.
+ * The command `k3s` does that for a new server.
+ */
+public record MeetK3sNeeds(Progress view) implements Step {
+  private static final Duration TIMEOUT = Duration.ofMinutes(5);
+
+  @Override
+  public Plan plan(Fleet fleet) {
+    return Plan.ofHosts(host -> host.report().hasK3s() ? plan(host) : Optional.empty(), fleet);
+  }
+
+  /** Returns what {@link #meet} would change on a host; empty if nothing. */
+  public static Optional<String> plan(ReachedHost host) {
+    return lacksSomething(host)
+        ? Optional.of("give K3s what it needs of Alpine")
+        : Optional.empty();
+  }
+
+  static boolean lacksSomething(ReachedHost host) {
+    return !host.report().has(Program.k3sNeedsScript())
+        || !host.report().k3sNeeds().missing().isEmpty();
+  }
+
+  @Override
+  public Fleet run(Fleet fleet) {
+    int exit = ExitCode.OK;
+    for (ReachedHost host : fleet.isLastPass() ? fleet.succeeded() : List.<ReachedHost>of()) {
+      try {
+        if (host.report().hasK3s()) {
+          meet(host);
+        }
+      } catch (HostFailure e) {
+        view.say(e.problem());
+        exit = ExitCode.FAILED;
+      }
+    }
+    return fleet.withExit(exit);
+  }
+
+  /**
+   * Meets the needs on a server or an agent, also before K3s is installed there.
+   *
+   * @throws HostFailure if K3s would start without them
+   */
+  public void meet(ReachedHost host) {
+    if (!lacksSomething(host)) {
+      return;
+    }
+    NodeFile script = Program.k3sNeedsScript();
+    host.receive(new HostFiles(List.of(script), List.of()));
+    host.requireSuccess(
+        host.remote().run(TIMEOUT, script.path() + " meet"),
+        "Alpine cannot be prepared for K3s",
+        "check whether its card is full or worn out, then run the same command again");
+    if (host.report().hasK3s()) {
+      view.summary().done("preparing Alpine for K3s", host);
+    }
+  }
+}
