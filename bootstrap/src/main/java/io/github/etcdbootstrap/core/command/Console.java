@@ -9,9 +9,9 @@ import io.github.etcdbootstrap.core.port.Report;
 import io.github.etcdbootstrap.core.port.Step;
 import io.github.etcdbootstrap.core.text.Json;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Remedy;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 import java.util.Scanner;
 import picocli.CommandLine.Help.Ansi;
 
@@ -86,9 +86,15 @@ public class Console extends StatusLine implements Report, AutoCloseable {
   }
 
   /** Prints a message of another kind on standard error. */
-  public final void tell(Message.Kind kind, String text) {
+  public final void tell(Message.Kind kind, CharSequence text) {
     clear();
-    err.print(kind, text + "\n");
+    err.print(kind, Remedy.of(text).then("\n"));
+  }
+
+  /** Prints an error and its remedy on standard error. */
+  public void tell(Problem problem) {
+    tell("error: " + problem.cause());
+    toDo(problem.fix());
   }
 
   /**
@@ -101,11 +107,17 @@ public class Console extends StatusLine implements Report, AutoCloseable {
     print(err, painted("red,bold", kind), refusal);
   }
 
+  /** Prints a refusal that does not end the command. */
+  public void warn(Refusal refusal) {
+    clear();
+    print(err, painted("yellow", "warning:"), refusal);
+  }
+
   private static void print(MessageStream to, String kind, Refusal refusal) {
-    to.print(Message.Kind.PROBLEM, kind + " " + MessageText.body(refusal.with(List.of())));
-    if (!refusal.footer().isEmpty()) {
-      to.print(Message.Kind.ADVICE, MessageText.footer(refusal.footer()));
-    }
+    to.print(Message.Kind.PROBLEM, kind + " " + refusal.reason() + "\n");
+    MessageText.lines(refusal).forEach(line -> to.print(Message.Kind.PROBLEM, line.then("\n")));
+    MessageText.footerLines(refusal.footer())
+        .forEach(line -> to.print(Message.Kind.ADVICE, line.then("\n")));
   }
 
   @Override
@@ -114,8 +126,8 @@ public class Console extends StatusLine implements Report, AutoCloseable {
   }
 
   /** Prints what to do about the problem above. */
-  public void toDo(String command) {
-    tell(MessageText.toDo(command));
+  public void toDo(CharSequence remedy) {
+    tell(Message.Kind.PROBLEM, Remedy.of(remedy).between(MessageText.TO_DO, ""));
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.core.command;
 import io.github.etcdbootstrap.core.message.CommandNames;
 import io.github.etcdbootstrap.core.message.Message;
 import io.github.etcdbootstrap.core.program.TerminalSize;
+import io.github.etcdbootstrap.core.text.Remedy;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -29,8 +30,12 @@ public final class MessageStream extends PrintStream {
   }
 
   /** Adapts the commands in a text. The names in JSON stay: `up` adapts them. */
-  public void print(Message.Kind kind, String text) {
-    super.print(isJson ? new Message(kind, text).json() + "\n" : forPeople(text));
+  public void print(Message.Kind kind, CharSequence words) {
+    Remedy text = Remedy.of(words);
+    super.print(
+        isJson
+            ? new Message(kind, text.text(), text.command()).json() + "\n"
+            : forPeople(text.text()));
   }
 
   private String forPeople(String text) {

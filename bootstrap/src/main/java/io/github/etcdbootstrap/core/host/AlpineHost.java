@@ -7,6 +7,7 @@ import io.github.etcdbootstrap.core.port.FileState;
 import io.github.etcdbootstrap.core.port.HostServices.ServiceState;
 import io.github.etcdbootstrap.core.port.HostServices.ServiceState.Status;
 import io.github.etcdbootstrap.core.port.Layout;
+import io.github.etcdbootstrap.core.text.Remedy;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
@@ -160,7 +161,7 @@ final class AlpineHost extends LiveHost {
   private void update(String verb, String service, String runlevel) {
     commands
         .run(QUICK, "rc-update", verb, service, runlevel)
-        .orFail("see `rc-update show " + runlevel + "`, then run again");
+        .orFail(Remedy.here("see `", "rc-update show " + runlevel).then("`, then run again"));
     Path folder = root.follow(Runlevels.FOLDER.child(runlevel));
     try {
       Folders.sync(folder);
@@ -173,7 +174,9 @@ final class AlpineHost extends LiveHost {
   public void start(String service) {
     commands
         .run(START_TIMEOUT, "rc-service", service, "start")
-        .orFail("see `rc-service " + service + " start` and the service's log");
+        .orFail(
+            Remedy.here("see `", "rc-service " + service + " start")
+                .then("` and the service's log"));
   }
 
   @Override
@@ -186,7 +189,9 @@ final class AlpineHost extends LiveHost {
       // again.
       commands
           .run(QUICK, "rc-service", service, "zap")
-          .orFail("see `rc-service " + service + " stop`: " + outcome.reason());
+          .orFail(
+              Remedy.here("see `", "rc-service " + service + " stop")
+                  .then("`: " + outcome.reason()));
     }
   }
 }

@@ -71,7 +71,7 @@ public final class Commands {
           : String.join("; ", output.lines().map(String::strip).toList());
     }
 
-    public void orFail(String remedy) {
+    public void orFail(CharSequence remedy) {
       if (!succeeded()) {
         throw new HostFailure("`" + command + "` failed: " + reason(), remedy);
       }

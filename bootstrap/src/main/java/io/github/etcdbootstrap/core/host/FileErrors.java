@@ -1,6 +1,7 @@
 package io.github.etcdbootstrap.core.host;
 
 import io.github.etcdbootstrap.core.port.HostFailure;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.core.text.ShellWord;
 import java.io.IOException;
@@ -122,16 +123,18 @@ public final class FileErrors {
    * Returns what the user can do. Permissions only matter in a lab, since all other runs are
    * root's.
    */
-  private static String remedy(String reason, Path real) {
+  private static CharSequence remedy(String reason, Path real) {
     if (reason.contains("Read-only")) {
       return "mount it writable; a card that turned read-only by itself is failing: see dmesg";
     } else if (reason.contains("not permitted")
         && System.getProperty("os.name").startsWith("Mac")) {
       return "allow it for your terminal in System Settings, Privacy & Security, Files & Folders";
     } else if (reason.contains("not permitted")) {
-      return "see with `lsattr -d %s %s` whether it is protected by an attribute: `chattr -i` or"
-              .formatted(word(real.getParent()), word(real))
-          + " `chattr -a` removes that (on Alpine: apk add e2fsprogs-extra); then run again";
+      return Remedy.here(
+              "see with `", "lsattr -d %s %s".formatted(word(real.getParent()), word(real)))
+          .then(
+              "` whether it is protected by an attribute: `chattr -i` or `chattr -a` removes that"
+                  + " (on Alpine: apk add e2fsprogs-extra); then run again");
     } else if (reason.contains("permission denied")) {
       return "see its owner and mode with `ls -ld %s`, and those of the folders above; an NFS share"
               .formatted(word(real))

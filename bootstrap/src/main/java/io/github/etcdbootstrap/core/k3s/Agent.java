@@ -4,6 +4,7 @@ import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.port.Host;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.SafeText;
 import java.util.List;
 import java.util.Optional;
@@ -58,6 +59,6 @@ public record Agent(HostPath service, Optional<String> server) {
     return new Problem(
         "K3s runs here as an agent of %s, and no K3s server can start beside it"
             .formatted(server.map(SafeText::text).orElse("another server")),
-        "remove the agent, then run again: " + remove + "; or leave this Pi out");
+        Remedy.here("remove the agent, then run again: ", remove).then("; or leave this Pi out"));
   }
 }

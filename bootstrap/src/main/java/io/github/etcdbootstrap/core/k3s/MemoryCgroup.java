@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.core.k3s;
 
 import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Remedy;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -64,7 +65,7 @@ public record MemoryCgroup(Function<HostPath, String> reader) {
         .reduce("", (earlier, later) -> later);
   }
 
-  private String remedy() {
+  private CharSequence remedy() {
     Optional<HostPath> file =
         LINES.stream().filter(line -> !reader.apply(line).isEmpty()).findFirst();
     if (lastSetting(reader.apply(KERNEL_LINE)).equals(TURNS_IT_ON)) {
@@ -78,6 +79,6 @@ public record MemoryCgroup(Function<HostPath, String> reader) {
     }
     // Words after the carriage return of a file from Windows would not be on the first line.
     String end = text.contains("\r") ? "\\r*$" : "$";
-    return "sed -i '1s/%s/ %s/' %s; reboot".formatted(end, WORDS, file.get());
+    return Remedy.here("", "sed -i '1s/%s/ %s/' %s; reboot".formatted(end, WORDS, file.get()));
   }
 }

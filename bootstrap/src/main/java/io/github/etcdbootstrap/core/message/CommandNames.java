@@ -2,10 +2,10 @@ package io.github.etcdbootstrap.core.message;
 
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.program.Program;
+import io.github.etcdbootstrap.core.text.Remedy;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Adapts the commands in messages to the place where they are read. All messages call this program
@@ -37,19 +37,6 @@ public record CommandNames(String run, String command, String login) {
           "(?<![\\w./-]|on each: )%1$s(?= (?:%2$s|--help)(?!\\w))|(?<=\\b[Rr]un )(%1$s)\\b(?![./-])"
               .formatted(NAME, COMMANDS));
 
-  private static final String TO_DO = "  do: ";
-
-  /**
-   * A line with a command that has to be typed on the host that printed the line. That excludes
-   * commands for other hosts, and those for the place of the seed if the host only has a copy.
-   */
-  private static final Pattern TYPED_ON_HOST =
-      Pattern.compile(
-          (TO_DO + "(?!.*(?:\\bon (?:(?:a|any|all|each|every|one|that|the) |\\S+: )|%s))")
-                  .formatted(Layout.PRIVATE_SEED)
-              + ".*(?<![\\w/-])(?:(?:rc-service|rc-update|etcdctl|apk) \\w"
-              + "|(?:mv|rm|mkdir|cp|touch|sed|date|mount) [-/]).*");
-
   /** Returns the names for messages that this machine prints for its own user. */
   public static CommandNames here() {
     String command = Program.command();
@@ -73,20 +60,29 @@ public record CommandNames(String run, String command, String login) {
 
   /** Replaces the commands in a text. */
   public String rewrite(String text) {
-    return Stream.of(text.split("(?<=\n)")).map(this::line).collect(Collectors.joining());
+    return TYPED
+        .matcher(text)
+        .replaceAll(found -> Matcher.quoteReplacement(found.group(1) == null ? command : run));
   }
 
-  /** Adapts the text that will follow the word `do:`. */
-  public String rewriteRemedy(String words) {
-    return rewrite(TO_DO + words).substring(TO_DO.length());
+  /**
+   * Adapts a text with a command for a host. A command for this host's shell stays as it is, and
+   * its line ends with the way to get there. One that changes the host's copy of the seed is typed
+   * where the seed is.
+   */
+  public String rewrite(String text, Optional<Remedy.HostCommand> typed) {
+    boolean needsShell =
+        typed.isPresent()
+            && typed.get().member().isEmpty()
+            && !typed.get().line().contains(Layout.PRIVATE_SEED.value());
+    if (!needsShell || login.isEmpty()) {
+      return rewrite(text);
+    }
+    int end = (text + "\n").indexOf('\n');
+    return text.substring(0, end) + "   # there: " + login + rewrite(text.substring(end));
   }
 
-  private String line(String line) {
-    String words = line.stripTrailing();
-    return !login.isEmpty() && TYPED_ON_HOST.matcher(words).matches()
-        ? words + "   # there: " + login + line.substring(words.length())
-        : TYPED
-            .matcher(line)
-            .replaceAll(found -> Matcher.quoteReplacement(found.group(1) == null ? command : run));
+  public String rewrite(Remedy remedy) {
+    return rewrite(remedy.text(), remedy.command());
   }
 }

@@ -2,14 +2,19 @@ package io.github.etcdbootstrap.core.message;
 
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Json;
+import io.github.etcdbootstrap.core.text.Remedy;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * A text that this program prints, and what kind of text it is. `up` runs the program on a host and
- * gets each message as a line of JSON. It shows the text, and decides by the kind alone.
+ * gets each message as a line of JSON. It shows the text, and decides by the other fields.
+ *
+ * @param command the command in the text, if it has to be typed on one particular host
  */
-public record Message(Kind kind, String text) {
+public record Message(Kind kind, String text, Optional<Remedy.HostCommand> command) {
   /** The environment variable with which `up` asks for JSON. Older programs ignore it. */
   public static final String AS_JSON = "ETCD_BOOTSTRAP_MESSAGES=json";
 
@@ -30,25 +35,48 @@ public record Message(Kind kind, String text) {
     OTHER
   }
 
+  public Message(Kind kind, String text) {
+    this(kind, text, Optional.empty());
+  }
+
   /** Returns whether this run was started by `up`. */
   public static boolean areJson(Map<String, String> environment) {
     String[] variable = AS_JSON.split("=");
     return variable[1].equals(environment.get(variable[0]));
   }
 
-  /** Returns the message as one line of JSON. */
+  /**
+   * Returns the message as one line of JSON. Older programs read it only if each value is a text.
+   */
   public String json() {
-    return Json.line("kind", kind.name().toLowerCase(Locale.ROOT), "text", text);
+    return Json.line(
+        "kind", kind.name().toLowerCase(Locale.ROOT),
+        "text", text,
+        "command", command.map(Remedy.HostCommand::line).orElse(""),
+        "member", command.flatMap(Remedy.HostCommand::member).orElse(""));
   }
 
-  /** Reads a line of a program's output. */
-  public static Message read(String line) {
+  /** Reads a line of a program's output. That of an older program may become several messages. */
+  public static List<Message> read(String line) {
     try {
       Map<String, String> fields = Json.readFlat("a message", line);
-      String kind = fields.getOrDefault("kind", "").toUpperCase(Locale.ROOT);
-      return new Message(Kind.valueOf(kind), fields.getOrDefault("text", ""));
+      Kind kind = Kind.valueOf(fields.getOrDefault("kind", "").toUpperCase(Locale.ROOT));
+      String text = fields.getOrDefault("text", "");
+      if (!fields.containsKey("command")) {
+        return OlderMessages.of(kind, text);
+      }
+      Optional<String> member = field(fields, "member");
+      return List.of(
+          new Message(
+              kind,
+              text,
+              field(fields, "command").map(typed -> new Remedy.HostCommand(typed, member))));
     } catch (BadInput | IllegalArgumentException e) {
-      return new Message(Kind.OTHER, line + "\n");
+      return OlderMessages.of(Kind.OTHER, line + "\n");
     }
+  }
+
+  private static Optional<String> field(Map<String, String> fields, String name) {
+    return Optional.ofNullable(fields.get(name)).filter(value -> !value.isEmpty());
   }
 }

@@ -11,7 +11,7 @@ public class HostFailure extends RuntimeException {
 
   private final transient Problem problem;
 
-  public HostFailure(String cause, String remedy) {
+  public HostFailure(String cause, CharSequence remedy) {
     this(new Problem(cause, remedy));
   }
 
@@ -20,7 +20,7 @@ public class HostFailure extends RuntimeException {
     this.problem = problem;
   }
 
-  public HostFailure(String cause, String remedy, Throwable because) {
+  public HostFailure(String cause, CharSequence remedy, Throwable because) {
     super(cause, because);
     this.problem = new Problem(cause, remedy);
   }

@@ -1,14 +1,18 @@
 package io.github.etcdbootstrap.core.port;
 
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Remedy;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Formats problems and refusals for the terminal. Scripts look for the words at the start of the
  * lines: `error:`, `refused:`, `seen:` and `do:`.
  */
 public final class MessageText {
+  public static final String TO_DO = "  do: ";
+
   private MessageText() {}
 
   public static String of(Refusal refusal) {
@@ -17,20 +21,34 @@ public final class MessageText {
 
   /** Returns the text of a refusal without the word `refused:` in front. */
   public static String body(Refusal refusal) {
-    StringBuilder text = new StringBuilder(refusal.reason() + "\n");
-    refusal.evidence().forEach(line -> text.append(evidence(line)).append('\n'));
-    refusal.commands().forEach(line -> text.append(toDo(line)).append('\n'));
-    return text.append(footer(refusal.footer())).toString();
+    return refusal.reason() + "\n" + text(lines(refusal)) + footer(refusal.footer());
+  }
+
+  private static String text(List<Remedy> lines) {
+    return lines.stream().map(line -> line + "\n").collect(Collectors.joining());
+  }
+
+  /** Returns the lines between the reason of a refusal and its footer. */
+  public static List<Remedy> lines(Refusal refusal) {
+    return Stream.concat(
+            refusal.evidence().stream().map(line -> Remedy.of(evidence(line))),
+            refusal.remedies().stream().map(remedy -> remedy.between(TO_DO, "")))
+        .toList();
   }
 
   /**
    * Returns the lines that follow a refusal, indented. The line above them contains a space,
    * because the boot script takes the last line that is not indented as the result of the run.
    */
-  public static String footer(List<String> lines) {
+  public static List<Remedy> footerLines(List<? extends CharSequence> lines) {
+    Stream<Remedy> indented = lines.stream().map(line -> Remedy.of(line).between("  ", ""));
     return lines.isEmpty()
-        ? ""
-        : lines.stream().map(line -> "  " + line + "\n").collect(Collectors.joining("", " \n", ""));
+        ? List.of()
+        : Stream.concat(Stream.of(Remedy.of(" ")), indented).toList();
+  }
+
+  public static String footer(List<? extends CharSequence> lines) {
+    return text(footerLines(lines));
   }
 
   public static String of(Problem problem) {
@@ -42,6 +60,6 @@ public final class MessageText {
   }
 
   public static String toDo(String command) {
-    return "  do: " + command;
+    return TO_DO + command;
   }
 }

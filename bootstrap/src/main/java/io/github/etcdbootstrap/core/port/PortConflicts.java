@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.core.port;
 import io.github.etcdbootstrap.core.model.Endpoints;
 import io.github.etcdbootstrap.core.model.IpAddress;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Remedy;
 import java.net.URI;
 import java.util.List;
 import java.util.Set;
@@ -15,9 +16,11 @@ public final class PortConflicts {
   public static final Problem K3S_OWN_ETCD =
       new Problem(
           "K3s already has its own etcd with data here, on the ports that this one needs",
-          "to keep that one, join K3s' other servers to it and do not use this program:"
-              + " https://docs.k3s.io/datastore/ha-embedded; to give it up: rc-service k3s stop,"
-              + " then run again");
+          Remedy.here(
+                  "to keep that one, join K3s' other servers to it and do not use this program:"
+                      + " https://docs.k3s.io/datastore/ha-embedded; to give it up: ",
+                  "rc-service k3s stop")
+              .then(", then run again"));
 
   private PortConflicts() {}
 

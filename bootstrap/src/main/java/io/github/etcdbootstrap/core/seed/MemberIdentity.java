@@ -4,6 +4,7 @@ import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.port.Host;
 import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.core.text.Remedy;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -75,15 +76,14 @@ public record MemberIdentity(Member member, Optional<String> note) {
         spec.members().stream()
             .map(m -> m.name() + " " + m.address())
             .collect(Collectors.joining(", "));
+    String correct =
+        "correct the host or %s, whose members are %s".formatted(ClusterSpec.FILE, inventory);
     return new BadInput(
         "this host is %s with %s: %s"
             .formatted(identity.hostname(), host.isEmpty() ? "no address" : host, why),
-        (host.isEmpty()
-                ? "bring its network up (rc-service networking restart; ip address shows it), or "
-                : "")
-            + "correct the host or "
-            + ClusterSpec.FILE
-            + ", whose members are "
-            + inventory);
+        host.isEmpty()
+            ? Remedy.here("bring its network up (", "rc-service networking restart")
+                .then("; ip address shows it), or " + correct)
+            : correct);
   }
 }

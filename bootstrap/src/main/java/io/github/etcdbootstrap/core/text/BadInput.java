@@ -16,7 +16,7 @@ public class BadInput extends RuntimeException {
 
   private final transient List<Problem> problems;
 
-  public BadInput(String cause, String remedy) {
+  public BadInput(String cause, CharSequence remedy) {
     this(List.of(new Problem(cause, remedy)));
   }
 

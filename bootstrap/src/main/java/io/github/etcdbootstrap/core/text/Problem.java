@@ -4,11 +4,20 @@ package io.github.etcdbootstrap.core.text;
  * A problem, as it is shown to the owner.
  *
  * @param cause the file, key and value that are wrong, in one line
- * @param remedy what to do about it
+ * @param fix what to do about it
  */
-public record Problem(String cause, String remedy) {
+public record Problem(String cause, Remedy fix) {
+  public Problem(String cause, CharSequence remedy) {
+    this(cause, Remedy.of(remedy));
+  }
+
+  /** Returns the text of the remedy. */
+  public String remedy() {
+    return fix.text();
+  }
+
   @Override
   public String toString() {
-    return cause + "\n  " + remedy;
+    return cause + "\n  " + fix;
   }
 }

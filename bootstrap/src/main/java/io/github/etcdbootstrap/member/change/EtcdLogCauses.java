@@ -1,6 +1,7 @@
 package io.github.etcdbootstrap.member.change;
 
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.member.facts.EtcdLog;
 import io.github.etcdbootstrap.member.facts.EtcdLogLine;
 import java.util.List;
@@ -96,9 +97,10 @@ public final class EtcdLogCauses {
           rule(
               "found data inconsistency with peers",
               "its data differs from a peer's, and etcd does not say whose is wrong",
-              "`etcdctl endpoint hashkv --cluster` shows it: stop etcd on the host whose hash"
-                  + " differs from the majority's, move the folder `member` in its data folder"
-                  + " aside, and run etcd-bootstrap there"),
+              Remedy.here("`", "etcdctl endpoint hashkv --cluster")
+                  .then(
+                      "` shows it: stop etcd on the host whose hash differs from the majority's, move the"
+                          + " folder `member` in its data folder aside, and run etcd-bootstrap there")),
           rule(
               "etcdserver: corrupt cluster",
               "the members have different data, and the alarm CORRUPT is raised",
@@ -155,9 +157,9 @@ public final class EtcdLogCauses {
         .or(() -> lastError(log.log(), log.service()));
   }
 
-  private record Rule(Pattern line, String cause, String remedy) {}
+  private record Rule(Pattern line, String cause, CharSequence remedy) {}
 
-  private static Rule rule(String line, String cause, String remedy) {
+  private static Rule rule(String line, String cause, CharSequence remedy) {
     return new Rule(Pattern.compile(line), cause, remedy);
   }
 

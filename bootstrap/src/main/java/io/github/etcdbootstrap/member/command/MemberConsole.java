@@ -10,6 +10,7 @@ import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.MessageText;
 import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.member.change.EtcdLogCauses;
 import io.github.etcdbootstrap.member.facts.EtcdLog;
 import io.github.etcdbootstrap.member.plan.DiskTrouble;
@@ -79,8 +80,8 @@ public class MemberConsole extends Console {
     Optional<Problem> cause = disk.or(() -> causeInLog(host));
     toDo(
         cause
-            .map(Problem::remedy)
-            .orElse("look at %s and %s".formatted(Layout.LOG, Layout.SERVICE_LOG)));
+            .map(Problem::fix)
+            .orElse(Remedy.of("look at %s and %s".formatted(Layout.LOG, Layout.SERVICE_LOG))));
   }
 
   private Optional<Problem> causeInLog(Host host) {
@@ -91,15 +92,13 @@ public class MemberConsole extends Console {
 
   /** Prints that a cluster which has run before has no majority. */
   void outage(Outage outage) {
-    tell(MessageText.of(new Problem(outage.words(), outage.remedy())));
+    tell(new Problem(outage.words(), outage.remedy()));
   }
 
   boolean alarms(List<MemberStatus> statuses) {
     Optional<Refusal> alarms = Alarms.refusal(statuses);
     // An alarm can be the reason why a member is not healthy.
-    alarms.ifPresent(
-        refusal ->
-            tell(painted("yellow", "warning:") + " " + MessageText.body(refusal).stripTrailing()));
+    alarms.ifPresent(refusal -> warn(refusal));
     return alarms.isPresent();
   }
 

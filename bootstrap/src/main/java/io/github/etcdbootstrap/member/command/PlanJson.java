@@ -4,6 +4,7 @@ import com.google.gson.JsonObject;
 import io.github.etcdbootstrap.core.port.AlertState;
 import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.text.Json;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.member.change.Change;
 import io.github.etcdbootstrap.member.facts.SnapshotAge;
 import io.github.etcdbootstrap.member.k3s.AddressHolder;
@@ -39,7 +40,11 @@ final class PlanJson {
     return Json.object(
         "reason", refusal.reason(),
         "evidence", refusal.evidence(),
-        "commands", Stream.of(refusal.commands(), refusal.footer()).flatMap(List::stream).toList());
+        "commands",
+            Stream.of(refusal.remedies(), refusal.footer())
+                .flatMap(List::stream)
+                .map(Remedy::text)
+                .toList());
   }
 
   /**

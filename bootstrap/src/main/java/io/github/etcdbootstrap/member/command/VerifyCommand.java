@@ -14,6 +14,7 @@ import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.port.World;
 import io.github.etcdbootstrap.core.status.OwnersCommands;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.member.facts.SnapshotAge;
 import io.github.etcdbootstrap.member.k3s.AddressHolder;
 import io.github.etcdbootstrap.member.k3s.VolumeStatus;
@@ -68,7 +69,7 @@ public final class VerifyCommand extends MemberCommand implements Callable<Integ
             .ifPresent(
                 agent -> {
                   console.warning(agent.cause());
-                  console.toDo(agent.remedy());
+                  console.toDo(agent.fix());
                 });
       }
       Findings findings = Findings.look(session, plan);
@@ -93,7 +94,7 @@ public final class VerifyCommand extends MemberCommand implements Callable<Integ
         // Members that never started count as down, so fewer others may fail than it seems.
         console.warning(
             member.label() + " was added but never started, and still counts towards the majority");
-        console.toDo("start it, or: etcdctl member remove " + member.id());
+        console.toDo(Remedy.here("start it, or: ", "etcdctl member remove " + member.id()));
       }
       if (findings.snapshots.late()) {
         console.toDo(findings.snapshots.remedy());

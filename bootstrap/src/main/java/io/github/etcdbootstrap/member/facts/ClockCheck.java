@@ -5,6 +5,7 @@ import io.github.etcdbootstrap.core.model.Mark;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.port.Seed;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.ShellWord;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -127,7 +128,7 @@ public final class ClockCheck {
     return facts.peers().stream().flatMap(p -> p.others().stream()).flatMap(p -> p.date().stream());
   }
 
-  private static List<String> commands(
+  private static List<Remedy> commands(
       Facts facts, PastEvent newest, List<PastEvent> certain, List<PastEvent> notes) {
     Instant now = facts.time().now();
     List<Instant> later = peersDates(facts).filter(now::isBefore).toList();
@@ -139,21 +140,25 @@ public final class ClockCheck {
             .max(Comparator.naturalOrder())
             .orElse(newest.when);
     String second = Instant.ofEpochSecond(proposal.getEpochSecond()).toString();
-    List<String> commands = new ArrayList<>();
-    commands.add("let the network set it: rc-service ntpd start || rc-service chronyd start");
+    List<Remedy> commands = new ArrayList<>();
     commands.add(
-        "or set it by hand, to this time (UTC) or later: date -u -s \"%s\""
-            .formatted(second.replace('T', ' ').replace("Z", "")));
+        Remedy.here(
+            "let the network set it: ", "rc-service ntpd start || rc-service chronyd start"));
+    commands.add(
+        Remedy.here(
+            "or set it by hand, to this time (UTC) or later: ",
+            "date -u -s \"%s\"".formatted(second.replace('T', ' ').replace("Z", ""))));
     if (certain.isEmpty() && later.isEmpty()) {
       commands.add(
-          "or, if this clock is right, correct only the line `when`:"
-              + " sed -i 's/^when:.*/when: \"%s\"/' ".formatted(now)
-              + notes.stream()
-                  .map(n -> ShellWord.of(n.file))
-                  .distinct()
-                  .collect(Collectors.joining(" ")));
+          Remedy.here(
+              "or, if this clock is right, correct only the line `when`: ",
+              "sed -i 's/^when:.*/when: \"%s\"/' ".formatted(now)
+                  + notes.stream()
+                      .map(n -> ShellWord.of(n.file))
+                      .distinct()
+                      .collect(Collectors.joining(" "))));
     }
-    commands.add("then run again");
+    commands.add(Remedy.of("then run again"));
     return commands;
   }
 }

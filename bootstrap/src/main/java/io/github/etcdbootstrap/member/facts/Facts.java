@@ -18,6 +18,7 @@ import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.Lineage;
 import io.github.etcdbootstrap.core.port.RunOptions;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.ShellWord;
 import java.time.Duration;
 import java.time.Instant;
@@ -241,10 +242,13 @@ public record Facts(
     /**
      * Returns ways to free space for a member that starts empty and receives the whole database.
      */
-    public List<String> waysToMakeRoom() {
-      return Stream.concat(
+    public List<CharSequence> waysToMakeRoom() {
+      return Stream.<CharSequence>concat(
               movedAside.stream()
-                  .map(old -> "if it is not needed: rm -r " + ShellWord.of(old.value())),
+                  .map(
+                      old ->
+                          Remedy.here(
+                              "if it is not needed: ", "rm -r " + ShellWord.of(old.value()))),
               Stream.of("free some space on %s, then run again".formatted(mount.point())))
           .toList();
     }

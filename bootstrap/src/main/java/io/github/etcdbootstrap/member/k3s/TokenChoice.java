@@ -15,6 +15,7 @@ import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.port.World;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Remedy;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -75,7 +76,7 @@ final class TokenChoice {
    *
    * @param removal what to do if it is the wrong one
    */
-  private record Candidate(Token token, String place, String removal) {}
+  private record Candidate(Token token, String place, CharSequence removal) {}
 
   /** Looks for tokens in their order of priority: the owner's settings come before our own file. */
   private void look(String kept) {
@@ -88,7 +89,9 @@ final class TokenChoice {
         .sorted(Comparator.comparing(said -> said.file().equals(K3sCommandLine.FILE)))
         .forEach(said -> add(said.value(), said.place(), there));
     String stop = settings.isInstalled() ? "rc-service k3s stop; " : "";
-    settings.text(HostPath.of(kept)).ifPresent(t -> add(t, kept, stop + settings.aside()));
+    settings
+        .text(HostPath.of(kept))
+        .ifPresent(t -> add(t, kept, Remedy.here("", stop + settings.aside())));
     Seed seed = world.seed();
     String shared = seed.nameOf(Seed.K3S_TOKEN);
     SavedTokens.read(seed, Seed.K3S_TOKEN, encrypted)
@@ -111,13 +114,15 @@ final class TokenChoice {
     }
   }
 
-  private void add(String text, String place, String removal) {
+  private void add(String text, String place, CharSequence removal) {
     Optional<Token> token = Token.of(text.strip());
     token.ifPresent(t -> found.add(new Candidate(t, place, removal)));
     if (token.isEmpty()) {
       String why = place + " has no token that a K3s server accepts";
       unusable.add(
-          new Problem(why, "write only the token there, or " + removal + ", then run again"));
+          new Problem(
+              why,
+              Remedy.of(removal).between("write only the token there, or ", ", then run again")));
     }
   }
 
@@ -141,7 +146,9 @@ final class TokenChoice {
             .map(right -> ", then run again: the right one is in " + right.place())
             .orElseGet(() -> "; then " + copy());
     return List.of(
-        new Problem(leading.place() + " is not the token " + which(), leading.removal() + remedy));
+        new Problem(
+            leading.place() + " is not the token " + which(),
+            Remedy.of(leading.removal()).then(remedy)));
   }
 
   Token token() {

@@ -7,6 +7,7 @@ import io.github.etcdbootstrap.core.port.Host;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.PortConflicts;
 import io.github.etcdbootstrap.core.port.Refusal;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.ShellWord;
 import io.github.etcdbootstrap.member.facts.Facts;
 import io.github.etcdbootstrap.member.facts.Facts.Data;
@@ -31,7 +32,9 @@ record DataLocation(Facts facts, NodeConfig config) implements Evidence {
       return refuse(
           "the data of this member is on another disk, " + data().otherDisk().get() + RISK,
           "mount that disk at " + dir + ", then run again",
-          "or, if that disk is gone for good: rm " + Layout.DATA_DISK + " && etcd-bootstrap apply");
+          Remedy.here(
+              "or, if that disk is gone for good: ",
+              "rm " + Layout.DATA_DISK + " && etcd-bootstrap apply"));
     } else if (!data().otherProcesses().isEmpty()) {
       Host.Process stranger = data().otherProcesses().get(0);
       return refuse(
@@ -66,16 +69,18 @@ record DataLocation(Facts facts, NodeConfig config) implements Evidence {
               "etcd runs with data from the folder itself, which may be newer than the data on that"
                   + " disk"),
           "to keep the data that etcd uses now: %s, then run again".formatted(forget),
-          "or, to use that disk, while the other members are healthy, since this one gets its"
-              + " data from them: rc-service etcd stop && mount %s && %s && etcd-bootstrap apply"
-                  .formatted(point, giveUp));
+          Remedy.here(
+              "or, to use that disk, while the other members are healthy, since this one gets its"
+                  + " data from them: ",
+              "rc-service etcd stop && mount %s && %s && etcd-bootstrap apply"
+                  .formatted(point, giveUp)));
     }
     return Refusal.stands(
         reason,
         List.of(fstab),
-        "mount %s, then run again".formatted(point),
+        Remedy.here("", "mount " + point).then(", then run again"),
         // That line in fstab keeps etcd from starting until the older data is moved aside.
-        "only if that disk is gone for good: rc-service etcd stop; " + giveUp,
+        Remedy.here("only if that disk is gone for good: ", "rc-service etcd stop; " + giveUp),
         "then %s, and run again".formatted(forget));
   }
 
@@ -100,8 +105,10 @@ record DataLocation(Facts facts, NodeConfig config) implements Evidence {
         "the data is in %s, but cluster.yml says %s".formatted(folder, dir),
         seen,
         "if all members have their data there, set `data-dir: " + folder + "` in cluster.yml",
-        "otherwise stop etcd, then: mkdir -p %1$s && mv %2$s/member %1$s/ && rm -f %3$s"
-            .formatted(ShellWord.of(dir), ShellWord.of(folder.value()), Layout.DATA_DISK),
+        Remedy.here(
+            "otherwise stop etcd, then: ",
+            "mkdir -p %1$s && mv %2$s/member %1$s/ && rm -f %3$s"
+                .formatted(ShellWord.of(dir), ShellWord.of(folder.value()), Layout.DATA_DISK)),
         "then, before etcd is started again, replace the old folder with the new one in its"
             + " configuration");
   }
@@ -118,7 +125,7 @@ record DataLocation(Facts facts, NodeConfig config) implements Evidence {
                     .map(p -> "something answers on %s:2380".formatted(config.self().address())));
   }
 
-  private static Optional<Refusal> refuse(String reason, String... commands) {
+  private static Optional<Refusal> refuse(String reason, CharSequence... commands) {
     return Optional.of(Refusal.stands(reason, commands));
   }
 }

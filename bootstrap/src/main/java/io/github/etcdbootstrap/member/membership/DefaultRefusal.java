@@ -11,6 +11,7 @@ import io.github.etcdbootstrap.core.port.Cluster.PeerPage;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.port.Seed;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.ShellWord;
 import io.github.etcdbootstrap.member.facts.Facts;
 import io.github.etcdbootstrap.member.facts.Facts.Data;
@@ -68,9 +69,10 @@ record DefaultRefusal(Facts facts, NodeConfig config) implements Evidence {
           "the data of the etcd that runs here is damaged: it does not say which member it belongs"
               + " to",
           describeMarksAndPeers(),
-          "if you may need that data, save it first: etcdctl snapshot save FILE",
-          "then stop etcd, so that its data can be checked: rc-service etcd stop; etcd-bootstrap"
-              + " apply");
+          Remedy.here("if you may need that data, save it first: ", "etcdctl snapshot save FILE"),
+          Remedy.here(
+              "then stop etcd, so that its data can be checked: ",
+              "rc-service etcd stop; etcd-bootstrap apply"));
     } else if (kind == Data.Kind.CORRUPT) {
       return lostQuorum(
           "the data of this member cannot be used (%s), and no majority answers to replace it"
@@ -188,7 +190,7 @@ record DefaultRefusal(Facts facts, NodeConfig config) implements Evidence {
   /** The seed has no birth, so it does not know the data or the etcd on this host. */
   private Refusal withoutBirth() {
     if (data().kind() == Data.Kind.COPY) {
-      List<String> commands = new ArrayList<>(List.of(NOT_MOUNTED, RUN_WHERE_IT_IS_HEALTHY));
+      List<CharSequence> commands = new ArrayList<>(List.of(NOT_MOUNTED, RUN_WHERE_IT_IS_HEALTHY));
       if (facts.quorumOfData().isEmpty()) {
         commands.add(ALL_COPIED);
       }
@@ -209,7 +211,7 @@ record DefaultRefusal(Facts facts, NodeConfig config) implements Evidence {
   private Refusal birthLost() {
     Optional<Birth> kept = facts.keptBirth();
     String file = Layout.KEPT_SEED.child(Birth.FILE).value();
-    List<String> commands = new ArrayList<>();
+    List<CharSequence> commands = new ArrayList<>();
     commands.add(
         kept.map(
                 birth ->
@@ -227,7 +229,7 @@ record DefaultRefusal(Facts facts, NodeConfig config) implements Evidence {
         commands);
   }
 
-  private List<String> startOver(String file, Optional<Birth> kept) {
+  private List<CharSequence> startOver(String file, Optional<Birth> kept) {
     if (facts.peers().flatMap(Facts.Peers::list).isPresent()) {
       return List.of("if it is not, run with the right one: etcd-bootstrap apply --seed FOLDER");
     }
@@ -235,12 +237,12 @@ record DefaultRefusal(Facts facts, NodeConfig config) implements Evidence {
     String stamp = facts.draws().stamp();
     String forget = "cp %s %s/birth-%s.yml".formatted(file, place, stamp);
     String marks = forgetMarks(place + "/" + Seed.MARKS, stamp, kept);
-    List<String> ways = new ArrayList<>();
+    List<CharSequence> ways = new ArrayList<>();
     ways.add(
         "or, to give up that cluster's data and start over, on every host: rc-service etcd stop");
     if (kept.isEmpty()) {
       ways.add("then, on one that has this file: " + forget);
-      ways.add("or, if none has it: " + marks);
+      ways.add(Remedy.here("or, if none has it: ", marks));
     } else {
       ways.add("then: " + (marks.isEmpty() ? forget : forget + "; " + marks));
     }
@@ -283,9 +285,10 @@ record DefaultRefusal(Facts facts, NodeConfig config) implements Evidence {
         .formatted(members, paths(members, marks), file, place);
   }
 
-  private String giveUp() {
-    return "if you do not need it: rc-service etcd stop; "
-        + new DisasterRecovery(facts, config).giveUpData();
+  private Remedy giveUp() {
+    return Remedy.here(
+        "if you do not need it: ",
+        "rc-service etcd stop; " + new DisasterRecovery(facts, config).giveUpData());
   }
 
   private Refusal unknownData() {
@@ -302,7 +305,8 @@ record DefaultRefusal(Facts facts, NodeConfig config) implements Evidence {
           "this card once held etcd data that this program did not create; it is not there now",
           describeMarks(),
           "is a disk not mounted? Mount it, then run again",
-          "if you do not need that data any more: rm %s/*.found".formatted(Layout.MARKS));
+          Remedy.here(
+              "if you do not need that data any more: ", "rm %s/*.found".formatted(Layout.MARKS)));
     }
     return Refusal.mayPass(
         "a peer answers, so no new cluster is started, but this seed knows no cluster to join",

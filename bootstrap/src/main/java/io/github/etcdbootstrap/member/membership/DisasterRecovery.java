@@ -5,6 +5,7 @@ import io.github.etcdbootstrap.core.model.NodeConfig;
 import io.github.etcdbootstrap.core.port.Cluster.ListedMember;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.Refusal;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.ShellWord;
 import io.github.etcdbootstrap.member.facts.Facts;
 import java.util.ArrayList;
@@ -54,7 +55,7 @@ public record DisasterRecovery(Facts facts, NodeConfig config) implements Eviden
           "if members have joined since this copy of the seed was made, take "
               + Refusal.CURRENT_SEED);
     }
-    return new Refusal(reason, seen, commands, lastResort(), facts.quorum().isEmpty(), false);
+    return new Refusal(reason, seen, commands, facts.quorum().isEmpty()).with(lastResort());
   }
 
   /**
@@ -62,7 +63,7 @@ public record DisasterRecovery(Facts facts, NodeConfig config) implements Eviden
    * never come back.
    */
   public static List<String> ofSurvivor(Facts facts, NodeConfig config) {
-    return new DisasterRecovery(facts, config).lastResort();
+    return new DisasterRecovery(facts, config).lastResort().stream().map(String::valueOf).toList();
   }
 
   /**
@@ -101,12 +102,12 @@ public record DisasterRecovery(Facts facts, NodeConfig config) implements Eviden
    * host may restore, and the others join it: so there is no second cluster. It is this host if its
    * data is valid, and otherwise one that runs.
    */
-  private List<String> lastResort() {
+  private List<CharSequence> lastResort() {
     Optional<Member> other =
         data().kind() == Facts.Data.Kind.VALID ? Optional.empty() : running().stream().findFirst();
     List<Member> lost = new ArrayList<>(unreachable());
     other.ifPresent(member -> lost.add(config.self()));
-    List<String> lines = new ArrayList<>();
+    List<CharSequence> lines = new ArrayList<>();
     if (other.isEmpty() && !canRestore()) {
       lines.add("This host has no valid data from which the cluster could be restored.");
       lines.add("Only if too many members are gone for good, restore a snapshot from elsewhere:");
@@ -115,8 +116,9 @@ public record DisasterRecovery(Facts facts, NodeConfig config) implements Eviden
       lines.add(
           "Only if too many members are gone for good: restore the cluster on the host that was"
               + " up");
-      lines.add("last. On %s:".formatted(other.orElse(config.self()).name()));
-      lines.add("  " + restore("", lost));
+      String name = other.orElse(config.self()).name().value();
+      lines.add("last. On %s:".formatted(name));
+      lines.add(Remedy.on(name, "  ", restore("", lost)));
     }
     lines.addAll(
         List.of(

@@ -10,6 +10,7 @@ import io.github.etcdbootstrap.core.port.Cluster.ListedMember;
 import io.github.etcdbootstrap.core.port.Cluster.MemberList;
 import io.github.etcdbootstrap.core.port.Cluster.PeerPage;
 import io.github.etcdbootstrap.core.port.Refusal;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.member.facts.Facts;
 import io.github.etcdbootstrap.member.facts.Facts.Data;
 import java.util.List;
@@ -127,7 +128,8 @@ record FoundingRules(Facts facts, NodeConfig config) implements Evidence {
     return Refusal.mayPass(
         "a member of the cluster that runs here has no valid name; it may never have started",
         list.members().stream().map(m -> "%s \"%s\"".formatted(m.id(), m.name())).toList(),
-        "start that member, or remove it with your own etcdctl: etcdctl member remove ID",
+        Remedy.here(
+            "start that member, or remove it with your own etcdctl: ", "etcdctl member remove ID"),
         "then run again");
   }
 
@@ -287,9 +289,10 @@ record FoundingRules(Facts facts, NodeConfig config) implements Evidence {
             "the seed in %s is not shared, so each host could start a cluster of its own"
                 .formatted(seed().place()),
             List.of(seed().whyNotShared()),
-            "use one seed for all hosts: a USB stick that you carry from one to the next, or an NFS"
-                + " share, exported with no_root_squash: "
-                + MOUNT_SHARE,
+            Remedy.here(
+                "use one seed for all hosts: a USB stick that you carry from one to the next, or an NFS"
+                    + " share, exported with no_root_squash: ",
+                MOUNT_SHARE),
             INTO_EVERY_COPY)
         .with(birth.toContent().text().lines().toList());
   }

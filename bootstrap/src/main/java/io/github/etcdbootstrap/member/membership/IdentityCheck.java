@@ -10,6 +10,7 @@ import io.github.etcdbootstrap.core.port.Cluster.MemberList;
 import io.github.etcdbootstrap.core.port.Cluster.PeerPage;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.Refusal;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.ShellWord;
 import io.github.etcdbootstrap.member.facts.Facts;
 import io.github.etcdbootstrap.member.facts.Facts.Data;
@@ -30,8 +31,11 @@ record IdentityCheck(Facts facts, NodeConfig config) implements Evidence {
               .formatted(Layout.INSTALL, installed.get(), self),
           List.of(
               "give the host its old name and address, or put the right card in",
-              "only if you do not need this card's data: rc-service etcd stop; %s; rm %s"
-                  .formatted(new DisasterRecovery(facts, config).giveUpData(), Layout.INSTALL)));
+              Remedy.here(
+                  "only if you do not need this card's data: ",
+                  "rc-service etcd stop; %s; rm %s"
+                      .formatted(
+                          new DisasterRecovery(facts, config).giveUpData(), Layout.INSTALL))));
     }
     Optional<ListedMember> listed = listedUnderAnotherName(self);
     if (listed.isPresent()) {
@@ -68,7 +72,7 @@ record IdentityCheck(Facts facts, NodeConfig config) implements Evidence {
         .findFirst();
   }
 
-  private static Optional<Refusal> refuse(String reason, List<String> commands) {
+  private static Optional<Refusal> refuse(String reason, List<? extends CharSequence> commands) {
     String risk = ": two cards of one member could make the cluster lose writes";
     return Optional.of(Refusal.stands(reason + risk, List.of(), commands));
   }
@@ -161,7 +165,7 @@ record IdentityCheck(Facts facts, NodeConfig config) implements Evidence {
     // Data that was restored on one host alone makes a cluster of one, which is its own majority.
     boolean whole = facts.quorum().isEmpty() && datas.filter(this::isOfMajority).isPresent();
     String who = ownData ? ownData(whole) : peer.orElseThrow().peer().name() + " runs a different";
-    List<String> commands =
+    List<CharSequence> commands =
         seed().isKeptCopy()
             ? List.of(
                 "the copy of the seed on this card may be older than that cluster: plug in the"
@@ -184,8 +188,8 @@ record IdentityCheck(Facts facts, NodeConfig config) implements Evidence {
    * @param whole a majority of the members runs that cluster
    * @param here an etcd of it runs on this host
    */
-  private List<String> outOfForeign(boolean whole, boolean ownData, boolean here) {
-    List<String> commands = new ArrayList<>();
+  private List<CharSequence> outOfForeign(boolean whole, boolean ownData, boolean here) {
+    List<CharSequence> commands = new ArrayList<>();
     if (ownData && facts.keptBirth().filter(this::isOfItsCluster).isPresent()) {
       commands.add(
           "if this is a new stick for these hosts, or an old copy of their seed, put the right"
@@ -204,8 +208,9 @@ record IdentityCheck(Facts facts, NodeConfig config) implements Evidence {
       commands.add(ifNotNeeded());
     } else if (here) {
       commands.add(
-          "if it is, and you do not need the etcd here: rc-service etcd stop; etcd-bootstrap"
-              + " apply");
+          Remedy.here(
+              "if it is, and you do not need the etcd here: ",
+              "rc-service etcd stop; etcd-bootstrap apply"));
     }
     if (facts.quorum().isEmpty()) {
       commands.add(
@@ -226,10 +231,10 @@ record IdentityCheck(Facts facts, NodeConfig config) implements Evidence {
     return data().cluster().filter(kept.clusterId()::equals).isPresent();
   }
 
-  private String ifNotNeeded() {
+  private Remedy ifNotNeeded() {
     String aside = new DisasterRecovery(facts, config).giveUpData();
-    return "if you do not need this data: rc-service etcd stop; "
-        + aside
-        + " && etcd-bootstrap apply";
+    return Remedy.here(
+        "if you do not need this data: ",
+        "rc-service etcd stop; " + aside + " && etcd-bootstrap apply");
   }
 }

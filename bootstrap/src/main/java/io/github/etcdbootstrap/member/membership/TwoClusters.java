@@ -5,6 +5,7 @@ import io.github.etcdbootstrap.core.model.EtcdId;
 import io.github.etcdbootstrap.core.model.NodeConfig;
 import io.github.etcdbootstrap.core.port.Lineage;
 import io.github.etcdbootstrap.core.port.Refusal;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.member.facts.Facts;
 import java.util.ArrayList;
 import java.util.List;
@@ -89,22 +90,27 @@ public record TwoClusters(List<Lineage> lineages, Facts.SeedFacts seed, NodeConf
                 .formatted(old, String.join(", ", running), writtenSince(old, later)),
             "a host that joins the later cluster keeps its earlier data in %s/aside"
                 .formatted(config.dataDir()));
-    List<String> commands = new ArrayList<>();
+    List<CharSequence> commands = new ArrayList<>();
     if (!hasMajority(later.clusterId())) {
       commands.add(lacksMajority(itsOwn, later));
     }
-    running.stream().map("on %s: etcd-bootstrap apply --rejoin"::formatted).forEach(commands::add);
+    running.forEach(
+        name ->
+            commands.add(Remedy.on(name, "on " + name + ": ", "etcd-bootstrap apply --rejoin")));
     return Refusal.stands(
         "two clusters run at the same time: a majority of the one that was given up is back",
         seen,
         commands);
   }
 
-  private String lacksMajority(List<String> itsOwn, Birth later) {
+  private CharSequence lacksMajority(List<String> itsOwn, Birth later) {
     return itsOwn.isEmpty()
         ? "switch on %s, and run etcd-bootstrap there".formatted(later.by())
-        : "the later cluster has no majority: put the cards of its other members back in; only if"
-            + " they are gone for good, on %s: etcd-bootstrap restore".formatted(itsOwn.get(0));
+        : Remedy.on(
+            itsOwn.get(0),
+            "the later cluster has no majority: put the cards of its other members back in; only if"
+                + " they are gone for good, on %s: ".formatted(itsOwn.get(0)),
+            "etcd-bootstrap restore");
   }
 
   private List<String> names(Predicate<Lineage> which) {

@@ -6,6 +6,7 @@ import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.port.RefusedChange;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.ShellWord;
 import io.github.etcdbootstrap.member.change.Change;
 import io.github.etcdbootstrap.member.change.FileChange;
@@ -51,7 +52,7 @@ record DiskSpace(Facts facts, Map<HostPath, RequiredSpace> needs) {
    * @param purpose what the room is for
    * @throws RefusedChange if there is less than {@code bytes}
    */
-  static void require(Host.Mount mount, long bytes, String purpose, List<String> ways) {
+  static void require(Host.Mount mount, long bytes, String purpose, List<CharSequence> ways) {
     if (mount.freeBytes() < bytes) {
       throw new RefusedChange(
           Refusal.stands(
@@ -99,16 +100,19 @@ record DiskSpace(Facts facts, Map<HostPath, RequiredSpace> needs) {
           new Problem(
               "no room on the file system at %s for %s: %s"
                   .formatted(mount.point(), somePaths(need), mount.describeShortage(needed)),
-              "make room there, or mount a larger disk, then run again" + oldData(need.mount)));
+              makeRoom(need.mount)));
     }
   }
 
-  private String oldData(Host.Mount mount) {
+  private CharSequence makeRoom(Host.Mount mount) {
     List<String> asides =
         facts.data().mount().point().equals(mount.point())
             ? facts.data().movedAside().stream().map(aside -> ShellWord.of(aside.value())).toList()
             : List.of();
-    return asides.isEmpty() ? "" : "; if it is not needed: rm -r " + String.join(" ", asides);
+    String remedy = "make room there, or mount a larger disk, then run again";
+    return asides.isEmpty()
+        ? remedy
+        : Remedy.here(remedy + "; if it is not needed: ", "rm -r " + String.join(" ", asides));
   }
 
   /** Returns the first three paths: enough to see what this is about. */

@@ -8,6 +8,7 @@ import io.github.etcdbootstrap.core.model.NodeFile;
 import io.github.etcdbootstrap.core.port.Cluster.MemberStatus;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.Refusal;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.member.change.Change;
 import io.github.etcdbootstrap.member.change.FileChange;
 import io.github.etcdbootstrap.member.change.Marks;
@@ -183,7 +184,7 @@ record MinorStepRule(Facts facts, NodeConfig config, Direction direction, EtcdVe
                     "%s: not possible while there is an alarm; %s"
                         .formatted(step(), alarm.reason()),
                     alarm.evidence(),
-                    alarm.commands()));
+                    alarm.remedies()));
   }
 
   private Optional<Refusal> hasLearner() {
@@ -257,20 +258,21 @@ record MinorStepRule(Facts facts, NodeConfig config, Direction direction, EtcdVe
         "every member runs %s by now, and an older etcd cannot read its data"
             .formatted(from.series()),
         "on one host: etcdctl downgrade enable " + series,
-        "wait until STORAGE VERSION is %s for each: etcdctl endpoint status --cluster -w table"
-            .formatted(series),
+        Remedy.here(
+            "wait until STORAGE VERSION is %s for each: ".formatted(series),
+            "etcdctl endpoint status --cluster -w table"),
         "then run etcd-bootstrap on one host after the other",
         "or go back to a snapshot from before: etcd-bootstrap snapshot list");
   }
 
   /** Refuses with the version that wrote the data as evidence: most reasons depend on it. */
-  private Optional<Refusal> because(boolean applies, String why, String... ways) {
+  private Optional<Refusal> because(boolean applies, String why, CharSequence... ways) {
     List<String> writer = facts.data().writer().map(LastWriter::evidence).stream().toList();
     return because(applies, why, writer, ways);
   }
 
   private Optional<Refusal> because(
-      boolean applies, String why, List<String> evidence, String... ways) {
+      boolean applies, String why, List<String> evidence, CharSequence... ways) {
     Refusal refusal = Refusal.stands(step() + ": " + why, evidence, ways);
     return Optional.of(refusal).filter(any -> applies);
   }

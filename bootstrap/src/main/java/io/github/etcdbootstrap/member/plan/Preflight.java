@@ -13,6 +13,7 @@ import io.github.etcdbootstrap.core.port.PortConflicts;
 import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.core.text.ShellWord;
 import io.github.etcdbootstrap.member.facts.Facts;
@@ -67,7 +68,12 @@ public final class Preflight {
     List<Problem> others = facts.certificates().problemsAtAnyTime();
     if (!others.isEmpty()) {
       List<Problem> all = new ArrayList<>();
-      all.add(new Problem(clock.reason(), String.join("; ", clock.commands())));
+      all.add(
+          new Problem(
+              clock.reason(),
+              clock.remedies().stream()
+                  .reduce((first, next) -> first.then("; " + next))
+                  .orElseThrow()));
       all.addAll(others);
       throw new BadInput(all);
     }
@@ -241,13 +247,13 @@ public final class Preflight {
      * Returns the remedy for a data folder that is a link. `data-dir` in cluster.yml applies to all
      * members, but usually only one of them has another disk, so the disk is mounted instead.
      */
-    private static String inPlaceOf(HostPath link, String target) {
+    private static Remedy inPlaceOf(HostPath link, String target) {
       String there = target.startsWith("/") ? target : link.parent() + "/" + target;
       String line = ShellWord.of("%s %s none bind 0 0".formatted(there, link));
-      return ("only if all members have their data in such a folder, name that as `data-dir` in"
-              + " cluster.yml; otherwise mount it there: rc-service etcd stop; rm %1$s && mkdir"
-              + " %1$s && echo %2$s >>/etc/fstab && mount %1$s && etcd-bootstrap apply")
-          .formatted(link, line);
+      return Remedy.here(
+          "only if all members have their data in such a folder, name that as `data-dir` in cluster.yml; otherwise mount it there: ",
+          "rc-service etcd stop; rm %1$s && mkdir %1$s && echo %2$s >>/etc/fstab && mount %1$s && etcd-bootstrap apply"
+              .formatted(link, line));
     }
 
     /** Reports a hosts file that could not be read: its other lines would be lost. */

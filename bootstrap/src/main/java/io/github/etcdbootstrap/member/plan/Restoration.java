@@ -14,6 +14,7 @@ import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.port.RefusedChange;
 import io.github.etcdbootstrap.core.port.World;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.member.change.FileChange;
 import io.github.etcdbootstrap.member.change.FirstStartChange;
 import io.github.etcdbootstrap.member.change.ServiceChange;
@@ -228,7 +229,7 @@ public final class Restoration {
       throw givenUp(
           "this host's own data cannot be used, but %s is up and has newer data than a snapshot"
               .formatted(name),
-          "on %s: etcd-bootstrap restore".formatted(name),
+          Remedy.on(name, "on " + name + ": ", "etcd-bootstrap restore"),
           "or, if its data cannot be used either, here: etcd-bootstrap restore FILE");
     }
     for (SavedSnapshot saved : SavedSnapshot.all(world.host())) {
@@ -245,7 +246,7 @@ public final class Restoration {
         "or name a file: etcd-bootstrap restore FILE");
   }
 
-  private RefusedChange givenUp(String why, String... ways) {
+  private RefusedChange givenUp(String why, CharSequence... ways) {
     giveUp();
     return new RefusedChange(Refusal.stands(why, notes, ways));
   }

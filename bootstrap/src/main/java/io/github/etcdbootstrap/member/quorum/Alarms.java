@@ -6,6 +6,7 @@ import io.github.etcdbootstrap.core.port.Cluster.ListedMember;
 import io.github.etcdbootstrap.core.port.Cluster.MemberStatus;
 import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.port.RefusedChange;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.member.facts.Alarm;
 import java.util.ArrayList;
@@ -92,20 +93,22 @@ public final class Alarms {
         .orElse("member %s, which is gone,".formatted(id));
   }
 
-  private static List<String> commands(List<Alarm> alarms, List<MemberStatus> statuses) {
-    List<String> commands = new ArrayList<>(upgrade(statuses));
+  private static List<CharSequence> commands(List<Alarm> alarms, List<MemberStatus> statuses) {
+    List<CharSequence> commands = new ArrayList<>(upgrade(statuses));
     // One list of commands is enough for several full databases, and its first command would fail
     // the second time.
     alarms.stream().map(a -> wayOut(a, statuses)).distinct().forEach(commands::addAll);
     return commands;
   }
 
-  private static List<String> wayOut(Alarm alarm, List<MemberStatus> statuses) {
+  private static List<CharSequence> wayOut(Alarm alarm, List<MemberStatus> statuses) {
     return switch (alarm.kind()) {
       case "NOSPACE" -> space(statuses);
       case "CORRUPT" -> corrupt(alarm, statuses);
       default ->
-          List.of("look this alarm up in etcd's documentation; once it is solved: " + DISARM);
+          List.of(
+              Remedy.here(
+                  "look this alarm up in etcd's documentation; once it is solved: ", DISARM));
     };
   }
 
@@ -123,32 +126,36 @@ public final class Alarms {
         : List.of();
   }
 
-  private static List<String> space(List<MemberStatus> statuses) {
-    List<String> commands = new ArrayList<>();
+  private static List<CharSequence> space(List<MemberStatus> statuses) {
+    List<CharSequence> commands = new ArrayList<>();
     commands.add(
-        ETCDCTL
-            + "compact --physical \"$(etcdctl endpoint status --write-out=json |"
-            + " grep -o '\"revision\":[0-9]*' | head -n 1 | cut -d : -f 2)\"");
+        Remedy.here(
+            "",
+            ETCDCTL
+                + "compact --physical \"$(etcdctl endpoint status --write-out=json |"
+                + " grep -o '\"revision\":[0-9]*' | head -n 1 | cut -d : -f 2)\""));
     statuses.stream()
         .filter(s -> !s.version().isEmpty())
-        .map(s -> "ETCDCTL_ENDPOINTS=" + s.endpoint() + " " + ETCDCTL + "defrag")
+        .map(s -> Remedy.here("", "ETCDCTL_ENDPOINTS=" + s.endpoint() + " " + ETCDCTL + "defrag"))
         .forEach(commands::add);
-    commands.add(DISARM);
+    commands.add(Remedy.here("", DISARM));
     commands.add(
         "if the alarm comes back, delete keys that you do not need, or raise `quota-backend-bytes`"
             + " under `tuning` in cluster.yml");
     return commands;
   }
 
-  private static List<String> corrupt(Alarm alarm, List<MemberStatus> statuses) {
+  private static List<CharSequence> corrupt(Alarm alarm, List<MemberStatus> statuses) {
     String where =
         alarm
             .member()
             .map(id -> "on " + name(id, statuses))
             .orElse("on the host whose hash differs from the majority's");
-    List<String> commands = new ArrayList<>();
+    List<CharSequence> commands = new ArrayList<>();
     commands.add(
-        "etcdctl endpoint hashkv --cluster   # the member whose hash differs is the damaged one");
+        Remedy.here(
+            "",
+            "etcdctl endpoint hashkv --cluster   # the member whose hash differs is the damaged one"));
     commands.addAll(replaceDamaged(where, DISARM + "   # on another host"));
     return commands;
   }

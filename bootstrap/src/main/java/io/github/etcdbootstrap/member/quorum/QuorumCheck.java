@@ -4,6 +4,7 @@ import io.github.etcdbootstrap.core.model.EtcdId;
 import io.github.etcdbootstrap.core.port.Cluster;
 import io.github.etcdbootstrap.core.port.Cluster.ListedMember;
 import io.github.etcdbootstrap.core.port.Refusal;
+import io.github.etcdbootstrap.core.text.Remedy;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -102,8 +103,10 @@ public record QuorumCheck(
     if (dead.isEmpty()) {
       return Refusal.stands(
           "this is the only member, and without it there is no cluster",
-          "to give up the cluster: rc-service etcd stop; rc-update del etcd default",
-          "if the card was made with `bake`, also: rc-update del etcd-bootstrap default");
+          Remedy.here(
+              "to give up the cluster: ", "rc-service etcd stop; rc-update del etcd default"),
+          Remedy.here(
+              "if the card was made with `bake`, also: ", "rc-update del etcd-bootstrap default"));
     } else if (purpose == Purpose.JOIN) {
       return Refusal.mayPass(
           "no member can be added while %s %s down: etcd requires that all voters are connected"

@@ -2,6 +2,10 @@ package io.github.etcdbootstrap.core.message;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.core.text.Json;
+import io.github.etcdbootstrap.core.text.Remedy;
+import java.util.Optional;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 class CommandNamesTest {
@@ -31,14 +35,29 @@ class CommandNamesTest {
   /** Over ssh, etcdctl needs the settings that the host's login shell reads. */
   @Test
   void shellCommandsForAHostIncludeTheSshCommand() {
-    String stop = "  do: rc-service etcd stop; rm -r /var/lib/etcd; run again";
-    assertThat(BY_SSH.rewrite("refused: x\n" + stop + "\n"))
-        .isEqualTo("refused: x\n" + stop + "   # there: ssh -t pi@x doas sh -l\n");
-    assertThat(
-            CommandNames.viaSsh("ssh root@x")
-                .rewriteRemedy("start it, or: etcdctl member remove 1"))
-        .isEqualTo("start it, or: etcdctl member remove 1   # there: ssh root@x");
-    assertThat(ON_A_PI.rewrite(stop)).isEqualTo(stop);
+    Remedy stop = Remedy.here("on the card: ", "poweroff; etcd-bootstrap apply");
+    assertThat(BY_SSH.rewrite(stop.then("\n")))
+        .isEqualTo(stop + "   # there: ssh -t pi@x doas sh -l\n");
+    assertThat(CommandNames.viaSsh("ssh root@x").rewrite(stop))
+        .isEqualTo(stop + "   # there: ssh root@x");
+    assertThat(ON_A_PI.rewrite(stop)).isEqualTo("on the card: poweroff; " + JAR + " apply");
+    assertThat(BY_SSH.rewrite(Remedy.of("  do: rm /x"))).isEqualTo("  do: rm /x");
+  }
+
+  private static String fromOlderProgram(String text) {
+    return Message.read(Json.line("kind", "problem", "text", text)).stream()
+        .map(message -> BY_SSH.rewrite(message.text(), message.command()))
+        .collect(Collectors.joining());
+  }
+
+  @Test
+  void theWordsOfAnOlderProgramTellWhereACommandIsTyped() {
+    String stop = "refused: x\n  do: rc-service etcd stop; rm -r /var/lib/etcd; run again";
+    assertThat(fromOlderProgram(stop + "\n  do: wait\n"))
+        .isEqualTo(stop + "   # there: ssh -t pi@x doas sh -l\n  do: wait\n");
+    assertThat(OlderMessages.of(Message.Kind.ADVICE, "  last. On b:\n    etcd-bootstrap restore\n"))
+        .extracting(message -> message.command().orElseThrow().member())
+        .containsExactly(Optional.of("b"));
     for (String elsewhere :
         new String[] {
           "  do: rc-service etcd stop, on every host; then run again",
@@ -48,7 +67,7 @@ class CommandNamesTest {
           "  do: mount it writable, then run again",
           "restart etcd: rc-service etcd restart"
         }) {
-      assertThat(BY_SSH.rewrite(elsewhere)).isEqualTo(elsewhere);
+      assertThat(fromOlderProgram(elsewhere)).isEqualTo(elsewhere);
     }
   }
 

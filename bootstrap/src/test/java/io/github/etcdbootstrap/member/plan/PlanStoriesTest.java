@@ -2,6 +2,8 @@ package io.github.etcdbootstrap.member.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.core.message.Message;
+import io.github.etcdbootstrap.core.port.MessageText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,6 +52,18 @@ class PlanStoriesTest {
       int row = Integer.parseInt(story.file().substring(4, 6));
       assertThat(story.text()).contains("\n----\nrow " + row + "\n");
     }
+  }
+
+  /** Without that, `up` would show a shell command and not say on which machine to type it. */
+  @ParameterizedTest
+  @MethodSource("stories")
+  void whatLooksLikeACommandForThisHostIsDeclaredAsOne(Story story) {
+    String seed = story.host().facts().seed().place();
+    assertThat(story.remedies())
+        .filteredOn(remedy -> remedy.command().isEmpty() && !remedy.text().contains(seed))
+        .as("build it with Remedy.here or Remedy.on")
+        .noneMatch(
+            remedy -> Message.read(MessageText.toDo(remedy.text())).get(0).command().isPresent());
   }
 
   @Test

@@ -1,6 +1,10 @@
 package io.github.etcdbootstrap.member.plan;
 
+import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Remedy;
+import java.util.List;
 
 /**
  * A situation and the plan that the program prints for it.
@@ -11,6 +15,14 @@ record Story(String file, String title, FactsBuilder host) {
   /** Returns the contents of the golden file: the title, the facts, and the plan. */
   String text() {
     return title + "\n\n" + FactsText.of(host.facts(), host.desired()) + "\n----\n" + plan();
+  }
+
+  List<Remedy> remedies() {
+    try {
+      return host.plan().refusal().map(Refusal::remedies).orElse(List.of());
+    } catch (BadInput e) {
+      return e.problems().stream().map(Problem::fix).toList();
+    }
   }
 
   private String plan() {

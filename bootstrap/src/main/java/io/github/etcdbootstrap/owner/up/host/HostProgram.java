@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.owner.up.host;
 import io.github.etcdbootstrap.core.host.CommandInput;
 import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.host.OutputListener;
+import io.github.etcdbootstrap.core.message.CommandNames;
 import io.github.etcdbootstrap.core.message.Message;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.seed.SeedPlaces;
@@ -31,7 +32,7 @@ public record HostProgram(ReachedHost host) {
    *     doing as a line of the standard error
    */
   public HostResult run(OutputListener listener, String... command) {
-    Consumer<String> lines = line -> pass(read(line), listener);
+    Consumer<String> lines = line -> read(line).forEach(message -> pass(message, listener));
     OutputListener here = new OutputListener(lines, lines);
     return result(host.remote().run(TIMEOUT, CommandInput.OPEN, here, programLine(command)));
   }
@@ -56,13 +57,17 @@ public record HostProgram(ReachedHost host) {
 
   private HostResult result(Commands.Outcome outcome) {
     List<Message> messages =
-        Stream.of(outcome.err(), outcome.out()).flatMap(String::lines).map(this::read).toList();
+        Stream.of(outcome.err(), outcome.out()).flatMap(String::lines).flatMap(this::read).toList();
     return new HostResult(host, outcome.exit(), messages, Optional.empty());
   }
 
   /** Reads a message, and rewrites its commands so that they can be typed on this machine. */
-  private Message read(String line) {
-    Message message = Message.read(line);
-    return new Message(message.kind(), host.commandNames().rewrite(message.text()));
+  private Stream<Message> read(String line) {
+    CommandNames names = host.commandNames();
+    return Message.read(line).stream()
+        .map(
+            said ->
+                new Message(
+                    said.kind(), names.rewrite(said.text(), said.command()), said.command()));
   }
 }

@@ -13,6 +13,7 @@ import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.text.Parse;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.ShellWord;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import io.github.etcdbootstrap.owner.up.ssh.HostScript;
@@ -135,7 +136,7 @@ public record ReachedHost(Destination destination, RemoteHost remote, HostReport
 
   /** Rewrites a problem so that its commands can be typed on this machine. */
   public Problem forOwner(Problem there) {
-    return problem(there.cause(), commandNames().rewriteRemedy(there.remedy()));
+    return problem(there.cause(), commandNames().rewrite(there.fix()));
   }
 
   /**
@@ -150,7 +151,8 @@ public record ReachedHost(Destination destination, RemoteHost remote, HostReport
     requireSuccess(
         remote.run(QUERY_TIMEOUT, "date -u -s @" + now.getEpochSecond()),
         "its clock is behind and cannot be set",
-        commandNames().rewriteRemedy("rc-service ntpd restart || rc-service chronyd restart"));
+        commandNames()
+            .rewrite(Remedy.here("", "rc-service ntpd restart || rc-service chronyd restart")));
   }
 
   /** Explains that the package mirror of this host answers, but has no version of Java to use. */

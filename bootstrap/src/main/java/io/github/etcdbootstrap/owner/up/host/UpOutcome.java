@@ -10,13 +10,12 @@ import io.github.etcdbootstrap.core.port.AlertState;
 import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.MessageText;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -127,8 +126,14 @@ public record UpOutcome(
     for (HostResult end : results) {
       boolean hasFailed = !end.succeeded() && end.exit() != ExitCode.CHANGES_PENDING;
       if (hasFailed && !end.problem().isEmpty()) {
-        lines.add(end.host().login() + ": " + forOwner(end, end.problem()));
-        String advice = forOwner(end, end.text(Message.Kind.ADVICE)).stripTrailing();
+        HostResult shown =
+            new HostResult(
+                end.host(),
+                end.exit(),
+                end.messages().stream().map(said -> forOwner(end.host(), said)).toList(),
+                end.failure());
+        lines.add(end.host().login() + ": " + shown.problem());
+        String advice = shown.text(Message.Kind.ADVICE).stripTrailing();
         if (!hasAdvice && !advice.isEmpty()) {
           lines.add(advice.lines().dropWhile(String::isBlank).collect(Collectors.joining("\n")));
           hasAdvice = true;
@@ -142,26 +147,23 @@ public record UpOutcome(
    * Makes a host's message fit this machine. The host names its copy of the seed; it is replaced by
    * the seed on this machine, where the owner can fix it.
    */
-  private String forOwner(HostResult end, String text) {
-    String said = text.replace(Layout.PRIVATE_SEED.value(), place);
+  private Message forOwner(ReachedHost from, Message said) {
+    String text = said.text().replace(Layout.PRIVATE_SEED.value(), place);
+    Optional<String> named = said.command().flatMap(Remedy.HostCommand::member);
     for (Member member : members) {
-      said = withCommandsOf(member, said, end.host().commandNames().command());
+      if (named.equals(Optional.of(member.name().value()))) {
+        text = text.replace(from.commandNames().command(), commandNamesOf(member).command());
+      }
     }
-    return said;
+    return new Message(said.kind(), text);
   }
 
-  /** Rewrites commands for another host, so that they can be typed on this machine. */
-  private String withCommandsOf(Member member, String said, String command) {
-    String there =
-        results.stream()
-            .map(HostResult::host)
-            .filter(host -> member.name().matchesHostname(host.name()))
-            .findFirst()
-            .map(ReachedHost::commandNames)
-            .orElseGet(() -> CommandNames.viaSsh("ssh root@" + member.address()))
-            .command();
-    return Pattern.compile("([Oo]n %s:\\s+)%s".formatted(member.name(), Pattern.quote(command)))
-        .matcher(said)
-        .replaceAll("$1" + Matcher.quoteReplacement(there));
+  private CommandNames commandNamesOf(Member member) {
+    return results.stream()
+        .map(HostResult::host)
+        .filter(host -> member.name().matchesHostname(host.name()))
+        .findFirst()
+        .map(ReachedHost::commandNames)
+        .orElseGet(() -> CommandNames.viaSsh("ssh root@" + member.address()));
   }
 }

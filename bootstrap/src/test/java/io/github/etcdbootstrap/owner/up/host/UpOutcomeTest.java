@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.etcdbootstrap.core.message.CardAdvice;
 import io.github.etcdbootstrap.core.message.Message;
 import io.github.etcdbootstrap.core.model.ClusterSpec;
+import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.member.plan.ExampleCluster;
 import io.github.etcdbootstrap.owner.up.ReachedHosts;
 import io.github.etcdbootstrap.owner.up.RecordedProgress;
@@ -69,6 +71,23 @@ class UpOutcomeTest {
         .containsExactly(
             "root@three: refused: no\n  do: mv seed/birth.yml x",
             "error: it is off\n  do: switch it on");
+  }
+
+  @Test
+  void aCommandForAnotherMemberIsSentToItsHost() {
+    ReachedHost one = ReachedHosts.host("one", List.of());
+    List<Member> members = ExampleCluster.spec().members();
+    Remedy remedy =
+        Remedy.on(members.get(1).name().value(), "over there: ", "etcd-bootstrap restore");
+    Message said =
+        new Message(Message.Kind.PROBLEM, one.commandNames().rewrite(remedy), remedy.command());
+
+    assertThat(
+            new UpOutcome(
+                    List.of(), members, List.of(HostResult.of(one, ExitCode.REFUSED, said)), "seed")
+                .problems())
+        .containsExactly(
+            "root@one: over there: ssh root@192.168.7.12 /usr/local/bin/etcd-bootstrap restore");
   }
 
   /** The advice after a refusal is the same for all hosts. */
