@@ -4,17 +4,13 @@ import io.github.etcdbootstrap.core.port.Clock;
 import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.owner.up.settings.FetchSettings;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
-import io.github.etcdbootstrap.owner.up.step.Plan;
-import io.github.etcdbootstrap.owner.up.step.Step;
+import io.github.etcdbootstrap.owner.up.step.UnplannedStep;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 import io.github.etcdbootstrap.owner.up.system.SystemRequest;
 
 /** Fetches the owner's settings again after restarts, which prove that the Pis boot with them. */
-record FetchAfterRestarts(UpContext context, SystemRequest request, Clock clock) implements Step {
-  @Override
-  public Plan plan(Fleet now) {
-    return Plan.nothing(now);
-  }
+record FetchAfterRestarts(UpContext context, SystemRequest request, Clock clock)
+    implements UnplannedStep {
 
   @Override
   public Fleet run(Fleet now) {

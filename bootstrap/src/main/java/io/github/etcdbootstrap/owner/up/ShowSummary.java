@@ -14,8 +14,7 @@ import io.github.etcdbootstrap.owner.up.host.Summary;
 import io.github.etcdbootstrap.owner.up.host.UpOutcome;
 import io.github.etcdbootstrap.owner.up.ssh.HostTasks;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
-import io.github.etcdbootstrap.owner.up.step.Plan;
-import io.github.etcdbootstrap.owner.up.step.Step;
+import io.github.etcdbootstrap.owner.up.step.UnplannedStep;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 import io.github.etcdbootstrap.owner.up.system.SystemRequest;
 import io.github.etcdbootstrap.owner.up.volumes.VolumeSettings;
@@ -26,11 +25,7 @@ import java.util.concurrent.CompletableFuture;
 /**
  * Ends a run with the members, what was done and lost, what is still wrong, and what comes next.
  */
-record ShowSummary(UpContext context, SystemClock clock) implements Step {
-  @Override
-  public Plan plan(Fleet now) {
-    return Plan.nothing(now);
-  }
+record ShowSummary(UpContext context, SystemClock clock) implements UnplannedStep {
 
   @Override
   public Fleet run(Fleet now) {

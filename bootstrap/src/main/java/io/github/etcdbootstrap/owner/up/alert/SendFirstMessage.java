@@ -1,17 +1,11 @@
 package io.github.etcdbootstrap.owner.up.alert;
 
 import io.github.etcdbootstrap.owner.up.step.Fleet;
-import io.github.etcdbootstrap.owner.up.step.Plan;
-import io.github.etcdbootstrap.owner.up.step.Step;
+import io.github.etcdbootstrap.owner.up.step.UnplannedStep;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 
 /** Sends a first message to a new address, so that the owner sees it arrive. */
-public record SendFirstMessage(UpContext context) implements Step {
-  /** {@link SaveAlertAddress} says so. */
-  @Override
-  public Plan plan(Fleet now) {
-    return Plan.nothing(now);
-  }
+public record SendFirstMessage(UpContext context) implements UnplannedStep {
 
   @Override
   public Fleet run(Fleet now) {

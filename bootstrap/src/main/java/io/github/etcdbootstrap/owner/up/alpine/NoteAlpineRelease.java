@@ -3,21 +3,15 @@ package io.github.etcdbootstrap.owner.up.alpine;
 import io.github.etcdbootstrap.core.port.Folder;
 import io.github.etcdbootstrap.core.seed.CardRelease;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
-import io.github.etcdbootstrap.owner.up.step.Plan;
-import io.github.etcdbootstrap.owner.up.step.Step;
+import io.github.etcdbootstrap.owner.up.step.UnplannedStep;
 import java.util.Comparator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Notes the oldest release of Alpine that the members run, which `card` takes for a new card. */
-public record NoteAlpineRelease(Folder seed) implements Step {
+public record NoteAlpineRelease(Folder seed) implements UnplannedStep {
 
   private static final Pattern RELEASE = Pattern.compile("Alpine Linux v(\\d{1,3})\\.(\\d{1,3})");
-
-  @Override
-  public Plan plan(Fleet now) {
-    return Plan.nothing(now);
-  }
 
   @Override
   public Fleet run(Fleet now) {

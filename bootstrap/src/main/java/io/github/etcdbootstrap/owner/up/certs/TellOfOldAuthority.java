@@ -4,15 +4,10 @@ import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.seed.SeedMaker;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
-import io.github.etcdbootstrap.owner.up.step.Plan;
-import io.github.etcdbootstrap.owner.up.step.Step;
+import io.github.etcdbootstrap.owner.up.step.UnplannedStep;
 
 /** Says after the last pass if a new certificate authority could not take over yet. */
-public record TellOfOldAuthority(SeedMaker seed, Progress view) implements Step {
-  @Override
-  public Plan plan(Fleet now) {
-    return Plan.nothing(now);
-  }
+public record TellOfOldAuthority(SeedMaker seed, Progress view) implements UnplannedStep {
 
   @Override
   public Fleet run(Fleet now) {

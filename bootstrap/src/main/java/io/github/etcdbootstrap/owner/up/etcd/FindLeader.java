@@ -2,8 +2,7 @@ package io.github.etcdbootstrap.owner.up.etcd;
 
 import io.github.etcdbootstrap.owner.up.host.UpOutcome;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
-import io.github.etcdbootstrap.owner.up.step.Plan;
-import io.github.etcdbootstrap.owner.up.step.Step;
+import io.github.etcdbootstrap.owner.up.step.UnplannedStep;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.util.Optional;
 
@@ -11,11 +10,7 @@ import java.util.Optional;
  * Finds out how the run ended: whether all hosts are healthy, and whether their etcd has a leader.
  * After a failure no further pass follows.
  */
-public record FindLeader(UpContext context) implements Step {
-  @Override
-  public Plan plan(Fleet now) {
-    return Plan.nothing(now);
-  }
+public record FindLeader(UpContext context) implements UnplannedStep {
 
   @Override
   public Fleet run(Fleet now) {

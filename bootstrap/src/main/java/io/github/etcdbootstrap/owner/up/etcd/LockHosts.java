@@ -2,15 +2,10 @@ package io.github.etcdbootstrap.owner.up.etcd;
 
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
-import io.github.etcdbootstrap.owner.up.step.Plan;
-import io.github.etcdbootstrap.owner.up.step.Step;
+import io.github.etcdbootstrap.owner.up.step.UnplannedStep;
 
 /** Locks the hosts until this program ends, so that no other `up` works on them. */
-public record LockHosts(Progress view) implements Step {
-  @Override
-  public Plan plan(Fleet now) {
-    return Plan.nothing(now);
-  }
+public record LockHosts(Progress view) implements UnplannedStep {
 
   @Override
   public Fleet run(Fleet now) {

@@ -3,19 +3,13 @@ package io.github.etcdbootstrap.owner.up.etcd;
 import io.github.etcdbootstrap.core.port.Clock;
 import io.github.etcdbootstrap.owner.up.host.HostResult;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
-import io.github.etcdbootstrap.owner.up.step.Plan;
 import io.github.etcdbootstrap.owner.up.step.Rollout;
-import io.github.etcdbootstrap.owner.up.step.Step;
+import io.github.etcdbootstrap.owner.up.step.UnplannedStep;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.util.List;
 
 /** Copies what later steps have changed in the seed, such as the list of agents, to the hosts. */
-public record ShareSeed(UpContext context, Clock clock) implements Step {
-  /** The steps that change the seed say so. */
-  @Override
-  public Plan plan(Fleet now) {
-    return Plan.nothing(now);
-  }
+public record ShareSeed(UpContext context, Clock clock) implements UnplannedStep {
 
   @Override
   public Fleet run(Fleet now) {

@@ -6,18 +6,12 @@ import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.UpOutcome;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
-import io.github.etcdbootstrap.owner.up.step.Plan;
-import io.github.etcdbootstrap.owner.up.step.Step;
+import io.github.etcdbootstrap.owner.up.step.UnplannedStep;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.util.List;
 
 /** Shows what has gone wrong with etcd, before the steps for K3s begin. */
-public record ShowEtcdProblems(UpContext context) implements Step {
-  /** The plans of the other steps show all there is. */
-  @Override
-  public Plan plan(Fleet now) {
-    return Plan.nothing(now);
-  }
+public record ShowEtcdProblems(UpContext context) implements UnplannedStep {
 
   @Override
   public Fleet run(Fleet now) {

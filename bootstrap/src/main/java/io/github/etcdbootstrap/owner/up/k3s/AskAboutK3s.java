@@ -4,8 +4,7 @@ import io.github.etcdbootstrap.core.k3s.SecretOptions;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
-import io.github.etcdbootstrap.owner.up.step.Plan;
-import io.github.etcdbootstrap.owner.up.step.Step;
+import io.github.etcdbootstrap.owner.up.step.UnplannedStep;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 import io.github.etcdbootstrap.owner.up.volumes.VolumeSettings;
 import java.util.List;
@@ -19,11 +18,7 @@ import java.util.stream.Collectors;
  *     hosts were checked
  */
 public record AskAboutK3s(UpContext context, K3sRequest k3s, boolean isBeforeAlpine)
-    implements Step {
-  @Override
-  public Plan plan(Fleet now) {
-    return Plan.nothing(now);
-  }
+    implements UnplannedStep {
 
   @Override
   public Fleet run(Fleet now) {

@@ -1,15 +1,10 @@
 package io.github.etcdbootstrap.owner.up.restore;
 
 import io.github.etcdbootstrap.owner.up.step.Fleet;
-import io.github.etcdbootstrap.owner.up.step.Plan;
-import io.github.etcdbootstrap.owner.up.step.Step;
+import io.github.etcdbootstrap.owner.up.step.UnplannedStep;
 
 /** Drops a restore that was requested earlier, but no longer applies to these hosts. */
-public record DropOutdatedRestore(RestoreDecision restore) implements Step {
-  @Override
-  public Plan plan(Fleet now) {
-    return Plan.nothing(now);
-  }
+public record DropOutdatedRestore(RestoreDecision restore) implements UnplannedStep {
 
   @Override
   public Fleet run(Fleet now) {

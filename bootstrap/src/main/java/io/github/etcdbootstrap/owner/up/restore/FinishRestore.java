@@ -2,8 +2,7 @@ package io.github.etcdbootstrap.owner.up.restore;
 
 import io.github.etcdbootstrap.core.port.Clock;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
-import io.github.etcdbootstrap.owner.up.step.Plan;
-import io.github.etcdbootstrap.owner.up.step.Step;
+import io.github.etcdbootstrap.owner.up.step.UnplannedStep;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 
 /**
@@ -12,12 +11,8 @@ import io.github.etcdbootstrap.owner.up.step.UpContext;
  *
  * @param snapshot false if the owner wants no snapshot on this machine
  */
-public record FinishRestore(UpContext context, boolean snapshot, Clock clock) implements Step {
-  /** {@link ConfirmRestore} says what is restored. */
-  @Override
-  public Plan plan(Fleet now) {
-    return Plan.nothing(now);
-  }
+public record FinishRestore(UpContext context, boolean snapshot, Clock clock)
+    implements UnplannedStep {
 
   @Override
   public Fleet run(Fleet now) {

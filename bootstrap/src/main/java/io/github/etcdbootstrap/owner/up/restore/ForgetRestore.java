@@ -1,19 +1,14 @@
 package io.github.etcdbootstrap.owner.up.restore;
 
 import io.github.etcdbootstrap.owner.up.step.Fleet;
-import io.github.etcdbootstrap.owner.up.step.Plan;
-import io.github.etcdbootstrap.owner.up.step.Step;
+import io.github.etcdbootstrap.owner.up.step.UnplannedStep;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 
 /**
  * Forgets a restore that is complete. Until then, the next `up` continues it, and {@link
  * InstallK3s} knows that K3s belongs to it.
  */
-public record ForgetRestore(UpContext context) implements Step {
-  @Override
-  public Plan plan(Fleet now) {
-    return Plan.nothing(now);
-  }
+public record ForgetRestore(UpContext context) implements UnplannedStep {
 
   @Override
   public Fleet run(Fleet now) {

@@ -3,18 +3,12 @@ package io.github.etcdbootstrap.owner.up.restore;
 import io.github.etcdbootstrap.core.port.Clock;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
-import io.github.etcdbootstrap.owner.up.step.Plan;
 import io.github.etcdbootstrap.owner.up.step.Rollout;
-import io.github.etcdbootstrap.owner.up.step.Step;
+import io.github.etcdbootstrap.owner.up.step.UnplannedStep;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 
 /** Restores the cluster on one host if the owner has confirmed that; the others join it later. */
-public record RestoreOnFirstHost(UpContext context, Clock clock) implements Step {
-  /** {@link ConfirmRestore} says what is restored. */
-  @Override
-  public Plan plan(Fleet now) {
-    return Plan.nothing(now);
-  }
+public record RestoreOnFirstHost(UpContext context, Clock clock) implements UnplannedStep {
 
   @Override
   public Fleet run(Fleet now) {

@@ -5,8 +5,7 @@ import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
-import io.github.etcdbootstrap.owner.up.step.Plan;
-import io.github.etcdbootstrap.owner.up.step.Step;
+import io.github.etcdbootstrap.owner.up.step.UnplannedStep;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.util.List;
 import java.util.Optional;
@@ -17,11 +16,7 @@ import java.util.Optional;
  *
  * @param claim such as `home/photos`; empty for all volumes
  */
-public record ListVolumeCopies(UpContext context, Optional<String> claim) implements Step {
-  @Override
-  public Plan plan(Fleet now) {
-    return Plan.nothing(now);
-  }
+public record ListVolumeCopies(UpContext context, Optional<String> claim) implements UnplannedStep {
 
   @Override
   public Fleet run(Fleet now) {

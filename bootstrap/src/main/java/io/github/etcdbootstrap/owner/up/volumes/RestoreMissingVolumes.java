@@ -12,8 +12,7 @@ import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.seed.AgentList;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
-import io.github.etcdbootstrap.owner.up.step.Plan;
-import io.github.etcdbootstrap.owner.up.step.Step;
+import io.github.etcdbootstrap.owner.up.step.UnplannedStep;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.util.List;
 import java.util.Map;
@@ -25,12 +24,7 @@ import java.util.stream.Stream;
  * deleted since, on servers and agents. {@link FinishRestore} starts K3s afterwards. New cards get
  * their volumes when K3s is installed there.
  */
-public record RestoreMissingVolumes(UpContext context, Clock clock) implements Step {
-  /** {@link ConfirmRestore} says what is restored. */
-  @Override
-  public Plan plan(Fleet now) {
-    return Plan.nothing(now);
-  }
+public record RestoreMissingVolumes(UpContext context, Clock clock) implements UnplannedStep {
 
   @Override
   public Fleet run(Fleet now) {
