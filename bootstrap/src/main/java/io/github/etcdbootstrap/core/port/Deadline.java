@@ -1,6 +1,7 @@
 package io.github.etcdbootstrap.core.port;
 
 import java.time.Duration;
+import java.util.function.BooleanSupplier;
 
 /** A point in time until which the program waits. It does not move when the clock is set. */
 public record Deadline(Clock clock, Duration at) {
@@ -14,6 +15,17 @@ public record Deadline(Clock clock, Duration at) {
    */
   public static Deadline forOthers(Clock clock, Duration usual) {
     return in(clock, clock.patience(usual));
+  }
+
+  /** Checks a condition again and again, and returns false if the time is over before it holds. */
+  public boolean await(Duration pause, BooleanSupplier condition) {
+    while (!condition.getAsBoolean()) {
+      if (isOver()) {
+        return false;
+      }
+      clock.sleep(pause);
+    }
+    return true;
   }
 
   public boolean isOver() {

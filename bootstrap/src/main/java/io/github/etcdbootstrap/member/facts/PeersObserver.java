@@ -37,11 +37,9 @@ record PeersObserver(
   /** Asks the peers, but first gives an etcd that has just started time to read its log. */
   Facts.Peers observeAfterLogIsRead(
       Cluster.OwnHealth health, Facts.Card card, Facts.SeedFacts seed, Facts.Data data) {
-    Deadline deadline = Deadline.in(world.clock(), UNTIL_LOG_IS_READ);
     // Only this host's page is asked, because a member that is off takes seconds.
-    while (health.answers() && !health.healthy() && knowsNoMember() && !deadline.isOver()) {
-      world.clock().sleep(STEP);
-    }
+    Deadline.in(world.clock(), UNTIL_LOG_IS_READ)
+        .await(STEP, () -> !health.answers() || health.healthy() || !knowsNoMember());
     return peers(card, seed, data);
   }
 

@@ -100,12 +100,9 @@ record MachineRestart(
     String message = "switching off";
     order(true, message);
     Deadline end = Deadline.in(clock, context.line().timeout());
-    while (reach(message).isPresent()) {
-      if (end.isOver()) {
-        throw new HostFailure(
-            machine.host().problem("it does not switch off", "run the same command again"));
-      }
-      clock.sleep(PAUSE);
+    if (!end.await(PAUSE, () -> reach(message).isEmpty())) {
+      throw new HostFailure(
+          machine.host().problem("it does not switch off", "run the same command again"));
     }
   }
 
