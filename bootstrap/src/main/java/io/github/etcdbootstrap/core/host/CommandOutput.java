@@ -1,5 +1,6 @@
 package io.github.etcdbootstrap.core.host;
 
+import io.github.etcdbootstrap.core.port.Daemon;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -25,8 +26,8 @@ final class CommandOutput implements ExecuteStreamHandler {
   private final Output out;
   private final Output err;
   private final CommandInput input;
-  private final Thread pump = new Thread(this::pump, "command output");
-  private final Thread feed = new Thread(this::feed, "command input");
+  private final Thread pump = Daemon.thread("command output", this::pump);
+  private final Thread feed = Daemon.thread("command input", this::feed);
   private OutputStream stdin;
   private volatile boolean ended;
 
@@ -56,10 +57,8 @@ final class CommandOutput implements ExecuteStreamHandler {
 
   @Override
   public void start() {
-    pump.setDaemon(true);
     pump.start();
     if (input != CommandInput.NONE) {
-      feed.setDaemon(true);
       feed.start();
     }
   }

@@ -1,6 +1,7 @@
 package io.github.etcdbootstrap.core.host;
 
 import io.github.etcdbootstrap.core.model.IpAddress;
+import io.github.etcdbootstrap.core.port.Daemon;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.security.Security;
@@ -40,9 +41,7 @@ final class Resolver {
 
   private CompletableFuture<List<IpAddress>> lookUp(String name) {
     CompletableFuture<List<IpAddress>> answer = new CompletableFuture<>();
-    Thread thread = new Thread(() -> answer.complete(machine.apply(name)), "resolver");
-    thread.setDaemon(true);
-    thread.start();
+    Daemon.start("resolver", () -> answer.complete(machine.apply(name)));
     return answer.completeOnTimeout(List.of(), SECONDS, TimeUnit.SECONDS);
   }
 

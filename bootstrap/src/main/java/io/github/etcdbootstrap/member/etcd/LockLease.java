@@ -5,6 +5,7 @@ import io.etcd.jetcd.api.LeaseGrantResponse;
 import io.etcd.jetcd.api.LeaseGrpc;
 import io.etcd.jetcd.api.LeaseKeepAliveRequest;
 import io.etcd.jetcd.api.LeaseRevokeRequest;
+import io.github.etcdbootstrap.core.port.Daemon;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.Deadline;
@@ -28,7 +29,7 @@ final class LockLease {
   private final VoterFinder voters;
   private final LongSupplier nanoTime;
   private final long id;
-  private final Thread keeper = new Thread(this::keep, "lock");
+  private final Thread keeper = Daemon.thread("lock", this::keep);
   private long validUntil;
   private boolean lost;
 
@@ -37,7 +38,6 @@ final class LockLease {
     this.nanoTime = nanoTime;
     this.id = id;
     this.validUntil = validUntil;
-    keeper.setDaemon(true);
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.github.etcdbootstrap.member.etcd;
 
 import io.github.etcdbootstrap.core.model.IpAddress;
+import io.github.etcdbootstrap.core.port.Daemon;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.text.NetworkErrors;
 import java.io.IOException;
@@ -50,7 +51,7 @@ final class MeetingServer implements AutoCloseable {
     this.context = context;
     this.answers = answers;
     this.server = listen(at);
-    this.accepting = ParallelRequests.daemon(this::accept);
+    this.accepting = Daemon.thread("meeting", this::accept);
     accepting.start();
   }
 
@@ -85,7 +86,7 @@ final class MeetingServer implements AutoCloseable {
       return;
     }
     open.add(socket);
-    ParallelRequests.daemon(() -> serve(socket)).start();
+    Daemon.start("meeting", () -> serve(socket));
     CompletableFuture.delayedExecutor(LONGEST.toSeconds(), TimeUnit.SECONDS)
         .execute(() -> end(socket));
   }

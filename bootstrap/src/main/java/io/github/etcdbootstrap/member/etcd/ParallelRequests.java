@@ -1,5 +1,6 @@
 package io.github.etcdbootstrap.member.etcd;
 
+import io.github.etcdbootstrap.core.port.Daemon;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +26,7 @@ final class ParallelRequests {
    */
   static <T, R> List<R> map(
       List<T> items, Duration longest, Function<T, R> ask, BiFunction<T, String, R> late) {
-    ExecutorService threads = Executors.newCachedThreadPool(ParallelRequests::daemon);
+    ExecutorService threads = Executors.newCachedThreadPool(work -> Daemon.thread("ask", work));
     try {
       List<Callable<R>> questions =
           items.stream().<Callable<R>>map(item -> () -> ask.apply(item)).toList();
@@ -63,19 +64,12 @@ final class ParallelRequests {
   static <R> Optional<R> preferred(
       Supplier<Optional<R>> first, Duration patience, Supplier<Optional<R>> second) {
     CompletableFuture<Optional<R>> preferred =
-        CompletableFuture.supplyAsync(first, work -> daemon(work).start());
+        CompletableFuture.supplyAsync(first, work -> Daemon.start("ask", work));
     return preferred
         .copy()
         .completeOnTimeout(Optional.empty(), patience.toNanos(), TimeUnit.NANOSECONDS)
         .join()
         .or(second)
         .or(preferred::join);
-  }
-
-  /** A thread that cannot keep the program from ending, even if a peer hangs. */
-  static Thread daemon(Runnable work) {
-    Thread thread = new Thread(work, "ask");
-    thread.setDaemon(true);
-    return thread;
   }
 }

@@ -5,6 +5,7 @@ import io.github.etcdbootstrap.core.message.MembersTable;
 import io.github.etcdbootstrap.core.model.DatabaseSize;
 import io.github.etcdbootstrap.core.model.EtcdVersion;
 import io.github.etcdbootstrap.core.port.Cluster.MemberStatus;
+import io.github.etcdbootstrap.core.port.Daemon;
 import io.github.etcdbootstrap.core.release.PinnedReleases;
 import io.github.etcdbootstrap.core.status.Finding;
 import io.github.etcdbootstrap.core.status.Overview;
@@ -54,17 +55,11 @@ public record StatusReader(
       asked.put(
           name,
           reading.completeOnTimeout(PiReading.SILENT, PATIENCE.toMillis(), TimeUnit.MILLISECONDS));
-      inBackground(() -> probe.read(name, false, reading::complete));
+      Daemon.start("status", () -> probe.read(name, false, reading::complete));
     }
     return () ->
         asked.keySet().stream()
             .collect(Collectors.toMap(name -> name, name -> asked.get(name).join()));
-  }
-
-  static void inBackground(Runnable work) {
-    Thread thread = new Thread(work, "status");
-    thread.setDaemon(true);
-    thread.start();
   }
 
   /** Asks everybody once. */

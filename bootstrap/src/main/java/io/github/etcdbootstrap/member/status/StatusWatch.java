@@ -1,6 +1,7 @@
 package io.github.etcdbootstrap.member.status;
 
 import io.github.etcdbootstrap.core.port.Clock;
+import io.github.etcdbootstrap.core.port.Daemon;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.status.Finding;
@@ -66,7 +67,8 @@ public final class StatusWatch {
   }
 
   private void repeat(Duration pause, Runnable question) {
-    StatusReader.inBackground(
+    Daemon.start(
+        "status",
         () -> {
           while (true) {
             clock.sleep(pause);
@@ -103,7 +105,7 @@ public final class StatusWatch {
     readings.keySet().retainAll(names);
     for (String name : names) {
       if (readings.putIfAbsent(name, timed(PiReading.NOT_ASKED)) == null) {
-        StatusReader.inBackground(() -> follow(name));
+        Daemon.start("status", () -> follow(name));
       }
     }
   }

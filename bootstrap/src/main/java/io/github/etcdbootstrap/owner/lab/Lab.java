@@ -5,6 +5,7 @@ import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.port.Clock;
 import io.github.etcdbootstrap.core.port.Cluster.MemberStatus;
+import io.github.etcdbootstrap.core.port.Daemon;
 import io.github.etcdbootstrap.core.port.Deadline;
 import io.github.etcdbootstrap.core.port.Host;
 import io.github.etcdbootstrap.core.port.Layout;
@@ -61,12 +62,9 @@ public final class Lab {
         members.stream().map(member -> member.host).toList(),
         download);
     atOnce(LabMember::run);
-    Deadline deadline = Deadline.in(clock, UNTIL_HEALTHY);
     // Any member will do, because it asks all the others.
     JetcdCluster any = members.get(0).cluster();
-    while (!isHealthy(any.statuses()) && !deadline.isOver()) {
-      clock.sleep(STEP);
-    }
+    Deadline.in(clock, UNTIL_HEALTHY).await(STEP, () -> isHealthy(any.statuses()));
     view.say(MembersTable.of(any.statuses()).stripTrailing());
     members.forEach(member -> inBackground(member, member::keep));
   }
@@ -193,8 +191,7 @@ public final class Lab {
    * Starts a background thread. If it fails, the reason is shown, because nobody else would see it.
    */
   private static void inBackground(LabMember member, Runnable work) {
-    Thread thread = new Thread(work, member.member.name().value());
-    thread.setDaemon(true);
+    Thread thread = Daemon.thread(member.member.name().value(), work);
     thread.setUncaughtExceptionHandler((ended, why) -> member.report.say(RunLog.fullMessage(why)));
     thread.start();
   }

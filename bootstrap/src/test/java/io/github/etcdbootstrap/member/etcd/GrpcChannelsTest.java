@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.etcd.jetcd.api.MaintenanceGrpc;
 import io.etcd.jetcd.api.StatusRequest;
 import io.etcd.jetcd.api.StatusResponse;
+import io.github.etcdbootstrap.core.port.Daemon;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientStreamTracer;
@@ -56,7 +57,7 @@ class GrpcChannelsTest {
     etcd.start(2);
     relay = new ServerSocket();
     relay.bind(new InetSocketAddress(etcd.member(4).address().inet(), PORT));
-    ParallelRequests.daemon(GrpcChannelsTest::relay).start();
+    Daemon.start("relay", GrpcChannelsTest::relay);
     etcd.formed(1);
   }
 
@@ -191,8 +192,8 @@ class GrpcChannelsTest {
         Socket from = relay.accept();
         CONNECTIONS.incrementAndGet();
         Socket to = new Socket(etcd.member(1).address().inet(), PORT);
-        ParallelRequests.daemon(() -> pump(from, to)).start();
-        ParallelRequests.daemon(() -> pump(to, from)).start();
+        Daemon.start("relay", () -> pump(from, to));
+        Daemon.start("relay", () -> pump(to, from));
       } catch (IOException e) {
         return;
       }

@@ -1,5 +1,6 @@
 package io.github.etcdbootstrap.owner.up.ssh;
 
+import io.github.etcdbootstrap.core.port.Daemon;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -35,13 +36,6 @@ public final class HostTasks {
 
   /** Starts a task and returns without waiting for it. */
   public static <R> CompletableFuture<R> start(Supplier<R> work) {
-    return CompletableFuture.supplyAsync(work, HostTasks::startThread);
-  }
-
-  /** Uses daemon threads, so that no task keeps the program from ending. */
-  private static void startThread(Runnable work) {
-    Thread thread = new Thread(work, "host");
-    thread.setDaemon(true);
-    thread.start();
+    return CompletableFuture.supplyAsync(work, task -> Daemon.start("host", task));
   }
 }
