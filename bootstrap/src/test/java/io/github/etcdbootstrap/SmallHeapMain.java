@@ -8,7 +8,7 @@ import io.github.etcdbootstrap.core.pki.TlsIdentities;
 import io.github.etcdbootstrap.core.port.Certificates;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.seed.ClusterFile;
-import io.github.etcdbootstrap.core.seed.FolderSeed;
+import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.text.Damaged;
 import io.github.etcdbootstrap.core.text.ParserBombs;
 import java.io.IOException;
@@ -58,7 +58,7 @@ public final class SmallHeapMain {
 
   /** Reads files from a seed that are larger than the heap, and returns their number. */
   private static int huge(Path folder) throws IOException {
-    Seed seed = FolderSeed.of(folder);
+    Seed seed = OwnersFolder.at(folder.toString()).asSeed();
     grow(folder.resolve(ClusterSpec.FILE), "cluster: a\n", 50 << 20);
     grow(folder.resolve(CertificateFiles.CA), "-----BEGIN CERTIFICATE-----\n", 10 << 20);
     Files.writeString(folder.resolve(CertificateFiles.CLIENT), "x");

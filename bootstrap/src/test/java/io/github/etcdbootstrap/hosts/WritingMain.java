@@ -6,7 +6,7 @@ import io.etcd.jetcd.api.PutRequest;
 import io.github.etcdbootstrap.core.model.CertificateFiles;
 import io.github.etcdbootstrap.core.model.TlsIdentity;
 import io.github.etcdbootstrap.core.pki.TlsIdentities;
-import io.github.etcdbootstrap.core.seed.FolderSeed;
+import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.GrpcSslContexts;
@@ -100,7 +100,8 @@ public final class WritingMain {
   }
 
   private static SslContext tls(Path seed) throws IOException {
-    TlsIdentity client = TlsIdentities.read(FolderSeed.of(seed), CertificateFiles.CLIENT);
+    TlsIdentity client =
+        TlsIdentities.read(OwnersFolder.at(seed.toString()).asSeed(), CertificateFiles.CLIENT);
     var builder = SslContextBuilder.forClient().keyManager(client.key());
     return GrpcSslContexts.configure(builder.trustManager(client.trust()), SslProvider.JDK).build();
   }

@@ -1,7 +1,6 @@
 package io.github.etcdbootstrap.core.host;
 
 import io.github.etcdbootstrap.core.model.DatabaseState;
-import io.github.etcdbootstrap.core.model.EtcdVersion;
 import io.github.etcdbootstrap.core.model.FileNameTime;
 import io.github.etcdbootstrap.core.storage.BoltFile;
 import io.github.etcdbootstrap.core.storage.LastLease;
@@ -116,14 +115,6 @@ public record ImportedDatabase(
     } catch (IOException e) {
       throw BackupFile.damaged(from);
     }
-  }
-
-  /**
-   * Returns the minor version of the etcd that wrote the database, for example 3.5.0. Older
-   * versions cannot read it. Empty if the database does not tell.
-   */
-  public Optional<EtcdVersion> version() {
-    return state.version();
   }
 
   private static boolean isComplete(Path copy) {

@@ -29,10 +29,6 @@ public record DataHash(
     }
   }
 
-  public static DataHash of(String member, String version, long compacted, int hash) {
-    return of(member, version, new Value(compacted, hash, false));
-  }
-
   public static DataHash of(String member, String version, Value value) {
     return new DataHash(member, version, Optional.of(value), "", false);
   }

@@ -36,10 +36,6 @@ public final class FolderSeed implements Seed {
     return new FolderSeed(files, Optional.empty());
   }
 
-  public static FolderSeed of(Path folder) {
-    return under(Path.of("/"), folder);
-  }
-
   /** Returns a seed on the machine with this root folder. Messages name it as that machine does. */
   static FolderSeed under(Path root, Path folder) {
     return new FolderSeed(new SeedFiles(folder, shownFrom(root, folder)), Optional.empty());

@@ -49,9 +49,6 @@ public final class PreparedCards {
    *     prepared it
    */
   public record Card(Member host, String number, List<String> logins) {
-    public Card(Member host, String number) {
-      this(host, number, List.of());
-    }
 
     /** Returns whether one of these ssh keys can log in to its host, as far as is known. */
     public boolean mayLetIn(Collection<String> fingerprints) {

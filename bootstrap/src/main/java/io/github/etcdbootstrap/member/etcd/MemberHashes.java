@@ -53,11 +53,6 @@ final class MemberHashes {
             .findFirst();
   }
 
-  /** The members that can return a hash. */
-  List<Member> voters() {
-    return answers.stream().filter(a -> whyUnfit(a).isEmpty()).map(Answer::member).toList();
-  }
-
   /** The newest revision that all of them have. */
   long revision() {
     return revisions().min().orElse(0);

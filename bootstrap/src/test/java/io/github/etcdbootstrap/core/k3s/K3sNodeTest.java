@@ -60,7 +60,8 @@ class K3sNodeTest {
             new LocalVolume(
                 "x-k3s-m-3",
                 "home/photos",
-                "/var/lib/rancher/k3s/storage/pvc-6f1f4b0e-1111-4222-8333-444455556666_home_photos"));
+                "/var/lib/rancher/k3s/storage/pvc-6f1f4b0e-1111-4222-8333-444455556666_home_photos",
+                false));
     assertThat(LocalVolume.read(stored("node"))).isEmpty();
   }
 

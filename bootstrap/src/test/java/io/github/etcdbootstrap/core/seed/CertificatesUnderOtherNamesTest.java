@@ -35,16 +35,18 @@ class CertificatesUnderOtherNamesTest extends SeedMakerFixture {
   }
 
   private void find() {
-    SeedCertificates.of(FolderSeed.of(seed), spec, spec.members().get(0).name());
+    SeedCertificates.of(
+        OwnersFolder.at(seed.toString()).asSeed(), spec, spec.members().get(0).name());
   }
 
   private String check() {
     Member self = spec.members().get(0);
-    CertificateFiles files = SeedCertificates.toCreate(FolderSeed.of(seed), spec, self.name());
+    CertificateFiles files =
+        SeedCertificates.toCreate(OwnersFolder.at(seed.toString()).asSeed(), spec, self.name());
     HostCertificates host =
         new HostCertificates(
             spec, self, Endpoints.of(spec, self, false, HostPlacement.MACHINE), files);
-    return new CertificateCheck(FolderSeed.of(seed), clock)
+    return new CertificateCheck(OwnersFolder.at(seed.toString()).asSeed(), clock)
         .check(host, Certificates.Depth.FULL)
         .problems()
         .toString();

@@ -36,7 +36,7 @@ class FolderSeedTest {
   void makeSeed() throws IOException {
     folder = Files.createDirectory(outside.resolve("seed"));
     Files.writeString(folder.resolve("cluster.yml"), "cluster: c\n");
-    seed = FolderSeed.of(folder);
+    seed = OwnersFolder.at(folder.toString()).asSeed();
   }
 
   @Test
@@ -220,7 +220,7 @@ class FolderSeedTest {
   void noticesThatAnotherDiskIsMounted() throws IOException {
     Path point = outside.resolve("point");
     Files.createSymbolicLink(point, folder);
-    FolderSeed stick = FolderSeed.of(point);
+    FolderSeed stick = OwnersFolder.at(point.toString()).asSeed();
     assertThat(stick.read("birth.yml")).isEmpty();
     Files.delete(point);
     Files.createSymbolicLink(point, Path.of("/proc"));
@@ -245,7 +245,7 @@ class FolderSeedTest {
   @Test
   void noticesThatTheInventoryIsGone() throws IOException {
     Files.writeString(folder.resolve("cluster.yml"), "cluster: c\n");
-    FolderSeed stick = FolderSeed.of(folder);
+    FolderSeed stick = OwnersFolder.at(folder.toString()).asSeed();
     assertThat(stick.read("birth.yml")).isEmpty();
     Files.delete(folder.resolve("cluster.yml"));
 

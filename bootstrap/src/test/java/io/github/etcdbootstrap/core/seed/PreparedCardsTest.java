@@ -11,6 +11,7 @@ import io.github.etcdbootstrap.core.text.BadInput;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,7 +32,7 @@ class PreparedCardsTest {
   }
 
   private static Card card(String name, String address, String number) {
-    return new Card(new Member(new MemberName(name), new IpAddress(address)), number);
+    return new Card(new Member(new MemberName(name), new IpAddress(address)), number, List.of());
   }
 
   @Test

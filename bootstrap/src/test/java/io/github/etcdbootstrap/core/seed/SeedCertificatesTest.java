@@ -142,7 +142,8 @@ class SeedCertificatesTest {
   }
 
   private CertificateFiles files(String members, String self) {
-    return SeedCertificates.of(FolderSeed.of(folder), spec(members), new MemberName(self));
+    return SeedCertificates.of(
+        OwnersFolder.at(folder.toString()).asSeed(), spec(members), new MemberName(self));
   }
 
   private static ClusterSpec spec(String members) {

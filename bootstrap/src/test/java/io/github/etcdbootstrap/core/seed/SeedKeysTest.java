@@ -49,7 +49,7 @@ class SeedKeysTest extends SeedMakerFixture {
     OwnersFolder folder =
         with("cards.yml", "a: {address: 192.168.7.11, number: \"1\", shelf: top}\n");
 
-    new PreparedCards(folder).issue(new PreparedCards.Card(OTHER, "2"), "ssh-ed25519 x");
+    new PreparedCards(folder).issue(new PreparedCards.Card(OTHER, "2", List.of()), "ssh-ed25519 x");
 
     assertThat(SeedKeys.warnings(folder))
         .singleElement()
@@ -62,7 +62,7 @@ class SeedKeysTest extends SeedMakerFixture {
     maker(top.resolve("ca")).birth().create(make(TWO));
 
     assertThat(seed.resolve(Birth.FILE)).exists();
-    assertThat(SeedKeys.warnings(FolderSeed.of(seed))).isEmpty();
+    assertThat(SeedKeys.warnings(OwnersFolder.at(seed.toString()).asSeed())).isEmpty();
   }
 
   @ParameterizedTest

@@ -9,7 +9,7 @@ import io.github.etcdbootstrap.core.port.Host;
 import io.github.etcdbootstrap.core.port.Report;
 import io.github.etcdbootstrap.core.port.RunOptions;
 import io.github.etcdbootstrap.core.port.Seed;
-import io.github.etcdbootstrap.core.seed.FolderSeed;
+import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.member.plan.ExampleCluster;
 import io.github.etcdbootstrap.member.plan.FakeWorld;
@@ -96,7 +96,7 @@ public final class FakeSessions implements Sessions {
 
   @Override
   public Seed seed(Optional<String> place) {
-    return FolderSeed.of(Path.of(place.orElseThrow()));
+    return OwnersFolder.at(place.orElseThrow()).asSeed();
   }
 
   @Override

@@ -100,7 +100,10 @@ class VerifyDataTest extends ReadOnlyCommandFixture {
     sessions.world.cluster.hashes.clear();
     sessions.world.cluster.hashes.add(
         IntStream.rangeClosed(1, hashes.length)
-            .mapToObj(i -> DataHash.of("x-k3s-m-" + i, "3.5.2", 7, hashes[i - 1]))
+            .mapToObj(
+                i ->
+                    DataHash.of(
+                        "x-k3s-m-" + i, "3.5.2", new DataHash.Value(7, hashes[i - 1], false)))
             .toList());
   }
 }

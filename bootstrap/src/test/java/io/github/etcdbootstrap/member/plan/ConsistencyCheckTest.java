@@ -36,9 +36,9 @@ class ConsistencyCheckTest {
     world.cluster.hashes.clear();
     world.cluster.hashes.add(
         List.of(
-            DataHash.of("x-k3s-m-1", "3.5.2", 7, own),
-            DataHash.of("x-k3s-m-2", "3.5.2", 7, others[0]),
-            DataHash.of("x-k3s-m-3", "3.5.2", 7, others[1])));
+            DataHash.of("x-k3s-m-1", "3.5.2", new DataHash.Value(7, own, false)),
+            DataHash.of("x-k3s-m-2", "3.5.2", new DataHash.Value(7, others[0], false)),
+            DataHash.of("x-k3s-m-3", "3.5.2", new DataHash.Value(7, others[1], false))));
   }
 
   @Test

@@ -20,7 +20,7 @@ class DataComparisonTest {
   private final FakeClock clock = new FakeClock();
 
   private static DataHash hash(int number, int hash) {
-    return DataHash.of("m" + number, "3.5.2", 7, hash);
+    return DataHash.of("m" + number, "3.5.2", new DataHash.Value(7, hash, false));
   }
 
   /** Compares these answers, one after the other. The last one is repeated. */
@@ -135,7 +135,7 @@ class DataComparisonTest {
 
   @Test
   void hashesOfDifferentCompactionsAreNotCompared() {
-    DataHash later = DataHash.of("m3", "3.5.2", 8, 0xc);
+    DataHash later = DataHash.of("m3", "3.5.2", new DataHash.Value(8, 0xc, false));
     DataComparison data = always(FIRST, SECOND, later);
 
     assertThat(data.verdict()).isEqualTo(Verdict.UNKNOWN);
@@ -161,7 +161,8 @@ class DataComparisonTest {
 
   @Test
   void hashesOfDifferentVersionsMayDiffer() {
-    DataComparison data = always(FIRST, SECOND, DataHash.of("m3", "3.5.21", 7, 0xb));
+    DataComparison data =
+        always(FIRST, SECOND, DataHash.of("m3", "3.5.21", new DataHash.Value(7, 0xb, false)));
 
     assertThat(data.verdict()).isEqualTo(Verdict.UNKNOWN);
     assertThat(data.words())
@@ -170,7 +171,9 @@ class DataComparisonTest {
 
   @Test
   void equalHashesOfDifferentVersionsMeanEqualData() {
-    assertThat(always(FIRST, SECOND, DataHash.of("m3", "3.5.21", 7, 0xa)).verdict())
+    assertThat(
+            always(FIRST, SECOND, DataHash.of("m3", "3.5.21", new DataHash.Value(7, 0xa, false)))
+                .verdict())
         .isEqualTo(Verdict.SAME);
   }
 }

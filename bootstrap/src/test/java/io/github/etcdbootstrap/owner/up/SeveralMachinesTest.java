@@ -49,7 +49,8 @@ class SeveralMachinesTest {
     second = new OwnersMachine(top.resolve("second"));
     // `card` runs before there is a seed.
     Member one = new Member(new MemberName("x-k3s-m-1"), new IpAddress("192.168.7.11"));
-    new PreparedCards(first.own()).issue(new PreparedCards.Card(one, "0123"), "ssh-ed25519 key");
+    new PreparedCards(first.own())
+        .issue(new PreparedCards.Card(one, "0123", List.of()), "ssh-ed25519 key");
     first.prepareCard(one);
     members = 3;
     first.up(hosts.subList(0, 3));

@@ -34,11 +34,6 @@ public record K3sNodes(List<K3sNode> all) {
     return members.stream().findFirst().map(K3sNodes::of).orElse(NONE);
   }
 
-  /** Returns the volumes that are on the card of one node. */
-  public static List<LocalVolume> volumes(ReachedHost member, K3sNode node) {
-    return volumes(member).stream().filter(volume -> volume.node().equals(node.name())).toList();
-  }
-
   /** Returns the volumes of K3s' default storage on all nodes. */
   public static List<LocalVolume> volumes(ReachedHost member) {
     return StoredObjects.read(member, LocalVolume.KEYS, K3sNodes::intact).stream()

@@ -51,7 +51,7 @@ class InstallationTest {
     for (int host = 1; host <= 2; host++) {
       Member member = new Member(new MemberName("pi" + host), new IpAddress("192.168.7.1" + host));
       cards.issue(
-          new PreparedCards.Card(member, NUMBER.replace('0', (char) ('0' + host))),
+          new PreparedCards.Card(member, NUMBER.replace('0', (char) ('0' + host)), List.of()),
           "ssh-ed25519 A");
       pis.put(Destination.of("root@pi" + host), new Pi(host));
     }

@@ -13,6 +13,7 @@ import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,7 +23,8 @@ class PreparedHostsTest {
   void preparedCardsAreTheFirstMembersAndLaterTheirOwnerDecides(@TempDir Path folder) {
     OwnersFolder seed = OwnersFolder.at(folder.toString());
     Member host = new Member(new MemberName("pi-4"), new IpAddress("192.168.9.14"));
-    new PreparedCards(seed).issue(new PreparedCards.Card(host, "0".repeat(32)), "ssh-ed25519 AAAA");
+    new PreparedCards(seed)
+        .issue(new PreparedCards.Card(host, "0".repeat(32), List.of()), "ssh-ed25519 AAAA");
     PreparedHosts prepared = new PreparedHosts(new UpSeed(seed, null, "k3s", Optional.empty()));
     SuggestedCommand next = new SuggestedCommand("");
 

@@ -92,7 +92,7 @@ class StartingHostsTest {
 
     Member late = new Member(new MemberName("x-k3s-m-3"), new IpAddress(LATE.host()));
     PreparedCards cards = new PreparedCards(OwnersFolder.at(folder.toString()));
-    cards.issue(new PreparedCards.Card(late, "0123"), "ssh-ed25519 A");
+    cards.issue(new PreparedCards.Card(late, "0123", List.of()), "ssh-ed25519 A");
     started = true;
     await(true);
     assertThat(looks).hasSize(1);

@@ -106,7 +106,8 @@ class EarlierVolumeTest {
   @Test
   void offersTheEarlierVolumeOfAClaimAlsoFromAnotherNode() {
     host.lists.clear();
-    host.copy(new LocalVolume("x-k3s-m-2", "home/photos", "/s/pvc-0_home_photos"), 19, "good");
+    host.copy(
+        new LocalVolume("x-k3s-m-2", "home/photos", "/s/pvc-0_home_photos", false), 19, "good");
     assertThat(restore(0, true)).isEqualTo(ExitCode.REFUSED);
     assertThat(view.said.get(0)).contains("before the claim was deleted and made again");
     assertThat(restore(19, true)).isZero();

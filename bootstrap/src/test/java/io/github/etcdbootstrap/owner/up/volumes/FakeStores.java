@@ -52,7 +52,7 @@ final class FakeStores implements RemoteHost {
 
   static LocalVolume volume(String uid, String name) {
     return new LocalVolume(
-        "x-k3s-m-3", "home/" + name, STORAGE + "pvc-%s_home_%s".formatted(uid, name));
+        "x-k3s-m-3", "home/" + name, STORAGE + "pvc-%s_home_%s".formatted(uid, name), false);
   }
 
   static UpSeed seed(Path folder, String... nodes) {

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests that no card is taken out before its volumes are elsewhere. */
 class LastCopyTest {
   private static final List<LocalVolume> PHOTOS =
-      List.of(new LocalVolume("x-k3s-m-3", "home/photos", "/storage/pvc-1_home_photos"));
+      List.of(new LocalVolume("x-k3s-m-3", "home/photos", "/storage/pvc-1_home_photos", false));
 
   /** The fake host knows a command by its last word. */
   private static final String COPY = "photos";

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 class LostVolumesTest {
   private static final LocalVolume PHOTOS = FakeStores.volume("1", "photos");
   private static final LocalVolume ON_SSD =
-      new LocalVolume("x-k3s-m-3", "home/films", "/mnt/ssd/pvc-2_home_films");
+      new LocalVolume("x-k3s-m-3", "home/films", "/mnt/ssd/pvc-2_home_films", false);
 
   @TempDir private Path folder;
   private final FakeStores host = new FakeStores();
@@ -197,7 +197,7 @@ class LostVolumesTest {
   @Test
   void aHandMadeVolumeWithoutANodeComesBackWhereItWasCopied() {
     LocalVolume here = new LocalVolume("", "home/wiki", "/srv/wiki/data", true);
-    host.copy(new LocalVolume("x-k3s-m-3", here.claim(), here.folder()), 22, "good");
+    host.copy(new LocalVolume("x-k3s-m-3", here.claim(), here.folder(), false), 22, "good");
     restore(here, new LocalVolume("", "home/blog", "/srv/blog/data", true));
     assertThat(host.changes()).containsExactly(restored(here, 22));
   }
