@@ -172,7 +172,7 @@ public abstract class FleetCommand extends Subcommand implements Callable<Intege
     boolean planOnly = planAndWait.planOnly;
     Duration timeout = planOnly ? Duration.ZERO : planAndWait.wait;
     TypedCommand line =
-        new TypedCommand(TypedOptions.without(hosts(), spec), destinations, timeout, next());
+        new TypedCommand(TypedOptions.commandWithout(hosts(), spec), destinations, timeout, next());
     SignalHandler onSignal = new SignalHandler(view::stopped);
     try (Ssh ssh =
         Ssh.create(System.getenv()).withKnownHosts(new PreparedCards(seed.folder()).knownHosts())) {

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
@@ -13,15 +14,22 @@ import picocli.CommandLine.Model.OptionSpec;
 final class TypedOptions {
   private TypedOptions() {}
 
-  /** Returns the name of the command, and then all other arguments except these values. */
+  /** Returns the words that name a command, such as `cluster` and `restore`. */
+  private static List<String> names(CommandSpec command) {
+    return Stream.of(command.qualifiedName().split(" ")).skip(1).toList();
+  }
+
+  /** Returns all arguments without the name of the command and these values. */
   static List<String> without(Collection<String> values, CommandSpec command) {
     List<String> words = new ArrayList<>(command.commandLine().getParseResult().originalArgs());
+    names(command).forEach(words::remove);
     words.removeAll(values);
-    for (CommandSpec one = command; one.parent() != null; one = one.parent()) {
-      words.remove(one.name());
-      words.add(0, one.name());
-    }
     return words.stream().map(SecretOptions::hide).toList();
+  }
+
+  /** Returns the same after the name of the command. */
+  static List<String> commandWithout(Collection<String> values, CommandSpec command) {
+    return Stream.concat(names(command).stream(), without(values, command).stream()).toList();
   }
 
   /**

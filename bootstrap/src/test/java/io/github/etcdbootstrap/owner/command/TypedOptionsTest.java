@@ -34,7 +34,7 @@ class TypedOptionsTest {
 
     @Override
     public void run() {
-      words = TypedOptions.without(hosts, spec);
+      words = TypedOptions.commandWithout(hosts, spec);
       options = TypedOptions.options(spec, any -> true);
     }
   }
