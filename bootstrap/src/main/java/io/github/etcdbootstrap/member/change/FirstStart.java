@@ -11,6 +11,7 @@ import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.World;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.member.facts.EtcdLog;
 import io.github.etcdbootstrap.member.quorum.Alarms;
 import java.time.Duration;
@@ -132,6 +133,9 @@ final class FirstStart {
     Optional<Problem> cause = EtcdLogCauses.of(EtcdLog.of(world.host()));
     return new HostFailure(
         what + cause.map(p -> ": " + p.cause()).orElse("") + end,
-        cause.map(Problem::remedy).orElse("look at " + Layout.LOG + ", then run again") + andThen);
+        cause
+            .map(Problem::fix)
+            .orElse(Remedy.of("look at " + Layout.LOG + ", then run again"))
+            .then(andThen));
   }
 }

@@ -98,7 +98,7 @@ public class MemberConsole extends Console {
   boolean alarms(List<MemberStatus> statuses) {
     Optional<Refusal> alarms = Alarms.refusal(statuses);
     // An alarm can be the reason why a member is not healthy.
-    alarms.ifPresent(refusal -> warn(refusal));
+    alarms.ifPresent(this::warn);
     return alarms.isPresent();
   }
 

@@ -101,7 +101,7 @@ public final class VerifyCommand extends MemberCommand implements Callable<Integ
       }
       Cluster.OwnHealth health = session.facts().health();
       if (health.healthy()) {
-        disk.map(Problem::remedy).ifPresent(console::toDo);
+        disk.map(Problem::fix).ifPresent(console::toDo);
       }
       if (alerts.trouble().isPresent()) {
         console.toDo("fix that, then test it: " + AlertState.TRY);

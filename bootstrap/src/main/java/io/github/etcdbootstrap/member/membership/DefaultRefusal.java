@@ -49,7 +49,7 @@ record DefaultRefusal(Facts facts, NodeConfig config) implements Evidence {
   Refusal refusal() {
     return seed()
         .unreadableBirth()
-        .map(p -> Refusal.mayPass(p.cause(), p.remedy()))
+        .map(p -> Refusal.mayPass(p.cause(), p.fix()))
         .or(() -> birth().map(this::withBirth))
         .orElseGet(this::withoutBirth);
   }

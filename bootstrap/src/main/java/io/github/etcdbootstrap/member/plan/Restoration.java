@@ -217,7 +217,7 @@ public final class Restoration {
         .obstacle(file.value(), config.spec().version(), config.quota())
         .ifPresent(
             problem -> {
-              throw givenUp(problem.cause(), problem.remedy());
+              throw givenUp(problem.cause(), problem.fix());
             });
   }
 

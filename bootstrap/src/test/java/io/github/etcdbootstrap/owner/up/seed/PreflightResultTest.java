@@ -211,7 +211,7 @@ class PreflightResultTest {
         .singleElement()
         .asString()
         .startsWith("root@x-k3s-m-1: K3s runs here as an agent of https://192.168.7.2:6443, ")
-        .endsWith(": k3s-agent-uninstall.sh; or leave this Pi out");
+        .endsWith(": k3s-agent-uninstall.sh; or leave this Pi out   # there: ssh root@x-k3s-m-1");
   }
 
   private String newInventory() {
