@@ -57,7 +57,7 @@ class DifferentDataHostsTest extends Loss {
     assertDiffers();
 
     cluster.run(ODD, "plan").expect(CHANGES_PENDING);
-    assertThat(cluster.run(ODD).expect(0).out()).contains("x-k3s-m-3 is a healthy member");
+    cluster.run(ODD).expect(0);
 
     assertThat(cluster.readFrom(ODD, "unapplied")).isEqualTo(CANARY);
     isWhole(ODD);

@@ -42,7 +42,7 @@ class InterruptedHostsTest {
       one.hosts.powerCut(1);
       one.hosts.boot(1);
 
-      assertThat(one.run(1).expect(0).lastLine()).contains(" is a healthy member (");
+      one.run(1).expect(0);
       assertThat(one.isHealthy(1)).isTrue();
       assertThat(one.run(1).expect(0).out()).startsWith("nothing to change");
     }

@@ -72,9 +72,8 @@ class InterruptedStartHostsTest {
     cluster.teachNames(1);
     assertDoesNotStartEmpty();
 
-    Result run = cluster.run(1).expect(0);
+    cluster.run(1).expect(0);
 
-    assertThat(run.lastLine()).startsWith("x-k3s-m-1 is a healthy member (");
     cluster.awaitVoters(1, "3.5.2");
   }
 

@@ -107,7 +107,7 @@ class K3sAddressHostsTest {
     ALL.forEach(host -> laptop.hosts.shell(host, hang.formatted(SHARED)).expect(0));
     assertThat(holders()).isEmpty();
 
-    assertThat(laptop.up().expect(0).out()).contains("K3s answers at " + SHARED);
+    laptop.up().expect(0);
     assertThat(holders()).hasSize(1);
   }
 

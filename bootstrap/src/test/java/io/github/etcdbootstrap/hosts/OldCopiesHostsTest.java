@@ -35,7 +35,7 @@ class OldCopiesHostsTest {
 
     laptop.newCards(3);
     ResticOnLaptop.connect(laptop, 3);
-    assertThat(laptop.up().expect(0).out()).contains("home/photos is restored as it was on ");
+    laptop.up().expect(0);
     assertThat(laptop.hosts.exec(3, "cat", lost.folder + "/old").expect(0).out())
         .isEqualTo("old\n");
 

@@ -87,7 +87,7 @@ class OwnStoreHostsTest {
   @Test
   @Order(2)
   void aVolumeOnAnSsdIsNeitherRestoredNorCreatedWhileTheSsdIsAway() {
-    write(onSsd, "newer than the copy");
+    write(onSsd, "newer");
     laptop.hosts.unplug(3, SSD);
     replaceCard();
 
@@ -101,7 +101,7 @@ class OwnStoreHostsTest {
         .containsPattern("home/photos is restored .* from elsewhere")
         .doesNotContain("home/movies is restored");
     assertThat(read(onCard)).isEqualTo("by sftp");
-    assertThat(read(onSsd)).isEqualTo("newer than the copy");
+    assertThat(read(onSsd)).isEqualTo("newer");
   }
 
   @Test

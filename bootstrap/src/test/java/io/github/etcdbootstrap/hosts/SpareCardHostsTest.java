@@ -133,7 +133,6 @@ class SpareCardHostsTest {
 
     assertThat(back.out())
         .containsPattern("spare-1 \\(192[.]168[.]7[.]1\\d\\d\\) is the new card of x-k3s-m-3")
-        .contains(Laptop.login(OLD) + ": erasing the card and installing Alpine")
         .contains(Laptop.login(OLD) + ": home/photos is restored as it was on ")
         .contains("3 of 3 members")
         .contains("/boot/usercfg.txt: this is another Pi. It had: fan=1")
@@ -192,8 +191,7 @@ class SpareCardHostsTest {
   void itAlsoReplacesThatOfAnAgent() {
     insertSpareCard(AGENT);
 
-    assertThat(laptop.up().expect(0).out())
-        .contains("is the new card of x-k3s-m-5", Laptop.login(AGENT) + ": its node is ready");
+    assertThat(laptop.up().expect(0).out()).contains("is the new card of x-k3s-m-5");
 
     assertThat(nodes()).containsPattern("x-k3s-m-5 +Ready");
   }

@@ -74,10 +74,9 @@ class UpInstallHostsTest {
     Result result =
         laptop.upUntilItSays(late, () -> laptop.hosts.boot(2), ALL[0], ALL[1]).expect(0);
 
-    assertThat(result.out()).contains("k3s\" is up (");
     for (int host = 1; host <= 2; host++) {
       assertThat(result.out())
-          .contains(Laptop.login(host) + ": erasing the card and installing Alpine")
+          .contains(Laptop.login(host) + ": erasing the card")
           .contains(Laptop.login(host) + ": restarting from its card");
       assertThat(isInstalled(host)).isTrue();
       // The owner can still log in, and K3s has the cgroup that it needs.

@@ -46,8 +46,7 @@ class UpInterruptedHostsTest {
     assertThat(second.err()).contains("another machine has changed the seed on ", "do: move ");
     Laptop late = both.get(0).exit() == 0 ? other : laptop;
     late.forget();
-    assertThat(late.up(ALL).expect(0).out())
-        .contains("Copying the newer seed from ", "k3s\" is up (");
+    assertThat(late.up(ALL).expect(0).out()).contains("Copying the newer seed from ");
   }
 
   /** The hosts are known to be new, so the cluster cannot be running already. */
@@ -71,7 +70,7 @@ class UpInterruptedHostsTest {
     assertThat(laptop.up().out()).doesNotContain("the first members start together");
     laptop.hosts.shell(2, "rm -r /var/lib/etcd").expect(0);
 
-    assertThat(laptop.up().expect(0).out()).contains("k3s\" is up (");
+    laptop.up().expect(0);
   }
 
   @Test

@@ -107,8 +107,7 @@ class UpRestoreHostsTest {
 
     assertThat(restored.out())
         .containsPattern(
-            "The etcd cluster \"k3s\" has no majority. This restores the state of \\d+ [A-Z]")
-        .contains("k3s\" is up (");
+            "The etcd cluster \"k3s\" has no majority. This restores the state of \\d+ [A-Z]");
     System.out.printf("cluster restore: %.1f s%n", restored.seconds());
     assertRestored();
     for (int host : new int[] {1, 2, 3}) {

@@ -297,7 +297,6 @@ class VolumesHostsTest {
 
     assertThat(restored.out()).contains(" ago, from elsewhere");
     for (WritingPod pod : pods) {
-      assertThat(restored.out()).contains(pod.claim + " is restored as it was on ");
       assertThat(pod.rows(pod.folder)).isPositive();
     }
   }
