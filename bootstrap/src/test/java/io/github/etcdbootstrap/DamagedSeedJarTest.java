@@ -61,10 +61,10 @@ class DamagedSeedJarTest {
     threads.shutdown();
 
     for (Future<String> run : runs) {
-      assertThat(run.get()).contains("do: ").doesNotContain("Exception", "a bug", "\tat ");
+      assertThat(run.get()).contains("do: ").doesNotContain("Exception", Phrases.A_BUG, "\tat ");
       assertThat(run.get().lines()).allSatisfy(line -> assertThat(line).hasSizeLessThan(1200));
     }
-    assertThat(plan(large)).contains("cluster.yml is larger than 1 MiB");
+    assertThat(plan(large)).contains("cluster.yml " + Phrases.IS_LARGER_THAN + " 1 MiB");
   }
 
   private static Map<String, Content> good() {

@@ -41,6 +41,15 @@ record Literal(Path file, List<String> calls, String text) {
     }
   }
 
+  boolean isInSlowTest() {
+    return isInSlowTest(file);
+  }
+
+  /** The support classes below the package hosts count too. */
+  static boolean isInSlowTest(Path file) {
+    return file.toString().matches(".*JarTest[.]java|.*/hosts/.*(HostsTest|(?<!Test))[.]java");
+  }
+
   @Override
   public String toString() {
     return "%s: \"%s\"".formatted(file.getFileName(), text);

@@ -3,13 +3,17 @@ package io.github.etcdbootstrap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.lang.reflect.Field;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -22,6 +26,12 @@ class QuotedTextsTest {
   private static final Pattern WORDS = Pattern.compile(WORD + "(?: " + WORD + ")+");
   private static final Pattern NEGATIVE =
       Pattern.compile("doesNot(Contain|Start|End|Match)\\w*|\\w+NotContaining|none(Match|Satisfy)");
+
+  /** The methods with which slow tests compare an output, or wait for one. */
+  private static final Pattern QUOTING =
+      Pattern.compile(
+          "contains\\w*|(starts|ends)With|doesNot\\w+|isEqualTo|isRefused|middle|warning"
+              + "|await(Said|Screen)|upUntil\\w+|cutAt|cutOffAt|upCutOff|assertLogged|assertRefusesWithPeer");
 
   private static String program;
   private static List<Literal> inTests;
@@ -46,6 +56,51 @@ class QuotedTextsTest {
         .isEmpty();
   }
 
+  @Test
+  void slowTestsQuoteTheProgramOnlyThroughPhrases() {
+    assertThat(inTests)
+        .filteredOn(Literal::isInSlowTest)
+        // These files are not converted yet.
+        .filteredOn(quote -> !quote.file().toString().matches(".*/(K3sCardHostsTest).java"))
+        .filteredOn(quote -> quote.calls().stream().limit(1).anyMatch(QUOTING.asMatchPredicate()))
+        .isNotEmpty()
+        .filteredOn(quote -> words(quote.text()).anyMatch(QuotedTextsTest::isFromTheProgram))
+        .as("quotes in slow tests; judge the hosts or the exit code, or use a constant in Phrases")
+        .isEmpty();
+  }
+
+  /** A phrase that is not in the sources as such needs a unit test or a golden file that has it. */
+  @Test
+  void eachPhraseIsStillPrinted() throws Exception {
+    String pinned =
+        filesIn(file -> !Literal.isInSlowTest(file) && !file.endsWith("Phrases.java"), "src/test");
+    List<String> stale = new ArrayList<>();
+    for (Field field : Phrases.class.getFields()) {
+      String phrase = (String) field.get(null);
+      Pattern use = Pattern.compile("Phrases\\s*[.]" + field.getName() + "\\b");
+      boolean isInProgram = program.contains(phrase) || isPutTogether(phrase);
+      if (!isInProgram && !pinned.contains(phrase) && !use.matcher(pinned).find()) {
+        stale.add(field.getName() + " = " + phrase);
+      }
+    }
+
+    assertThat(stale).as("constants in Phrases that the program no longer has").isEmpty();
+  }
+
+  /** Returns whether the program has all words of a phrase in which it fills in a value. */
+  private static boolean isPutTogether(String phrase) {
+    return words(phrase).findAny().isPresent() && words(phrase).allMatch(program::contains);
+  }
+
+  /** Looks for three words in a row. Short ones, as in "is not on", would be found by chance. */
+  private static boolean isFromTheProgram(String run) {
+    List<String> words = List.of(run.split(" "));
+    return IntStream.rangeClosed(3, words.size())
+        .mapToObj(end -> words.subList(end - 3, end))
+        .filter(three -> three.stream().filter(word -> word.length() > 3).count() > 1)
+        .anyMatch(three -> program.contains(String.join(" ", three)));
+  }
+
   private static boolean isExcluded(Literal literal) {
     return literal.calls().stream().anyMatch(NEGATIVE.asMatchPredicate());
   }
@@ -60,10 +115,14 @@ class QuotedTextsTest {
   }
 
   private static String filesIn(String... folders) throws IOException {
+    return filesIn(file -> true, folders);
+  }
+
+  private static String filesIn(Predicate<Path> wanted, String... folders) throws IOException {
     StringBuilder all = new StringBuilder();
     for (String folder : folders) {
       try (Stream<Path> files = Files.walk(Path.of(folder))) {
-        for (Path file : files.filter(Files::isRegularFile).toList()) {
+        for (Path file : files.filter(Files::isRegularFile).filter(wanted).toList()) {
           all.append(new String(Files.readAllBytes(file), StandardCharsets.UTF_8));
         }
       }

@@ -55,7 +55,9 @@ class ReadmeTest {
         .matcher(page)
         .results()
         .map(block -> block.group().replaceAll("(?m)^ {4}", ""))
-        .filter(block -> block.contains("…") || block.contains(" is a healthy member ("))
+        .filter(
+            block ->
+                block.contains("…") || block.contains(" " + Phrases.IS_A_HEALTHY_MEMBER + " ("))
         .toList();
   }
 

@@ -63,7 +63,7 @@ class SeedInitJarTest {
 
   private void assertNextRunCompletes(Path seed) throws Exception {
     assertKeysArePrivate(seed);
-    assertThat(run(jar(init(seed)))).contains("is ready. Next:");
+    assertThat(run(jar(init(seed)))).contains(Phrases.SEED_IS_READY + ":");
     assertThat(made(seed)).isEqualTo(FILES);
     assertThat(run(jar("certs", "check", "--seed", "" + seed))).doesNotContain("bad");
   }
@@ -101,11 +101,11 @@ class SeedInitJarTest {
     Process process =
         new ProcessBuilder("script", "-qec", line, "/dev/null").redirectErrorStream(true).start();
     StringBuilder said = new StringBuilder();
-    answer(process, said, "Passphrase for the CA's key: ");
-    answer(process, said, "Repeat the passphrase: ");
+    answer(process, said, Phrases.PASSPHRASE_PROMPT + ": ");
+    answer(process, said, Phrases.REPEAT_PASSPHRASE + ": ");
     said.append(new String(process.getInputStream().readAllBytes()));
     assertThat(process.waitFor()).as(said.toString()).isZero();
-    assertThat(said).contains("is ready. Next:").doesNotContain(SECRET);
+    assertThat(said).contains(Phrases.SEED_IS_READY + ":").doesNotContain(SECRET);
     assertOpensTheKey(seed);
   }
 

@@ -93,7 +93,9 @@ class WrongClockJarTest {
     Map<String, String> before = contents(seed);
     Ran early = at(BEHIND, "seed", "init", "--dir", "" + seed);
     assertThat(early.exit()).as(early.said()).isEqualTo(2);
-    assertThat(early.said()).contains("this host's clock says 1970-").contains("do: set the clock");
+    assertThat(early.said())
+        .contains(Phrases.THIS_HOST_CLOCK_SAYS + " 1970-")
+        .contains("do: " + Phrases.SET_THE_CLOCK);
     assertRefused(at(AHEAD, "seed", "init", "--dir", "" + seed));
     assertThat(contents(seed)).isEqualTo(before);
   }
@@ -101,9 +103,9 @@ class WrongClockJarTest {
   private static void assertRefused(Ran ran) {
     assertThat(ran.exit()).as(ran.said()).isEqualTo(REFUSED);
     assertThat(ran.said())
-        .startsWith("refused: no certificate was issued: this machine's clock is ")
-        .contains("do: set the clock: ")
-        .doesNotContain("a bug", "\tat ");
+        .startsWith("refused: " + Phrases.NO_CERTIFICATE_WAS_ISSUED + " ")
+        .contains("do: " + Phrases.SET_THE_CLOCK + ": ")
+        .doesNotContain(Phrases.A_BUG, "\tat ");
   }
 
   private String[] init() {

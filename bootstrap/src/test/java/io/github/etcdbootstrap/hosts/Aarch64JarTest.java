@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,7 +61,10 @@ class Aarch64JarTest {
     Result plan = inside(LIMIT, HOST_A + launcher("plan --seed seed"));
 
     assertThat(plan.expect(WOULD_CHANGE).out())
-        .contains("install etcd 3.5.2 for arm64", "write /etc/etcd/a-server-key.pem", "start etcd");
+        .contains(
+            Phrases.INSTALL_ETCD + " 3.5.2 for arm64",
+            "write /etc/etcd/a-server-key.pem",
+            Phrases.START_ETCD);
   }
 
   /** The lab plans, applies, and asks a real etcd for arm64 over TLS. */
@@ -72,7 +76,7 @@ class Aarch64JarTest {
             .out();
 
     assertThat(out)
-        .contains("lab-1: install etcd 3.5.2 for arm64")
+        .contains("lab-1: " + Phrases.INSTALL_ETCD + " 3.5.2 for arm64")
         .doesNotContain("lab-1: refused")
         .containsPattern("\\| lab-1 \\| leader \\| 127\\S+ \\| 3\\.5\\.2 ");
   }

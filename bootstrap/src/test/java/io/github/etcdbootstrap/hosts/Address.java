@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -101,7 +102,7 @@ abstract class Address {
   private void assertNothingToChange() {
     Map<Integer, String> pids = cluster.etcdPids();
     for (int host : cluster.all()) {
-      assertThat(cluster.run(host).expect(0).out()).startsWith("nothing to change");
+      assertThat(cluster.run(host).expect(0).out()).startsWith(Phrases.NOTHING_TO_CHANGE);
     }
     assertThat(cluster.etcdPids()).isEqualTo(pids);
     assertThat(isHealthyAtItsNewAddress()).isTrue();

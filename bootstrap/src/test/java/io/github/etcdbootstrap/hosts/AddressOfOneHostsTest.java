@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,7 +25,7 @@ class AddressOfOneHostsTest {
       assertMoves(cluster, founded, Address.NEW, ca, restartedBefore);
       assertMoves(cluster, Address.NEW, founded, ca, restartedBefore);
       assertThat(cluster.readFrom(1, "written")).isEqualTo("before");
-      assertThat(cluster.run(1).expect(0).out()).startsWith("nothing to change");
+      assertThat(cluster.run(1).expect(0).out()).startsWith(Phrases.NOTHING_TO_CHANGE);
       cluster.run(1, "verify").expect(0);
     }
   }

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
@@ -53,9 +54,10 @@ class AlertHostsTest {
     Files.writeString(laptop.seed("../address"), Messages.url("/topic/") + "\n");
     Result up = laptop.up("--alert-file", "address").expect(0);
     assertThat(up.out())
-        .contains("A first message was sent")
+        .contains(Phrases.FIRST_MESSAGE_WAS_SENT)
         .doesNotContain("--alert", Messages.SECRET);
-    assertThat(messages.news()).containsExactly("k3s: messages about this cluster come here");
+    assertThat(messages.news())
+        .containsExactly("k3s: " + Phrases.MESSAGES_ABOUT_THIS_CLUSTER_COME_HERE);
   }
 
   @AfterAll
@@ -126,11 +128,12 @@ class AlertHostsTest {
   @Test
   void oneMemberReportsThatAnotherIsDown() {
     laptop.hosts.powerCut(3);
-    assertThat(nextNews(1, 2)).containsExactly("k3s: x-k3s-m-3 is down" + FIX);
+    assertThat(nextNews(1, 2)).containsExactly("k3s: x-k3s-m-3 " + Phrases.IS_DOWN + FIX);
     boot(3);
     awaitHealthy();
     assertThat(nextNews(1, 2, 3))
-        .containsExactly("k3s: all is well again\nno longer: x-k3s-m-3 is down");
+        .containsExactly(
+            "k3s: " + Phrases.ALL_IS_WELL_AGAIN + "\nno longer: x-k3s-m-3 " + Phrases.IS_DOWN);
   }
 
   /**
@@ -171,8 +174,9 @@ class AlertHostsTest {
   void asksForANewAddressOnATerminal() {
     String address = Messages.url("/another/").replace(Messages.SECRET, "typed");
     assertThat(laptop.onTerminal(address, "up", "--alert").expect(0).out())
-        .contains("Where should messages go?", "A first message was sent");
-    assertThat(messages.news()).containsExactly("k3s: messages about this cluster come here");
+        .contains(Phrases.WHERE_SHOULD_MESSAGES_GO + "?", Phrases.FIRST_MESSAGE_WAS_SENT);
+    assertThat(messages.news())
+        .containsExactly("k3s: " + Phrases.MESSAGES_ABOUT_THIS_CLUSTER_COME_HERE);
   }
 
   @Test
@@ -192,8 +196,14 @@ class AlertHostsTest {
     laptop.hosts.powerCut(2, 3);
     assertThat(nextNews(1))
         .containsExactly(
-            "k3s: no majority answers: nothing can be written to the cluster\n"
-                + "x-k3s-m-2 is down\nx-k3s-m-3 is down"
+            "k3s: "
+                + Phrases.NO_MAJORITY_ANSWERS
+                + ": "
+                + Phrases.NOTHING_CAN_BE_WRITTEN_TO_CLUSTER
+                + "\nx-k3s-m-2 "
+                + Phrases.IS_DOWN
+                + "\nx-k3s-m-3 "
+                + Phrases.IS_DOWN
                 + FIX);
     boot(2, 3);
     awaitHealthy();
@@ -201,7 +211,8 @@ class AlertHostsTest {
     assertThat(messages.news())
         .singleElement()
         .asString()
-        .startsWith("k3s: all is well again\nno longer: no majority answers");
+        .startsWith(
+            "k3s: " + Phrases.ALL_IS_WELL_AGAIN + "\nno longer: " + Phrases.NO_MAJORITY_ANSWERS);
   }
 
   @Test
@@ -217,7 +228,12 @@ class AlertHostsTest {
     runOnAll(EVERY_15_MINUTES, 1, 2, 3);
     runOnAll(EVERY_15_MINUTES, 1, 2, 3);
     assertThat(messages.news())
-        .containsExactly("k3s: the database is full: nothing can be written to the cluster" + FIX);
+        .containsExactly(
+            "k3s: "
+                + Phrases.DATABASE_IS_FULL
+                + ": "
+                + Phrases.NOTHING_CAN_BE_WRITTEN_TO_CLUSTER
+                + FIX);
     String free =
         """
         . /etc/profile
@@ -227,7 +243,10 @@ class AlertHostsTest {
     laptop.hosts.shell(1, free).expect(0);
     runOnAll(EVERY_15_MINUTES, 1, 2, 3);
     runOnAll(EVERY_15_MINUTES, 1, 2, 3);
-    assertThat(messages.news()).singleElement().asString().startsWith("k3s: all is well again");
+    assertThat(messages.news())
+        .singleElement()
+        .asString()
+        .startsWith("k3s: " + Phrases.ALL_IS_WELL_AGAIN);
   }
 
   @Test
@@ -240,11 +259,14 @@ class AlertHostsTest {
     assertThat(messages.news())
         .singleElement()
         .asString()
-        .startsWith("k3s: x-k3s-m-2: no snapshot since ");
+        .startsWith("k3s: x-k3s-m-2: " + Phrases.NO_SNAPSHOT_SINCE + " ");
     laptop.hosts.shell(2, "run-parts /etc/periodic/hourly").expect(0);
     runOnAll(EVERY_MORNING, 1, 2, 3);
     runOnAll(EVERY_15_MINUTES, 1, 2, 3);
-    assertThat(messages.news()).singleElement().asString().startsWith("k3s: all is well again");
+    assertThat(messages.news())
+        .singleElement()
+        .asString()
+        .startsWith("k3s: " + Phrases.ALL_IS_WELL_AGAIN);
   }
 
   /** Only root can read the address, even after a failure. */
@@ -255,13 +277,13 @@ class AlertHostsTest {
     runOnAll(EVERY_15_MINUTES, 1, 2);
     Result verified = laptop.hosts.shell(1, "etcd-bootstrap verify; etcd-bootstrap verify --json");
     assertThat(verified.expect(FAILED).out())
-        .contains("alerts: the last message could not be sent: the server answers 500");
+        .contains("alerts: " + Phrases.LAST_MESSAGE_COULD_NOT_BE_SENT + " 500");
     messages.answer("hang");
     runOnAll(EVERY_15_MINUTES, 1);
     messages.answer("200");
     assertThat(messages.news()).as("messages that the server did not answer").isEmpty();
     runOnAll(EVERY_15_MINUTES, 1, 2);
-    assertThat(messages.news()).containsExactly("k3s: x-k3s-m-3 is down" + FIX);
+    assertThat(messages.news()).containsExactly("k3s: x-k3s-m-3 " + Phrases.IS_DOWN + FIX);
 
     assertThat(messages.processes()).isNotEmpty().noneMatch(l -> l.contains(Messages.SECRET));
     assertThat(verified.out() + verified.err()).doesNotContain(Messages.SECRET);

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
@@ -62,7 +63,7 @@ abstract class Amnesia {
     killEtcd();
     staysDown();
     cutPowerAndBoot();
-    assertThat(refusal()).contains("does not answer");
+    assertThat(refusal()).contains(Phrases.DOES_NOT_ANSWER);
     cluster.hosts.boot(2, 3);
     othersAreHealthy();
     staysDown();
@@ -75,7 +76,7 @@ abstract class Amnesia {
     killEtcd();
     staysDown();
     cutPowerAndBoot();
-    assertThat(refusal()).contains("does not answer");
+    assertThat(refusal()).contains(Phrases.DOES_NOT_ANSWER);
     othersAreHealthy();
     cluster.hosts.cableIn(VICTIM);
     staysDown();
@@ -108,7 +109,7 @@ abstract class Amnesia {
 
     Result run = cluster.run(VICTIM).expect(0);
 
-    assertThat(run.out()).contains("remove member " + old);
+    assertThat(run.out()).contains(Phrases.REMOVE_MEMBER + " " + old);
     cluster.awaitVoters(2, TestCluster.CURRENT);
     Members after = new Members(cluster.status(2));
     assertThat(after.idsByName()).hasSize(3).containsKey(name).doesNotContainValue(old);
@@ -149,7 +150,7 @@ abstract class Amnesia {
 
     assertThat(run.out()).isEmpty();
     assertThat(run.err())
-        .contains("has run as member ", "its data is gone")
+        .contains(Phrases.HAS_RUN_AS_MEMBER + " ", Phrases.ITS_DATA_IS_GONE)
         .contains("seen: the record x-k3s-m-1-");
     assertThat(cluster.disk(VICTIM).changesSince(disk)).isEmpty();
     assertThat(DiskSnapshot.of(cluster.seed.stick()).changesSince(seed)).isEmpty();

@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.hosts;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -76,10 +77,11 @@ class BadDayVolumesHostsTest {
 
     System.out.println(said);
     assertThat(said)
-        .contains("home/photos: the copy in 192.168.7.11 cannot be restored: it is damaged")
-        .containsPattern("home/photos is restored as it was on .* ago, from 192.168.7.12\n")
-        .containsSubsequence("have no copy, and begin empty", "  shop/orders: " + STORAGE + ORDERS)
-        .contains("blog/drafts was deleted and made again");
+        .contains("home/photos: the copy in 192.168.7.11 " + Phrases.CANNOT_BE_RESTORED)
+        .containsPattern(
+            "home/photos " + Phrases.IS_RESTORED_AS_ON + " .* ago, from 192.168.7.12\n")
+        .containsSubsequence(Phrases.HAVE_NO_COPY, "  shop/orders: " + STORAGE + ORDERS)
+        .contains("blog/drafts " + Phrases.WAS_DELETED_AND_MADE_AGAIN);
     assertThat(onThird("sha256sum " + STORAGE + PHOTOS + "/film")).isEqualTo(film);
     assertThat(onThird("du -k " + STORAGE + PHOTOS + "/sparse")).matches("(?s)\\d{1,3}\t.*");
     assertThat(onThird("cd %s && stat -c %%a . %s %s".formatted(STORAGE, ORDERS, DRAFTS)))
@@ -90,12 +92,12 @@ class BadDayVolumesHostsTest {
 
     String offered = said.replaceFirst("(?s).*(volume restore blog/drafts --from \\S+).*", "$1");
     assertThat(laptop.run(offered, "--yes").expect(0).out())
-        .contains("before the claim was deleted and made again");
+        .contains(Phrases.BEFORE_CLAIM_WAS_DELETED);
     assertThat(onThird("cd %s && ls -A && cat post".formatted(STORAGE + DRAFTS)))
         .isEqualTo("post\nidea\n");
 
     assertThat(laptop.run("volume copy blog/drafts").expect(0).out())
-        .contains("blog/drafts was copied");
+        .contains("blog/drafts " + Phrases.WAS_COPIED);
     assertThat(laptop.run("volume list blog/drafts").out())
         .contains("VOLUME", "blog/drafts")
         .doesNotContain("home/");

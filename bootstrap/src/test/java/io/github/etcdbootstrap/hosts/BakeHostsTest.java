@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.port.Layout;
 import java.io.IOException;
@@ -111,8 +112,8 @@ class BakeHostsTest {
     assertThat(networking.toFile().setExecutable(true)).isTrue();
     cluster.hosts.clockIn1970(3);
     Duration boot = cluster.hosts.timedBoot(cluster.all());
-    awaitSaid(1, "waiting for the seed in /media/usb");
-    awaitSaid(2, "waiting for an address of this host");
+    awaitSaid(1, Phrases.WAITING_FOR_SEED_IN + " /media/usb");
+    awaitSaid(2, Phrases.WAITING_FOR_ADDRESS_OF_THIS_HOST);
     awaitSaid(3, "waiting for the clock to be set: it says Thu Jan  1 ");
     cluster.hosts.shell(1, "rc-service etcd-bootstrap restart").expect(0);
 
@@ -160,7 +161,7 @@ class BakeHostsTest {
     LocalCommand.run(Map.of(), LIMIT, renewal()).expect(0);
     cluster.hosts.plug(LOST, cluster.seed.stick());
     Result run = cluster.run(LOST, "apply", "--verbose", "--seed", "/media/usb").expect(0);
-    assertThat(run.out()).contains("keep a copy of the seed in /etc/etcd-bootstrap/seed: ");
+    assertThat(run.out()).contains(Phrases.KEEP_COPY_OF_SEED_IN + " /etc/etcd-bootstrap/seed: ");
     cluster.hosts.unplug(LOST);
     isQuietAtTheNextBoot(LOST);
     String name = TestHosts.name(LOST);
@@ -207,7 +208,7 @@ class BakeHostsTest {
           isOneClusterOfThree();
 
           putNewCardIn();
-          awaitSaid(LOST, "after an unattended run replaced it");
+          awaitSaid(LOST, Phrases.AFTER_UNATTENDED_RUN_REPLACED_IT);
           assertThat(cluster.signsOfEtcd(LOST)).isEmpty();
         });
   }
@@ -311,7 +312,7 @@ class BakeHostsTest {
     cluster.hosts.boot(cluster.all());
     awaitAll();
     assertThat(cluster.hosts.console(LOST))
-        .contains("etcd waits for etcd-bootstrap")
+        .contains(Phrases.ETCD_WAITS_FOR_ETCD_BOOTSTRAP)
         .doesNotContain(FAILURE_IN_OPENRC);
     System.out.printf("%s: healthy after %.1f s%n", what, (System.nanoTime() - start) / 1e9);
   }

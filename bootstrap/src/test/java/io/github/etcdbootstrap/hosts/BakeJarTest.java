@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -76,16 +77,17 @@ class BakeJarTest {
     assertThat(root.tree()).isEqualTo(other.tree());
 
     Result again = bake("--name", ME).expect(0);
-    assertThat(again.out()).startsWith("nothing to change");
+    assertThat(again.out()).startsWith(Phrases.NOTHING_TO_CHANGE);
     assertThat(root.tree()).isEqualTo(other.tree());
   }
 
   @Test
   void allCardsOfASeedHaveTheSameBirth() throws IOException {
     AlpineRoot other = AlpineRoot.in(place.resolve("other"), shared);
-    assertThat(bake("--name", ME).expect(0).out()).startsWith("create the identity of cluster");
+    assertThat(bake("--name", ME).expect(0).out())
+        .startsWith("create the " + Phrases.IDENTITY_OF_CLUSTER);
     Result second = Bake.run(other.folder, seed, "--name", "x-k3s-m-2").expect(0);
-    assertThat(second.out()).doesNotContain("identity of cluster");
+    assertThat(second.out()).doesNotContain(Phrases.IDENTITY_OF_CLUSTER);
 
     String birth = seed.text("birth.yml");
     assertThat(root.text("etc/etcd-bootstrap/seed/birth.yml")).isEqualTo(birth);
@@ -161,25 +163,27 @@ class BakeJarTest {
     root.put("etc/etcd-bootstrap.yml", "# etcd-bootstrap, our NAS\nseed: /srv/seed\n");
     root.put("etc/conf.d/etcd-bootstrap", "clock_wait=10\n");
     Result result = bake().expect(0);
-    assertThat(result.err())
-        .contains("/etc/etcd-bootstrap.yml on this card was not written by bake");
+    assertThat(result.err()).contains("/etc/etcd-bootstrap.yml " + Phrases.NOT_WRITTEN_BY_BAKE);
     assertThat(result.out())
         .contains(
-            "keep a copy of /etc/conf.d/etcd-bootstrap, which this program did not write, at"
+            Phrases.KEEP_A_COPY_OF
+                + " /etc/conf.d/etcd-bootstrap, "
+                + Phrases.NOT_WRITTEN_BY_THIS_PROGRAM
                 + " /var/lib/")
         .endsWith("and the seed that its /etc/etcd-bootstrap.yml names\n");
     assertThat(root.text("etc/etcd-bootstrap.yml")).endsWith("seed: /srv/seed\n");
     assertThat(kept("conf.d/etcd-bootstrap")).isEqualTo("clock_wait=10\n");
 
-    assertThat(bake().expect(0).out()).startsWith("nothing to change");
+    assertThat(bake().expect(0).out()).startsWith(Phrases.NOTHING_TO_CHANGE);
     result = bake("--seed-place", "/media/usb").expect(0);
-    assertThat(result.out()).contains("keep a copy of /etc/etcd-bootstrap.yml", "in /media/usb");
+    assertThat(result.out())
+        .contains(Phrases.KEEP_A_COPY_OF + " /etc/etcd-bootstrap.yml", "in /media/usb");
     assertThat(root.text("etc/etcd-bootstrap.yml")).endsWith("seed: \"/media/usb\"\n");
     assertThat(kept("etcd-bootstrap.yml")).endsWith("seed: /srv/seed\n");
     result = bake("--seed-place", "/media/other").expect(0);
     assertThat(result.out())
         .as("the program's own file needs no copy")
-        .doesNotContain("keep a copy");
+        .doesNotContain(Phrases.KEEP_A_COPY);
   }
 
   private String kept(String file) {
@@ -219,14 +223,15 @@ class BakeJarTest {
   void findsDataInTheFolderThatItsSettingsName() throws IOException {
     root.put("etc/etcd/conf.yml", "data-dir: /srv/etcd\n");
     root.put("srv/etcd/member/wal/0-0.wal", "");
-    assertThat(bake("--name", ME).expect(REFUSED).err()).contains("data of an etcd in /srv/etcd");
+    assertThat(bake("--name", ME).expect(REFUSED).err())
+        .contains(Phrases.DATA_OF_ETCD_IN + " /srv/etcd");
   }
 
   @Test
   void refusesToMakeACardWithKeysFitAnyMember() {
     bake("--name", ME).expect(0);
     String before = root.tree();
-    assertThat(bake().expect(REFUSED).err()).contains("keys of particular members");
+    assertThat(bake().expect(REFUSED).err()).contains(Phrases.KEYS_OF_PARTICULAR_MEMBERS);
     assertThat(root.tree()).isEqualTo(before);
   }
 
@@ -243,9 +248,9 @@ class BakeJarTest {
     String before = root.tree();
     assertThat(bake("--name", "nobody").expect(WRONG).err()).contains("--name nobody", ME);
     assertThat(bake("--name", ME, "--seed-place", "/x").expect(WRONG).err())
-        .contains("cannot be used with");
-    assertThat(bake("--seed-place", "x").expect(WRONG).err()).contains("not an absolute path");
-    assertThat(Bake.run(Path.of("/"), seed).expect(WRONG).err()).contains("own root");
+        .contains(Phrases.CANNOT_BE_USED_WITH);
+    assertThat(bake("--seed-place", "x").expect(WRONG).err()).contains(Phrases.NOT_ABSOLUTE_PATH);
+    assertThat(Bake.run(Path.of("/"), seed).expect(WRONG).err()).contains(Phrases.OWN_ROOT);
     assertThat(root.tree()).isEqualTo(before);
     root.link("usr/bin/java", "/nowhere");
     Files.delete(root.path("usr/lib/jvm/java-17-openjdk/bin/java"));
@@ -294,7 +299,7 @@ class BakeJarTest {
     root.link("etc/loop", "etcd");
     Result result = inSandbox();
     assertChangesNothingElse(result, FAILED);
-    assertThat(result.err()).contains("form a loop");
+    assertThat(result.err()).contains(Phrases.FORM_A_LOOP);
   }
 
   private Result inSandbox() {
@@ -303,7 +308,9 @@ class BakeJarTest {
 
   private static void assertChangesNothingElse(Result result, Integer... exits) {
     assertThat(result.exit()).as(result.toString()).isIn((Object[]) exits);
-    assertThat(result.err()).doesNotContain("a bug in").doesNotContain("written elsewhere");
+    assertThat(result.err())
+        .doesNotContain(Phrases.A_BUG + " in")
+        .doesNotContain("written elsewhere");
   }
 
   @Test
@@ -325,7 +332,7 @@ class BakeJarTest {
     String before = root.tree();
     Result result = inSandbox();
     assertChangesNothingElse(result, WRONG);
-    assertThat(result.err()).contains("no room");
+    assertThat(result.err()).contains(Phrases.NO_ROOM);
     assertThat(root.tree()).isEqualTo(before);
   }
 
@@ -349,7 +356,7 @@ class BakeJarTest {
         Result result = Bake.inSandbox(small.folder, seed, "--name", ME);
         assertChangesNothingElse(result, FAILED);
         assertThat(result.err())
-            .contains("error: no room left", "  do: make room there (it has bytes");
+            .contains("error: " + Phrases.NO_ROOM + " left", "  do: " + Phrases.MAKE_ROOM);
         assertThat(wholeFiles(small)).isSubsetOf(either);
         AlpineRoot.shell("mount -o remount,nr_inodes=100000 '%s'".formatted(small.folder));
         Bake.run(small.folder, seed, "--name", ME).expect(0);

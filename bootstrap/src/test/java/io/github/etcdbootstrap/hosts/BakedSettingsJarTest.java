@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,7 +58,7 @@ class BakedSettingsJarTest {
     root.put(INTERFACES, STATIC.formatted("192.168.1.12"));
     assertThat(bake().expect(REFUSED).err()).contains("replace 192.168.1.12 with 192.168.7.12");
     assertThat(Bake.run(root.folder, seed).expect(0).err())
-        .contains("warning: this card has the fixed address 192.168.1.12");
+        .contains("warning: " + Phrases.THIS_CARD_HAS_FIXED_ADDRESS + " 192.168.1.12");
 
     root.put(INTERFACES, STATIC.formatted("192.168.7.12"));
     assertThat(bake().expect(0).err()).doesNotContain("address");
@@ -67,7 +68,7 @@ class BakedSettingsJarTest {
   void leavesTheOwnersChronyConfAlone() throws IOException {
     root.put("etc/chrony/chrony.conf", "server router iburst\n");
 
-    assertThat(bake().expect(0).err()).contains("add this line to it: makestep 1 3");
+    assertThat(bake().expect(0).err()).contains(Phrases.ADD_THIS_LINE + " 1 3");
     assertThat(root.text("etc/chrony/chrony.conf")).isEqualTo("server router iburst\n");
   }
 

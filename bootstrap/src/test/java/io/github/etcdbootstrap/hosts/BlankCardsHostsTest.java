@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.text.ShellWord;
 import io.github.etcdbootstrap.owner.card.TestMirror;
 import java.io.IOException;
@@ -45,7 +46,7 @@ class BlankCardsHostsTest {
     for (int host = 1; host <= 3; host++) {
       String said = prepareCard(host, next);
       assertThat(said)
-          .contains("Write Alpine to the empty drive /media/me/CARD (SD CARD, 2.0 GB)?")
+          .contains(Phrases.WRITE_ALPINE_TO_EMPTY_DRIVE + " /media/me/CARD (SD CARD, 2.0 GB)?")
           .doesNotContain("warning");
       assertThat(said.contains("fetching https://")).as(said).isEqualTo(host == 1);
       next = said.replaceFirst("(?s).*\n  (etcd-bootstrap [^\r\n]*).*", "$1");

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.text.ShellWord;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -51,7 +52,7 @@ class ChronyHostsTest {
     Result result = laptop.up().expect(0);
     for (int host : new int[] {MEMBER, AGENT}) {
       assertThat(result.out() + result.err())
-          .containsPattern(Laptop.login(host) + ".* add this line to it: makestep 1 3");
+          .containsPattern(Laptop.login(host) + ".* " + Phrases.ADD_THIS_LINE + " 1 3");
       assertThat(shell(host, "cat " + CONF)).isEqualTo("server router");
     }
   }

@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.hosts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonElement;
+import io.github.etcdbootstrap.Phrases;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -32,7 +33,7 @@ class DefragHostsTest {
 
       assertThat(size(cluster)).isLessThan(4 * MEGABYTE);
       assertThat(cluster.readFrom(1, "key")).hasSize(999_999);
-      assertThat(cluster.run(1).expect(0).out()).startsWith("nothing to change");
+      assertThat(cluster.run(1).expect(0).out()).startsWith(Phrases.NOTHING_TO_CHANGE);
       assertThat(cluster.hosts.shell(1, "ls /run/etcd-bootstrap/first/defrag").exit()).isNotZero();
     }
   }
@@ -44,7 +45,7 @@ class DefragHostsTest {
       cluster.seed.tune("quota-backend-bytes: 20M");
       cluster.run(1).expect(0);
       cluster.hosts.shell(1, FILL.replace("12;", "12 13 14 15 16 17 18 19 20 21 22;"));
-      assertThat(cluster.etcdctl(1, "put x y").err()).contains("database space exceeded");
+      assertThat(cluster.etcdctl(1, "put x y").err()).contains(Phrases.DATABASE_SPACE_EXCEEDED);
       cluster.etcdctl(1, "compact --physical 12").expect(0);
 
       assertThat(cluster.run(1, "defrag").expect(0).out()).contains(" MB → ");

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -80,7 +81,8 @@ class DifferentDataHostsTest extends Loss {
   private void assertDiffers() {
     for (int host : cluster.all()) {
       Result verify = cluster.run(host, "verify").expect(NOT_AS_IT_SHOULD_BE);
-      assertThat(verify.out()).contains("data: x-k3s-m-3 differs from x-k3s-m-1, x-k3s-m-2\n");
+      assertThat(verify.out())
+          .contains("data: x-k3s-m-3 " + Phrases.DIFFERS_FROM + " x-k3s-m-1, x-k3s-m-2\n");
       assertThat(verify.err()).contains("  do: on x-k3s-m-3: ");
     }
   }

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -73,7 +74,8 @@ class EachPiPageHostsTest {
 
     Files.writeString(inventory, unchanged);
     for (int host : ALL) {
-      assertThat(runOn(host).expect(0).err()).containsPattern("warning: .* both publish: " + sum);
+      assertThat(runOn(host).expect(0).err())
+          .containsPattern("warning: .* " + Phrases.BOTH_PUBLISH + ": " + sum);
     }
     assertHealthy(TestSeed.FIRST);
 
@@ -107,7 +109,7 @@ class EachPiPageHostsTest {
   }
 
   private void assertRefused(Result run, String sumOfFile) {
-    assertThat(run.expect(1).err()).contains("its SHA-256 is " + sumOfFile);
+    assertThat(run.expect(1).err()).contains(Phrases.ITS_CHECKSUM_IS + " " + sumOfFile);
     assertThat(run.advice())
         .singleElement()
         .asString()

@@ -9,6 +9,7 @@ import static io.github.etcdbootstrap.hosts.JobCluster.NEW;
 import static io.github.etcdbootstrap.hosts.JobCluster.NODES;
 import static io.github.etcdbootstrap.hosts.JobCluster.THIRD;
 
+import io.github.etcdbootstrap.Phrases;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -44,41 +45,41 @@ final class EtcdJobs {
             .removing(THIRD)
             .without(BadDay.HOST_TYPED, "it names its host anyway")
             .warning("home/photos", FILES)
-            .middle("leaves the cluster")
+            .middle(Phrases.LEAVES_THE_CLUSTER)
             .done(cluster -> !isVoter(cluster, THIRD) && isClean(cluster, THIRD)),
         new Job("restore-survivor", "--restore --yes")
             .after(EtcdJobs::loseTwoCards)
-            .middle("copying the data to restore|starting the cluster from")
+            .middle(Phrases.COPYING_DATA_TO_RESTORE + "|" + Phrases.STARTING_CLUSTER_FROM)
             .doneOn(MEMBERS, IS_HEALTHY),
         new Job("restore-backup", "--restore backup.db")
             .after(EtcdJobs::saveBackup)
             .answering("k3s")
-            .warning("This restores", MAJORITY, WRITES)
-            .middle("stopping etcd")
+            .warning(Phrases.THIS_RESTORES, MAJORITY, WRITES)
+            .middle(Phrases.STOPPING_ETCD)
             .doneOn(MEMBERS, OWN + "etcdctl get state | grep -x saved"),
         new Job("stolen-pi", "--stolen x-k3s-m-3 --yes")
             .after(EtcdJobs::stealThird)
             .removing(THIRD)
-            .warning("It is interrupted", MAJORITY)
-            .warning("x-k3s-m-3 is removed", FILES)
-            .middle("new CA, step 2")
+            .warning(Phrases.IT_IS_INTERRUPTED, MAJORITY)
+            .warning("x-k3s-m-3 " + Phrases.IS_REMOVED, FILES)
+            .middle(Phrases.NEW_CA_STEP + " 2")
             .done(cluster -> !isVoter(cluster, THIRD) && haveNewCa(cluster, List.of(1, 2))),
         new Job("stolen-laptop", "--stolen --yes")
             .after(EtcdJobs::rememberCa)
-            .middle("new CA, step 2")
+            .middle(Phrases.NEW_CA_STEP + " 2")
             .done(cluster -> haveNewCa(cluster, MEMBERS)),
         new Job("remove-cluster", "--remove")
             .removing(AGENT)
             .answering("k3s")
             .without(BadDay.HOST_TYPED, "that is the job remove-member")
-            .warning("This deletes K3s", MAJORITY, WRITES, FILES)
+            .warning(Phrases.THIS_DELETES_K3S, MAJORITY, WRITES, FILES)
             .endingK3s()
-            .middle("removing K3s and etcd")
+            .middle(Phrases.REMOVING_K3S_AND_ETCD)
             .done(cluster -> NODES.stream().allMatch(host -> isClean(cluster, host))),
         new Job("add-member", Laptop.login(NEW))
             .after(cluster -> cluster.newCards(NEW))
             .changingCluster()
-            .middle("7[.]15: .*setting up etcd")
+            .middle("7[.]15: .*" + Phrases.SETTING_UP_ETCD)
             .done(cluster -> isVoter(cluster, NEW)),
         new Job("etcd-version", "--etcd " + NEXT_VERSION)
             .after(cluster -> cluster.laptop.want(NEXT_VERSION))
@@ -90,7 +91,7 @@ final class EtcdJobs {
             .after(EtcdJobs::rotateCa)
             // `up` asks about the test's writer, which is not a member.
             .answering("yes")
-            .middle("new CA, step 2")
+            .middle(Phrases.NEW_CA_STEP + " 2")
             .done(cluster -> haveNewCa(cluster, MEMBERS)),
         new Job("defrag", "--defrag")
             .after(cluster -> cluster.on(1, FILL))

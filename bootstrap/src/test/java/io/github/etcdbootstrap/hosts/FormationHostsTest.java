@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -58,7 +59,7 @@ class FormationHostsTest {
     Result quorum = cluster.run(second).expect(0);
     assertThat(quorum.lastLine())
         .startsWith(isHealthyMember(second))
-        .endsWith(" Next: run the same command on " + name(third) + ".");
+        .endsWith(" " + Phrases.RUN_SAME_COMMAND_ON + " " + name(third) + ".");
     assertThat(quorum.lines())
         .hasSize(7)
         .allMatch(line -> line.length() <= 80 || line.startsWith("  disk "));
@@ -124,7 +125,7 @@ class FormationHostsTest {
 
       Result again = cluster.timedRun(host).expect(0);
 
-      assertThat(again.out()).startsWith("nothing to change").contains(name(host));
+      assertThat(again.out()).startsWith(Phrases.NOTHING_TO_CHANGE).contains(name(host));
       assertThat(cluster.diskWithoutData(host).changesSince(before)).isEmpty();
       assertThat(cluster.etcdPid(host)).isNotEmpty().isEqualTo(pid);
       System.out.printf(

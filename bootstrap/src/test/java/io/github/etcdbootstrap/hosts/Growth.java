@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -77,12 +78,12 @@ abstract class Growth {
     cluster.run(most, "apply", "--rejoin").expect(0);
     areHealthyVoters(most);
     assertThat(ListedMember.idsByName(cluster, 1).get(TestHosts.name(most))).isNotEqualTo(id);
-    assertThat(cluster.run(most).expect(0).out()).startsWith("nothing to change");
+    assertThat(cluster.run(most).expect(0).out()).startsWith(Phrases.NOTHING_TO_CHANGE);
   }
 
   private void assertStaysOut(int host) {
     Result run = cluster.run(host, TestCluster.IMPATIENT).expect(REFUSED);
-    assertThat(run.err()).contains("has left", "--rejoin");
+    assertThat(run.err()).contains(Phrases.HAS_LEFT, "--rejoin");
     Wait.never("etcd runs", LONG_ENOUGH_TO_START, () -> cluster.signsOfEtcd(host));
     areHealthyVoters(host - 1);
   }

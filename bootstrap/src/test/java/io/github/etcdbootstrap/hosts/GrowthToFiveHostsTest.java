@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import java.util.Map;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -21,7 +22,8 @@ class GrowthToFiveHostsTest extends Growth {
   void reportsAHostThatIsNotInTheInventory() {
     Result run = cluster.run(2).expect(WRONG_INPUT);
 
-    assertThat(run.err()).contains("x-k3s-m-2", "inventory", "cluster.yml, whose members are");
+    assertThat(run.err())
+        .contains("x-k3s-m-2", "inventory", "cluster.yml, " + Phrases.WHOSE_MEMBERS_ARE);
   }
 
   @Test
@@ -30,7 +32,7 @@ class GrowthToFiveHostsTest extends Growth {
     Map<Integer, String> pids = cluster.etcdPids();
     cluster.runAtOnce(cluster.all()).forEach(result -> result.expect(0));
     for (int host : cluster.all()) {
-      assertThat(cluster.run(host).expect(0).out()).startsWith("nothing to change");
+      assertThat(cluster.run(host).expect(0).out()).startsWith(Phrases.NOTHING_TO_CHANGE);
     }
     assertThat(cluster.etcdPids()).isEqualTo(pids);
   }
@@ -79,7 +81,7 @@ class GrowthToFiveHostsTest extends Growth {
     }
     Agreement.isReachedBy(cluster, 1);
     assertThat(cluster.run(1).expect(0).out()).doesNotContain("restart");
-    assertThat(cluster.run(1).expect(0).out()).startsWith("nothing to change");
+    assertThat(cluster.run(1).expect(0).out()).startsWith(Phrases.NOTHING_TO_CHANGE);
   }
 
   /** The cluster would be lost with its last member. */

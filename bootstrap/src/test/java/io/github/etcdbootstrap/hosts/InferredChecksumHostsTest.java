@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,11 +46,11 @@ class InferredChecksumHostsTest {
     assertThat(inventory).content().doesNotContain(sum);
 
     places.publish(TestSeed.FIRST, tarball);
-    assertThat(owner.type(up).expect(0).out()).containsOnlyOnce("both publish");
+    assertThat(owner.type(up).expect(0).out()).containsOnlyOnce(Phrases.BOTH_PUBLISH);
 
     assertThat(inventory).content().endsWith("\netcd: {sha256: {amd64: \"" + sum + "\"}}\n");
     places.stop();
-    assertThat(owner.type(up).expect(0).out()).contains("nothing to change");
+    assertThat(owner.type(up).expect(0).out()).contains(Phrases.NOTHING_TO_CHANGE);
   }
 
   @Test
@@ -61,10 +62,10 @@ class InferredChecksumHostsTest {
     String sum = TestSeed.releaseFor("arm64", "--sum", TestSeed.FIRST);
     String bake = "etcd-bootstrap bake --root ~/card --name x-k3s-m-1 --seed seed";
 
-    assertThat(owner.type(bake).expect(0).out()).contains("both publish");
+    assertThat(owner.type(bake).expect(0).out()).contains(Phrases.BOTH_PUBLISH);
 
     assertThat(inventory).content().contains("arm64: \"" + sum);
     assertThat(card.path("etc/etcd-bootstrap/seed/cluster.yml")).hasSameTextualContentAs(inventory);
-    assertThat(owner.type(bake).expect(0).out()).contains("nothing to change");
+    assertThat(owner.type(bake).expect(0).out()).contains(Phrases.NOTHING_TO_CHANGE);
   }
 }

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
@@ -44,7 +45,7 @@ class InterruptedHostsTest {
 
       one.run(1).expect(0);
       assertThat(one.isHealthy(1)).isTrue();
-      assertThat(one.run(1).expect(0).out()).startsWith("nothing to change");
+      assertThat(one.run(1).expect(0).out()).startsWith(Phrases.NOTHING_TO_CHANGE);
     }
   }
 

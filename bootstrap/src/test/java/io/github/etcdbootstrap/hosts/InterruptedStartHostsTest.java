@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import java.time.Duration;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -59,7 +60,7 @@ class InterruptedStartHostsTest {
     assertDoesNotStartEmpty();
 
     Result run = cluster.run(1).expect(0);
-    assertThat(run.out()).contains("remove member ");
+    assertThat(run.out()).contains(Phrases.REMOVE_MEMBER + " ");
     cluster.awaitVoters(1, "3.5.2");
   }
 

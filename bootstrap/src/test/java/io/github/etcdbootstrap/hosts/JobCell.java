@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.hosts;
 import static io.github.etcdbootstrap.hosts.JobCluster.AGENT;
 import static io.github.etcdbootstrap.hosts.JobCluster.NODES;
 
+import io.github.etcdbootstrap.Phrases;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -216,7 +217,7 @@ final class JobCell {
       // A restore of what is left asks for a yes, whatever the job has asked.
       Optional<String> answer = job.answer.filter(any -> !printed.get().contains("restore"));
       return type(printed.get(), answer.or(() -> Optional.of("yes")), false);
-    } else if (last.out().contains("run `up` on a terminal")) {
+    } else if (last.out().contains(Phrases.RUN_UP_ON_TERMINAL)) {
       return type(List.of(), Optional.of("yes"), false);
     } else if (isPlainUp && day == BadDay.LAPTOP_DIES) {
       return typeJob(false);

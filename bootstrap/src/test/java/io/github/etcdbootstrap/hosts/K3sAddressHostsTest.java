@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -43,21 +44,22 @@ class K3sAddressHostsTest {
   @Order(1)
   void theServersShareAnAddressThatKubectlUses() {
     assertThat(laptop.up("--k3s-address", TestHosts.address(2)).expect(2).err())
-        .contains("K3s cannot have the address 192.168.7.12: it is the address of x-k3s-m-2");
+        .contains(
+            Phrases.K3S_CANNOT_HAVE_ADDRESS + " 192.168.7.12: it is the address of x-k3s-m-2");
     // The bridge of the test hosts.
     assertThat(laptop.up("--k3s-address", "192.168.7.1").expect(2).err())
-        .contains("it is already in use by another machine");
+        .contains(Phrases.IT_IS_ALREADY_IN_USE);
 
     assertThat(laptop.up("--plan --k3s-address", SHARED).expect(3).out().lines())
-        .filteredOn(line -> line.endsWith(": share K3s' address " + SHARED))
+        .filteredOn(line -> line.endsWith(": " + Phrases.SHARE_K3S_ADDRESS + " " + SHARED))
         .hasSize(3);
     Result first = laptop.up("--k3s-address", SHARED).expect(0);
 
-    assertThat(first.out()).contains("K3s answers at " + SHARED);
+    assertThat(first.out()).contains(Phrases.K3S_ANSWERS_AT + " " + SHARED);
     assertThat(holders()).hasSize(1);
     assertThat(Laptop.text(laptop.seed("kubeconfig"))).contains("https://" + SHARED + ":6443");
     Result again = laptop.up().expect(0);
-    assertThat(again.out()).doesNotContain("restarting K3s");
+    assertThat(again.out()).doesNotContain(Phrases.RESTARTING_K3S);
     assertThat(laptop.hosts.shell(2, "etcd-bootstrap status").out())
         .contains("K3s' address %s is held by x-k3s-m-%d".formatted(SHARED, holders().get(0)));
     System.out.printf(
@@ -136,12 +138,12 @@ class K3sAddressHostsTest {
             + "' >/tmp/seed/cluster.yml; etcd-bootstrap plan --seed /tmp/seed";
     int holder = holders().get(0);
     assertThat(laptop.hosts.shell(holder, other).expect(2).err())
-        .contains("this host is", TestHosts.address(holder) + " (eth0)")
+        .contains(Phrases.THIS_HOST_IS, TestHosts.address(holder) + " (eth0)")
         .doesNotContain(SHARED);
 
     assertThat(laptop.up("root@" + SHARED).expect(1).out())
-        .contains(SHARED + ": this address moves from one K3s server to another")
-        .contains("name the Pi by its own address: " + TestHosts.address(holders().get(0)));
+        .contains(SHARED + ": " + Phrases.ADDRESS_MOVES_BETWEEN_SERVERS)
+        .contains(Phrases.NAME_PI_BY_ITS_OWN_ADDRESS + ": " + TestHosts.address(holders().get(0)));
   }
 
   @Test
@@ -184,7 +186,9 @@ class K3sAddressHostsTest {
     laptop.newCards(first);
     laptop.hosts.shell(first, KeepalivedOnLaptop.APK).expect(0);
     Result back = laptop.up().expect(0);
-    assertThat(back.out()).contains("can hold K3s' address").doesNotContain("restarting K3s");
+    assertThat(back.out())
+        .contains(Phrases.CAN_HOLD_K3S_ADDRESS)
+        .doesNotContain(Phrases.RESTARTING_K3S);
 
     int second = holders().get(0);
     laptop.up("--remove", TestHosts.name(second), "--yes").expect(0);
@@ -204,11 +208,11 @@ class K3sAddressHostsTest {
   @Order(8)
   void theSameOptionChangesAndRemovesTheAddress() {
     assertThat(laptop.up("--k3s-address", "192.168.7.60").expect(0).out())
-        .contains("K3s answers at 192.168.7.60");
+        .contains(Phrases.K3S_ANSWERS_AT + " 192.168.7.60");
     assertThat(holders()).isEmpty();
 
     assertThat(laptop.up("--k3s-address", "none").expect(0).out())
-        .contains("K3s' servers no longer share an address");
+        .contains(Phrases.K3S_SERVERS_NO_LONGER_SHARE_ADDRESS);
     assertThat(Laptop.text(laptop.seed("kubeconfig"))).contains("https://192.168.7.1");
     assertThat(serverOfAgent(agent)).startsWith("https://192.168.7.1");
     for (int host : ALL) {

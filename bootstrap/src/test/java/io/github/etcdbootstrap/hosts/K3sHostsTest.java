@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
@@ -59,12 +60,17 @@ class K3sHostsTest {
   void serversUseTheirOwnEtcdAndShareAToken() {
     shell(1, "ip route add 10.42.7.0/24 via 192.168.7.1");
     assertThat(k3s(1).expect(WRONG_INPUT).err())
-        .contains("this host uses 10.42.7.0/24 (eth0), which belongs to K3s' pods (10.42.0.0/16)")
+        .contains(
+            Phrases.THIS_HOST_USES
+                + " 10.42.7.0/24 (eth0), "
+                + Phrases.WHICH_BELONGS_TO_K3S_PODS
+                + " (10.42.0.0/16)")
         .contains("--cluster-cidr=10.52.0.0/16");
     shell(1, "ip route del 10.42.7.0/24; ! test -e " + FILE);
 
     Result first = k3s(1).expect(0);
-    assertThat(first.lastLine()).startsWith("  apk add curl && curl -sfL https://get.k3s.io |");
+    assertThat(first.lastLine())
+        .startsWith("  " + Phrases.ADD_CURL_AND_DOWNLOAD + " -sfL https://get.k3s.io |");
     k3s(2).expect(0);
 
     String token = written(1, "token");
@@ -97,11 +103,12 @@ class K3sHostsTest {
     assertThat(shell(1, "cat /boot/cmdline.txt"))
         .isEqualTo("quiet cgroup_memory=1 cgroup_enable=memory\n");
     assertThat(k3s(1).expect(WRONG_INPUT).advice())
-        .containsExactly("reboot, since /boot/cmdline.txt turns it on");
+        .containsExactly(Phrases.REBOOT_SINCE + " /boot/cmdline.txt turns it on");
     shell(1, "umount /proc/cgroups");
 
     shell(1, "(nc -l -p 6443 >/dev/null 2>&1 </dev/zero & echo $! >/run/nc); sleep 1");
-    assertThat(k3s(1).expect(WRONG_INPUT).err()).contains("K3s needs port 6443, which nc (PID ");
+    assertThat(k3s(1).expect(WRONG_INPUT).err())
+        .contains(Phrases.K3S_NEEDS_PORT + " 6443, which nc (PID ");
     shell(1, "kill $(cat /run/nc)");
     k3s(1).expect(0);
   }
@@ -118,13 +125,13 @@ class K3sHostsTest {
     shell(1, "mkdir -p /mnt/k3s; mv /var/lib/rancher/k3s/server /mnt/k3s/; rc-service k3s start");
 
     assertThat(k3s(1).expect(REFUSED).err())
-        .contains("seen: /mnt/k3s/server/db/state.db: K3s' own database, ");
+        .contains("seen: /mnt/k3s/server/db/state.db: " + Phrases.K3S_OWN_DATABASE + ", ");
     shell(1, "! test -e " + FILE);
 
     shell(1, cluster.run(1, "k3s", "--begin-empty").expect(0).lastLine());
     assertThat(shell(1, "cat /mnt/k3s/server.aside/db/state.db")).isEqualTo("deployed\n");
     assertThat(written(1, "token")).isEqualTo("another");
-    assertThat(k3s(1).expect(0).out()).startsWith("nothing to change");
+    assertThat(k3s(1).expect(0).out()).startsWith(Phrases.NOTHING_TO_CHANGE);
     shell(1, "rc-service k3s stop; rm -r /etc/init.d/k3s /etc/conf.d/k3s /mnt/k3s");
   }
 
@@ -134,7 +141,7 @@ class K3sHostsTest {
     shell(2, "mkdir -p /etc/rancher/k3s; echo 'token: wrong' >/etc/rancher/k3s/config.yaml");
     shell(1, ETCDCTL + "put " + ANOTHERS + " x");
     assertThat(k3s(2).expect(WRONG_INPUT).err())
-        .contains("config.yaml:1: `token` is not the token that K3s uses");
+        .contains("config.yaml:1: `token` " + Phrases.IS_NOT_TOKEN_THAT_K3S_USES);
 
     shell(2, "echo 'token: another' >/etc/rancher/k3s/config.yaml");
     k3s(2).expect(0);
@@ -150,12 +157,11 @@ class K3sHostsTest {
   @Test
   void explainsHowToCopyTheTokenToAReinstalledServer() {
     shell(1, ETCDCTL + "put " + ANOTHERS + " x");
-    assertThat(k3s(2).expect(WRONG_INPUT).err())
-        .contains("the token that K3s uses in this cluster is not on this host");
+    assertThat(k3s(2).expect(WRONG_INPUT).err()).contains(Phrases.TOKEN_IS_NOT_ON_THIS_HOST);
 
     shell(2, "mkdir -p %s; echo K10ab::server:earlier >%s/token".formatted(SERVER, SERVER));
     Result other = k3s(2).expect(WRONG_INPUT);
-    assertThat(other.err()).contains(SERVER + "/token is not the token that K3s uses");
+    assertThat(other.err()).contains(SERVER + "/token " + Phrases.IS_NOT_TOKEN_THAT_K3S_USES);
     // The command copies between two hosts, one of which is this one.
     String ssh = "ssh() { [ \"$2 $3\" = 'cat %s/token' ] && echo another || sh -c \"$2\"; }; ";
     shell(2, ssh.formatted(SERVER) + commands(other.advice().get(0)));
@@ -195,7 +201,8 @@ class K3sHostsTest {
   void startingOverRemovesOnlyTheKeysOfK3s() {
     shell(1, ETCDCTL + "put /registry/a 1; etcdctl put " + ANOTHERS + " x; etcdctl put /mine 1");
     String name = "x-k3s";
-    assertThat(startOver("no").expect(1).out()).contains("type the name of the cluster, " + name);
+    assertThat(startOver("no").expect(1).out())
+        .contains(Phrases.TYPE_NAME_OF_CLUSTER + ", " + name);
 
     shell(
         2,
@@ -204,7 +211,8 @@ class K3sHostsTest {
             + "; while sleep 1; do etcdctl put /registry/leases/a $(date +%s); done"
             + " >/dev/null 2>&1 & echo $! >/run/writer) >/dev/null 2>&1");
     assertThat(startOver(name).expect(REFUSED).err())
-        .contains("refused: K3s still runs on a host", "seen: /registry/leases/a was written");
+        .contains(
+            "refused: " + Phrases.K3S_STILL_RUNS_ON_HOST, "seen: /registry/leases/a was written");
     shell(2, "kill $(cat /run/writer); sleep 2");
     assertThat(keys()).contains("/registry/a", ANOTHERS);
 

@@ -6,6 +6,7 @@ import static io.github.etcdbootstrap.hosts.JobCluster.NEW;
 import static io.github.etcdbootstrap.hosts.JobCluster.NODES;
 import static io.github.etcdbootstrap.hosts.JobCluster.THIRD;
 
+import io.github.etcdbootstrap.Phrases;
 import java.util.List;
 
 /** The jobs that change K3s, its agents or its volumes. */
@@ -20,11 +21,11 @@ final class K3sJobs {
     return List.of(
         new Job("k3s", "--k3s --yes")
             .from(JobCluster.Stage.ETCD)
-            .middle("its node is ready")
+            .middle(Phrases.ITS_NODE_IS_READY)
             .doneOn(MEMBERS, "k3s kubectl get nodes | grep \"^$(hostname) Ready\""),
         new Job("k3s-upgrade", "--k3s --yes --k3s-version " + NEXT_VERSION)
             .changingCluster()
-            .middle("upgrading K3s")
+            .middle(Phrases.UPGRADING_K3S)
             .doneOn(NODES, "k3s --version | grep -F " + NEXT_VERSION),
         new Job("add-agent", "--agent " + Laptop.login(NEW))
             .after(cluster -> cluster.newCards(NEW))
@@ -34,17 +35,17 @@ final class K3sJobs {
         new Job("remove-agent", "--remove x-k3s-m-4 --yes")
             .removing(AGENT)
             .without(BadDay.HOST_TYPED, "it names its host anyway")
-            .middle("removing K3s")
+            .middle(Phrases.REMOVING_K3S)
             .done(cluster -> !isNode(cluster, AGENT)),
         new Job("k3s-address", "--k3s-address " + ADDRESS)
             .after(K3sJobs::offerKeepalived)
             .changingCluster()
-            .middle("setting up K3s' address")
+            .middle(Phrases.SETTING_UP_K3S_ADDRESS)
             .doneOn(MEMBERS, "pidof keepalived && ping -c 1 -w 30 " + ADDRESS),
         new Job("volume-copies", "--volume-copies on")
             .after(cluster -> cluster.laptop.up("--volume-copies", "off").expect(0))
             .changingCluster()
-            .middle("7[.]14: its node is ready")
+            .middle("7[.]14: " + Phrases.ITS_NODE_IS_READY)
             .doneOn(NODES, "grep '^store ' /etc/etcd-bootstrap/volumes/settings"),
         new Job("restore-volume", "--restore-volume home/photos --yes")
             .after(cluster -> cluster.on(THIRD, "echo spoiled tree >$(ls %s)".formatted(PHOTO)))

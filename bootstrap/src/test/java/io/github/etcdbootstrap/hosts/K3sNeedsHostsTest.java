@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -145,7 +146,7 @@ class K3sNeedsHostsTest {
     String limit = shell(host, "ulimit -n 1048576 2>/dev/null; ulimit -Hn").strip();
     String supervisor = "/proc/$(cut -d ' ' -f 4 /proc/%s/stat)".formatted(process(host));
     assertThat(shell(host, "cat %s/limits".formatted(supervisor)))
-        .containsPattern("Max open files +%1$s +%1$s ".formatted(limit));
+        .containsPattern((Phrases.MAX_OPEN_FILES + " +%1$s +%1$s ").formatted(limit));
     if (K3sOnLaptop.IS_REAL) {
       assertThat(limitInPod(host)).isEqualTo(limit);
     }

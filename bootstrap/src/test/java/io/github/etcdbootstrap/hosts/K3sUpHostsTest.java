@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -36,7 +37,8 @@ class K3sUpHostsTest {
       writes.goOnWhile(
           "new CA, steps 2 and 3 of 3",
           () ->
-              assertThat(laptop.up().expect(0).out()).contains("the old CA is no longer trusted"));
+              assertThat(laptop.up().expect(0).out())
+                  .contains(Phrases.OLD_CA_IS_NO_LONGER_TRUSTED));
       writes.end().findAll();
     }
   }

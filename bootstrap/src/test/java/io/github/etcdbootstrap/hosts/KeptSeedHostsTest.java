@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -57,7 +58,10 @@ class KeptSeedHostsTest {
     Result apply = cluster.run(HOST).expect(0);
     assertThat(apply.out())
         .isEqualTo(
-            "nothing to change: x-k3s-m-1 is a healthy member of x-k3s (3 warnings: `java -jar "
+            Phrases.NOTHING_TO_CHANGE
+                + ": x-k3s-m-1 "
+                + Phrases.IS_A_HEALTHY_MEMBER
+                + " of x-k3s (3 warnings: `java -jar "
                 + TestCluster.JAR
                 + " plan` shows them)\n");
     assertThat(apply.err()).matches(USES_THE_COPY);
@@ -65,15 +69,15 @@ class KeptSeedHostsTest {
     assertThat(plan.out()).contains("\"changes\": []");
     assertThat(plan.err())
         .containsPattern("^" + USES_THE_COPY)
-        .contains("warning: etcd 3.5.2 can lose data");
+        .contains("warning: etcd 3.5.2 " + Phrases.CAN_LOSE_DATA);
     Result status = cluster.run(HOST, "status").expect(0);
     assertThat(status.out()).contains("| x-k3s-m-1 |", "| x-k3s-m-2 |", "| x-k3s-m-3 |");
     assertThat(status.err()).matches(USES_THE_COPY);
     Result verify = cluster.run(HOST, "verify", "--seed", "/media/usb").expect(0);
-    assertThat(verify.out()).contains("x-k3s-m-1 is a healthy member of x-k3s\n");
+    assertThat(verify.out()).contains("x-k3s-m-1 " + Phrases.IS_A_HEALTHY_MEMBER + " of x-k3s\n");
     assertThat(verify.err())
         .startsWith("warning: --seed /media/usb: there is no ")
-        .contains("; the copy kept on this card, " + COPY)
+        .contains("; " + Phrases.COPY_KEPT_ON_THIS_CARD + ", " + COPY)
         .hasLineCount(4);
 
     assertThat(cluster.diskWithoutData(HOST).changesSince(disk)).isEmpty();
@@ -95,8 +99,8 @@ class KeptSeedHostsTest {
         .doesNotContain(COPY);
     assertThat(cluster.etcdctl(HOST, "member list").expect(0).out()).hasLineCount(3);
     String log = runLog();
-    assertThat(log).contains("Z warning: no seed found", "Z replace /etc/etcd/conf.yml");
-    assertThat(cluster.run(HOST).expect(0).out()).startsWith("nothing to change");
+    assertThat(log).contains("Z warning: " + Phrases.NO_SEED_FOUND, "Z replace /etc/etcd/conf.yml");
+    assertThat(cluster.run(HOST).expect(0).out()).startsWith(Phrases.NOTHING_TO_CHANGE);
     assertThat(runLog()).isEqualTo(log);
   }
 
@@ -140,9 +144,13 @@ class KeptSeedHostsTest {
 
     assertThat(refused.err())
         .containsPattern("^" + USES_THE_COPY)
-        .contains("refused: there is no data in /var/lib/etcd, and the copy of the seed")
-        .contains("\n  seen: no seed found")
-        .endsWith("  do: plug in the stick with the seed, or mount it, then run again\n");
+        .contains(
+            "refused: "
+                + Phrases.THERE_IS_NO_DATA_IN
+                + " /var/lib/etcd, "
+                + Phrases.THE_COPY_OF_THE_SEED)
+        .contains("\n  seen: " + Phrases.NO_SEED_FOUND)
+        .endsWith("  do: " + Phrases.PLUG_IN_STICK_WITH_SEED + "\n");
     assertThat(cluster.disk(HOST).changesSince(disk)).isEmpty();
     assertThat(cluster.signsOfEtcd(HOST)).isEmpty();
     assertThat(runLog()).contains("Z refused: there is no data in /var/lib/etcd");
@@ -155,7 +163,7 @@ class KeptSeedHostsTest {
     cluster.run(HOST).expect(0);
     cluster.awaitHealthy(1, 2, 3);
     Result again = cluster.run(HOST).expect(0);
-    assertThat(again.out()).startsWith("nothing to change");
+    assertThat(again.out()).startsWith(Phrases.NOTHING_TO_CHANGE);
     assertThat(again.err()).isEmpty();
     stickGone();
   }

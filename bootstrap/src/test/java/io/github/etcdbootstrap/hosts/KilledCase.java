@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.hosts.Situation.Writes;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -177,6 +178,6 @@ final class KilledCase {
     Agreement.isReachedIn(cluster);
     cluster.hosts.shell(host, SNAPSHOTS_ARE_WHOLE).expect(0);
     story.add(result(cluster.run(host).expect(0)));
-    assertThat(cluster.run(host).expect(0).out()).startsWith("nothing to change");
+    assertThat(cluster.run(host).expect(0).out()).startsWith(Phrases.NOTHING_TO_CHANGE);
   }
 }

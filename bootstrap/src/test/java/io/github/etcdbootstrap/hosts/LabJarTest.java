@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -32,12 +33,12 @@ class LabJarTest {
     lab.await("lab-3 is down", () -> lab.count(3, "down") > 0);
     lab.await("lab-3 is back", () -> lab.isNow(3, "follower|leader"));
     assertThat(lab.pid(3)).isNotEqualTo(killed);
-    assertThat(lab.printed()).doesNotContain("lab-3: remove member");
+    assertThat(lab.printed()).doesNotContain("lab-3: " + Phrases.REMOVE_MEMBER);
 
     Folder.remove(lab.member(2).resolve("var/lib/etcd/member"));
     RunningLab.signal("KILL", lab.pid(2));
     lab.await("lab-2 is back", () -> lab.count(2, "down") > 0 && isReplaced(2, 1));
-    assertThat(lab.printed()).contains("lab-2: remove member", "its data is lost");
+    assertThat(lab.printed()).contains("lab-2: " + Phrases.REMOVE_MEMBER, Phrases.ITS_DATA_IS_LOST);
 
     RunningLab.wipe(lab.member(2), lab.pid(2));
     lab.await("lab-2 is back on a new card", () -> isReplaced(2, 2));
@@ -83,7 +84,8 @@ class LabJarTest {
     List<Long> members = IntStream.rangeClosed(1, 3).mapToObj(lab::pid).toList();
     List<String> ids = ids();
     assertThat(lab.exit(lab.start())).isEqualTo(1);
-    assertThat(lab.printed()).contains("error: a lab runs in", "(process " + jvm.pid() + ")");
+    assertThat(lab.printed())
+        .contains("error: " + Phrases.LAB_RUNS_IN, "(process " + jvm.pid() + ")");
 
     RunningLab.signal("KILL", jvm.pid());
     jvm.waitFor();
@@ -94,7 +96,7 @@ class LabJarTest {
     assertThat(members).noneMatch(pid -> ProcessHandle.of(pid).isPresent());
     assertThat(lab.healthyVoters()).hasSize(3);
     assertThat(ids()).isEqualTo(ids).hasSize(3);
-    assertThat(lab.printed()).doesNotContain("allow one first start");
+    assertThat(lab.printed()).doesNotContain(Phrases.ALLOW_ONE_FIRST_START);
     awaitNothingLeft();
   }
 
@@ -104,7 +106,9 @@ class LabJarTest {
 
     assertThat(lab.printed())
         .containsSubsequence(
-            "The card of lab-3 has died", "lab-3 is back", "It has again: dinner = pizza");
+            "The card of lab-3 " + Phrases.HAS_DIED,
+            "lab-3 " + Phrases.IS_BACK,
+            "It has again: dinner = pizza");
   }
 
   private List<String> ids() {

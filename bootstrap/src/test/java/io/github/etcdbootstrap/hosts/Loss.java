@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
@@ -95,7 +96,7 @@ abstract class Loss {
         Duration.ofMinutes(5),
         () -> {
           run.set(cluster.run(host));
-          return !run.get().err().contains("no majority of the members answered in time");
+          return !run.get().err().contains(Phrases.NO_MAJORITY_OF_MEMBERS_ANSWERED);
         });
     return run.get();
   }
@@ -137,7 +138,7 @@ abstract class Loss {
     for (int host : hosts) {
       assertThat(cluster.etcdctlOfOne(host, "endpoint status").out()).contains(" " + version + ",");
       Result again = cluster.run(host).expect(0);
-      assertThat(again.out()).startsWith("nothing to change");
+      assertThat(again.out()).startsWith(Phrases.NOTHING_TO_CHANGE);
     }
     whole = true;
   }

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.StandardCopyOption;
@@ -104,7 +105,8 @@ class LossRefusedHostsTest extends RefusedRun {
 
     Result run = cluster.run(HOST).expect(WRONG_INPUT);
 
-    assertThat(run.err()).contains("its name says x-k3s-m-2, its address says x-k3s-m-1");
+    assertThat(run.err())
+        .contains(Phrases.ITS_NAME_SAYS + " x-k3s-m-2, " + Phrases.ITS_ADDRESS_SAYS + " x-k3s-m-1");
     assertThat(cluster.disk(HOST).changesSince(disk)).isEmpty();
     byHand(HOST, "hostname x-k3s-m-1");
     isWhole(HOST);

@@ -1,5 +1,6 @@
 package io.github.etcdbootstrap.hosts;
 
+import io.github.etcdbootstrap.Phrases;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -69,7 +70,8 @@ class LossWithoutQuorumHostsTest extends RefusedRun {
 
   @Test
   void refusesWhileAPeerRunsAnotherCluster() {
-    assertRefusesWithPeer("/media/usb", "x-k3s-m-2 runs a different cluster than this seed's");
+    assertRefusesWithPeer(
+        "/media/usb", "x-k3s-m-2 " + Phrases.RUNS_DIFFERENT_CLUSTER_THAN_THIS_SEED);
   }
 
   /** Replaces a peer by an etcd that was started by hand with the certificates in a folder. */

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -28,7 +29,7 @@ class LoweredVersionHostsTest {
       for (int host : cluster.all()) {
         cluster.run(host).expect(0);
         assertThat(current(host)).isEqualTo("v" + OLD);
-        assertThat(cluster.run(host).expect(0).out()).startsWith("nothing to change");
+        assertThat(cluster.run(host).expect(0).out()).startsWith(Phrases.NOTHING_TO_CHANGE);
       }
       cluster.awaitVoters(1, OLD);
       Agreement.isReachedIn(cluster);

@@ -4,6 +4,7 @@ import static io.github.etcdbootstrap.hosts.JobCluster.BLANK;
 import static io.github.etcdbootstrap.hosts.JobCluster.NODES;
 import static io.github.etcdbootstrap.hosts.JobCluster.THIRD;
 
+import io.github.etcdbootstrap.Phrases;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -54,7 +55,7 @@ final class MachineJobs {
         new Job("update", "--update --yes")
             .after(MachineJobs::offerNewKernel)
             .changingCluster()
-            .middle("7[.]1[123]: updating its packages")
+            .middle("7[.]1[123]: " + Phrases.UPDATING_ITS_PACKAGES)
             .doneOn(NODES, "[ $(uname -r) = 6.2-rpi ]"),
         new Job("replace", "--replace x-k3s-m-3 --yes")
             .after(cluster -> cluster.on(THIRD, "touch /root/old-card"))
@@ -68,18 +69,18 @@ final class MachineJobs {
             .doneOn(NODES, HAS_RESTARTED),
         new Job("new-card", "")
             .after(MachineJobs::loseThirdCard)
-            .middle("7[.]13: .*setting up etcd")
+            .middle("7[.]13: .*" + Phrases.SETTING_UP_ETCD)
             .doneOn(List.of(THIRD), RUNS_K3S),
         new Job("spare", "--spare x-k3s-m-3 --wait 120")
             .after(MachineJobs::insertSpareCard)
             .changingCluster()
-            .middle("erasing the card")
+            .middle(Phrases.ERASING_THE_CARD)
             .done(cluster -> cluster.holds(BLANK, RUNS_K3S)),
         new Job("install", "--install --wait 120 " + Laptop.login(BLANK))
             .after(MachineJobs::insertUnknownCard)
             .changingCluster()
             .answering(TestHosts.name(BLANK))
-            .middle("erasing the card")
+            .middle(Phrases.ERASING_THE_CARD)
             .done(cluster -> EtcdJobs.isVoter(cluster, BLANK)));
   }
 

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -60,13 +61,14 @@ class MinorVersionHostsTest {
     inSeedOfFirst("s/version: 3.5.2/version: %s/".formatted(NEXT));
 
     isRefused(
-        "each member has to run 3.5.32 or a later 3.5 first, but x-k3s-m-1, x-k3s-m-2, x-k3s-m-3");
-    isRefused("does not change the minor version", "--unattended");
+        Phrases.EACH_MEMBER_HAS_TO_RUN
+            + " 3.5.32 or a later 3.5 first, but x-k3s-m-1, x-k3s-m-2, x-k3s-m-3");
+    isRefused(Phrases.DOES_NOT_CHANGE_MINOR_VERSION, "--unattended");
     cluster.etcdctl(2, "member add late --learner --peer-urls=https://192.168.7.19:2380").expect(0);
-    isRefused("is still joining, and has to finish that first");
+    isRefused(Phrases.IS_STILL_JOINING);
     cluster.etcdctl(2, "member remove $(etcdctl member list | sed -n 's/,.*true$//p')").expect(0);
     LossUnderAlarmHostsTest.raise(cluster, "CORRUPT", "0");
-    isRefused("not possible while there is an alarm; alarm CORRUPT");
+    isRefused(Phrases.NOT_POSSIBLE_WHILE_THERE_IS_ALARM);
     cluster.etcdctl(2, "alarm disarm").expect(0);
 
     inSeedOfFirst("s/version: %s/version: 3.5.2/".formatted(NEXT));

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -50,7 +51,10 @@ class OldImageOfOneHostsTest {
     plugInSeedsWith(1);
     Result run = cluster.run(FIRST).expect(REFUSED);
     assertThat(run.err())
-        .contains("x-k3s-m-1 has run before: https://", "joined its cluster later", "--seed");
+        .contains(
+            "x-k3s-m-1 " + Phrases.HAS_RUN_BEFORE + ": https://",
+            Phrases.JOINED_ITS_CLUSTER_LATER,
+            "--seed");
     assertThat(cluster.signsOfEtcd(FIRST)).isEmpty();
 
     assertStillRefusesWithoutPeers();
@@ -79,7 +83,8 @@ class OldImageOfOneHostsTest {
   private void assertStillRefusesWithoutPeers() {
     cluster.hosts.powerCut(2, 3);
     Result alone = cluster.run(FIRST).expect(REFUSED);
-    assertThat(alone.err()).contains("has run as member ", "take a seed that lists all members");
+    assertThat(alone.err())
+        .contains(Phrases.HAS_RUN_AS_MEMBER + " ", Phrases.TAKE_SEED_THAT_LISTS_ALL_MEMBERS);
     assertThat(cluster.signsOfEtcd(FIRST)).isEmpty();
     cluster.hosts.boot(2, 3);
     cluster.awaitHealthy(2, 3);

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.model.Birth;
 import io.github.etcdbootstrap.core.model.Content;
 import java.io.IOException;
@@ -130,7 +131,8 @@ class OneCommandHostsTest {
   }
 
   private static void assertHealthy(Result result) {
-    assertThat(result.expect(0).lastLine()).startsWith("x-k3s-m-1 is a healthy member (");
+    assertThat(result.expect(0).lastLine())
+        .startsWith("x-k3s-m-1 " + Phrases.IS_A_HEALTHY_MEMBER + " (");
   }
 
   /** If each host had its own copy, several could start a cluster. */
@@ -157,7 +159,7 @@ class OneCommandHostsTest {
         refused
             .err()
             .lines()
-            .dropWhile(line -> !line.contains("# How this cluster was born"))
+            .dropWhile(line -> !line.contains("# " + Phrases.HOW_THIS_CLUSTER_WAS_BORN))
             .collect(Collectors.joining("\n", "", "\n"));
     return Birth.read("the refusal", Content.of(printed));
   }
@@ -176,10 +178,10 @@ class OneCommandHostsTest {
     Result second = hosts.exec(1, RUN, "java", "-jar", JAR).expect(FAILED);
 
     hosts.shell(1, "kill -CONT $(cat /run/etcd-bootstrap/lock)").expect(0);
-    assertThat(second.err()).contains("etcd-bootstrap is already running on this host");
+    assertThat(second.err()).contains(Phrases.ETCD_BOOTSTRAP_IS_ALREADY_RUNNING);
     assertThat(second.out()).isEmpty();
     assertThat(first.end().expect(0).out())
-        .contains("1 of 3 up; run java -jar " + JAR + " on the next");
+        .contains("1 of 3 up; run java -jar " + JAR + " " + Phrases.ON_THE_NEXT);
   }
 
   private void plug(TestSeed seed, String... options) {

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -92,14 +93,14 @@ class OwnStoreHostsTest {
     replaceCard();
 
     assertThat(laptop.up().expect(1).out())
-        .containsSubsequence("on another disk, which is not mounted", onSsd.folder);
+        .containsSubsequence(Phrases.ON_ANOTHER_DISK, onSsd.folder);
     assertThat(laptop.hosts.exec(3, "ls", onSsd.folder).exit()).isNotZero();
     assertThat(laptop.hosts.exec(3, "pidof", "k3s-server").exit()).isNotZero();
 
     laptop.hosts.plug(3, ssd, SSD);
     assertThat(laptop.up().expect(0).out())
-        .containsPattern("home/photos is restored .* from elsewhere")
-        .doesNotContain("home/movies is restored");
+        .containsPattern("home/photos " + Phrases.IS_RESTORED + " .* from elsewhere")
+        .doesNotContain("home/movies " + Phrases.IS_RESTORED);
     assertThat(read(onCard)).isEqualTo("by sftp");
     assertThat(read(onSsd)).isEqualTo("newer");
   }
@@ -109,7 +110,10 @@ class OwnStoreHostsTest {
   void theCertificateOfTheNasTravelsToANewCard() throws IOException {
     store(REST);
     assertThat(laptop.up().expect(0).out())
-        .containsPattern("nothing can be copied .* certificate signed by unknown authority");
+        .containsPattern(
+            Phrases.NOTHING_CAN_BE_COPIED
+                + " .* "
+                + Phrases.CERTIFICATE_SIGNED_BY_UNKNOWN_AUTHORITY);
 
     Files.copy(laptop.shared("nas").resolve("nas.crt"), laptop.seed("nas.crt"));
     store(REST + "export RESTIC_CACERT=\"/home/me/nas.crt\"\n");
@@ -119,7 +123,7 @@ class OwnStoreHostsTest {
     replaceCard();
 
     assertThat(laptop.up().expect(0).out())
-        .containsPattern("home/photos is restored .* from elsewhere");
+        .containsPattern("home/photos " + Phrases.IS_RESTORED + " .* from elsewhere");
     assertThat(read(onCard)).isEqualTo("by https");
   }
 

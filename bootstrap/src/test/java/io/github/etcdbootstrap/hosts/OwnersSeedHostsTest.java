@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -55,10 +56,10 @@ class OwnersSeedHostsTest {
 
     Result first = runsAsPlanned(1);
     assertThat(first.out())
-        .contains("1 of 3 up; run java -jar " + TestCluster.JAR + " on the next");
+        .contains("1 of 3 up; run java -jar " + TestCluster.JAR + " " + Phrases.ON_THE_NEXT);
     runsAsPlanned(2);
     Result last = runsAsPlanned(3);
-    assertThat(last.lastLine()).startsWith("x-k3s-m-3 is a healthy member (");
+    assertThat(last.lastLine()).startsWith("x-k3s-m-3 " + Phrases.IS_A_HEALTHY_MEMBER + " (");
 
     cluster.awaitHealthy(cluster.all());
     cluster.awaitVoters(1, "3.5.2");
@@ -88,7 +89,9 @@ class OwnersSeedHostsTest {
             + " modes; mount it with the option umask=077\n";
     assertThat(first.err()).containsPattern(warning);
     Result quiet = cluster.run(1).expect(0);
-    assertThat(quiet.out()).startsWith("nothing to change").containsPattern(" \\(\\d+ warnings");
+    assertThat(quiet.out())
+        .startsWith(Phrases.NOTHING_TO_CHANGE)
+        .containsPattern(" \\(\\d+ warnings");
     assertThat(quiet.err()).isEmpty();
     assertThat(cluster.run(1, "verify").expect(0).err()).containsPattern(warning);
   }
@@ -127,8 +130,17 @@ class OwnersSeedHostsTest {
   void copiesNoSnapshotToAFolderThatOthersCanRead() {
     cronCopiesTo("/media/usb/backups");
     assertThat(cluster.run(1, "verify").expect(NOT_AS_IT_SHOULD_BE).out())
-        .contains("; no snapshot is copied to /media/usb/backups/x-k3s-m-1: other users can read")
-        .containsPattern("umask=077 to its options in /etc/fstab, then run umount /media/usb\n");
+        .contains(
+            "; "
+                + Phrases.NO_SNAPSHOT_IS_COPIED_TO
+                + " /media/usb/backups/x-k3s-m-1: "
+                + Phrases.OTHER_USERS_CAN_READ)
+        .containsPattern(
+            "umask=077 "
+                + Phrases.TO_ITS_OPTIONS_IN
+                + " /etc/fstab, "
+                + Phrases.THEN_RUN_UMOUNT
+                + " /media/usb\n");
     assertThat(names(cluster.seed.file("backups/x-k3s-m-1"))).isEmpty();
 
     String below = "mkdir -p /root/nas && mount --bind /media/usb /root/nas";

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import io.github.etcdbootstrap.Phrases;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.StreamSupport;
@@ -56,8 +57,8 @@ class PlanHostsTest {
       DiskSnapshot seed = DiskSnapshot.of(cluster.seed.stick());
       for (String command : List.of("apply", "plan")) {
         assertThat(cluster.run(1, command).expect(WRONG_INPUT).err())
-            .contains("clock says 2100-01-02T", "if the clock is wrong, set it instead")
-            .doesNotContain("a bug");
+            .contains(Phrases.CLOCK_SAYS + " 2100-01-02T", Phrases.IF_CLOCK_IS_WRONG)
+            .doesNotContain(Phrases.A_BUG);
       }
       assertThat(DiskSnapshot.of(cluster.hosts.disk(1)).changesSince(disk)).isEmpty();
       assertThat(DiskSnapshot.of(cluster.seed.stick()).changesSince(seed)).isEmpty();
@@ -108,7 +109,8 @@ class PlanHostsTest {
   private void assertVerifySucceeds() {
     cluster.run(2, "verify").expect(0);
     for (int host : cluster.all()) {
-      assertThat(cluster.run(host, "plan").expect(0).out()).isEqualTo("nothing to change\n");
+      assertThat(cluster.run(host, "plan").expect(0).out())
+          .isEqualTo(Phrases.NOTHING_TO_CHANGE + "\n");
     }
     assertThat(cluster.json(2, "plan", "--json").getAsJsonArray("changes")).isEmpty();
   }
@@ -180,7 +182,7 @@ class PlanHostsTest {
     new Members(status).idsByName().values().forEach(id -> assertThat(listedByEtcd).contains(id));
     assertThat(result.err()).isEmpty();
     assertThat(cluster.run(3, "status").expect(0).out())
-        .startsWith("All is well")
+        .startsWith(Phrases.ALL_IS_WELL)
         .contains("| x-k3s-m-3 |");
   }
 

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import java.time.Duration;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -42,7 +43,7 @@ class PowerHostsTest {
     cluster.hosts.breakCard(3, how);
 
     Result early = cluster.run(3, "verify").expect(1);
-    assertThat(early.out()).contains("is a healthy member").contains(named);
+    assertThat(early.out()).contains(Phrases.IS_A_HEALTHY_MEMBER).contains(named);
 
     String fill = "head -c 999999 /dev/zero | tr '\\0' x >/tmp/value; . /etc/profile;";
     cluster.hosts.shell(1, fill + "for i in $(seq 80); do etcdctl put big </tmp/value; done");
@@ -65,6 +66,6 @@ class PowerHostsTest {
     Duration took = cluster.awaitHealthy(1, 2, 3);
     System.out.printf("after a power cut of one: healthy in %d ms%n", took.toMillis());
     assertThat(cluster.readFrom(2, "meanwhile")).isEqualTo("written");
-    assertThat(cluster.run(2).expect(0).out()).startsWith("nothing to change");
+    assertThat(cluster.run(2).expect(0).out()).startsWith(Phrases.NOTHING_TO_CHANGE);
   }
 }

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -47,7 +48,7 @@ class PrivateSeedHostsTest {
     for (int host : cluster.all()) {
       Result run = runs.get(host - 1).expect(REFUSED);
       birth = PrivateSeeds.birthIn(run);
-      assertThat(run.err()).contains("refused: ", "read-only", "in every copy of the seed");
+      assertThat(run.err()).contains("refused: ", "read-only", Phrases.IN_EVERY_COPY_OF_SEED);
       assertThat(birth).contains("token: ", "cluster-id: ", "x-k3s-m-1", "x-k3s-m-2", "x-k3s-m-3");
       assertThat(cluster.disk(host).changesSince(disks.get(host))).isEmpty();
     }
@@ -130,9 +131,14 @@ class PrivateSeedHostsTest {
     Result run = cluster.run(1).expect(REFUSED);
 
     assertThat(run.err())
-        .contains("refused: ", "x-k3s-m-1 has run as member ", "no majority answers", "  do: ")
         .contains(
-            "x-k3s-m-2 (192.168.7.12) does not answer", "x-k3s-m-3 (192.168.7.13) does not answer");
+            "refused: ",
+            "x-k3s-m-1 " + Phrases.HAS_RUN_AS_MEMBER + " ",
+            Phrases.NO_MAJORITY_ANSWERS,
+            "  do: ")
+        .contains(
+            "x-k3s-m-2 (192.168.7.12) " + Phrases.DOES_NOT_ANSWER,
+            "x-k3s-m-3 (192.168.7.13) " + Phrases.DOES_NOT_ANSWER);
     assertThat(run.out()).isEmpty();
     isUntouched(disk);
     isReplacedOnceTheyAreBack();
@@ -184,7 +190,7 @@ class PrivateSeedHostsTest {
 
   private void assertClusterOfTheBirth() {
     for (int host : cluster.all()) {
-      assertThat(cluster.run(host).expect(0).out()).startsWith("nothing to change");
+      assertThat(cluster.run(host).expect(0).out()).startsWith(Phrases.NOTHING_TO_CHANGE);
       cluster.awaitVoters(host, TestCluster.CURRENT);
       Members members = new Members(cluster.status(host));
       assertThat(birth).contains(members.clusterId());

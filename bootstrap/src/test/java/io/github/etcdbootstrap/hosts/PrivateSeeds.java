@@ -1,5 +1,6 @@
 package io.github.etcdbootstrap.hosts;
 
+import io.github.etcdbootstrap.Phrases;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -37,7 +38,7 @@ final class PrivateSeeds {
     return refusal
         .err()
         .lines()
-        .dropWhile(line -> !line.contains("# How this cluster was born"))
+        .dropWhile(line -> !line.contains("# " + Phrases.HOW_THIS_CLUSTER_WAS_BORN))
         .map(line -> line + "\n")
         .collect(Collectors.joining())
         .stripIndent();

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
@@ -39,7 +40,7 @@ class PutBackHostsTest {
             assertThat(cluster.seed.file("members/%s-%s.started".formatted(name, id))).exists());
     for (int host : cluster.all()) {
       cluster.run(host).expect(0);
-      assertThat(cluster.run(host).expect(0).out()).startsWith("nothing to change");
+      assertThat(cluster.run(host).expect(0).out()).startsWith(Phrases.NOTHING_TO_CHANGE);
     }
     assertThat(cluster.etcdPids()).isEqualTo(pids);
   }
@@ -49,7 +50,7 @@ class PutBackHostsTest {
   void restoresTheRecordsWithAQuorum() {
     cluster.seed.forget();
     Result plan = cluster.run(1, "plan");
-    assertThat(plan.out()).contains("identity of cluster x-k3s", "/media/usb");
+    assertThat(plan.out()).contains(Phrases.IDENTITY_OF_CLUSTER + " x-k3s", "/media/usb");
     assertThat(cluster.seed.file("birth.yml")).doesNotExist();
   }
 
@@ -77,7 +78,7 @@ class PutBackHostsTest {
     Result run = cluster.run(1).expect(REFUSED);
 
     assertThat(run.err())
-        .contains("refused: the seed in /media/usb does not know")
+        .contains("refused: the seed in /media/usb " + Phrases.DOES_NOT_KNOW)
         .contains("cp /var/lib/etcd-bootstrap/seed/birth.yml /media/usb/\n")
         .contains("cp /var/lib/etcd-bootstrap/seed/birth.yml /media/usb/birth-");
     assertThat(cluster.etcdPid(1)).isEqualTo(pid);
@@ -100,7 +101,8 @@ class PutBackHostsTest {
 
     Result run = cluster.run(1).expect(REFUSED);
 
-    assertThat(run.err()).contains("x-k3s-m-1 has run as member " + ids.get("x-k3s-m-1"));
+    assertThat(run.err())
+        .contains("x-k3s-m-1 " + Phrases.HAS_RUN_AS_MEMBER + " " + ids.get("x-k3s-m-1"));
     assertThat(cluster.signsOfEtcd(1)).isEmpty();
     cluster.hosts.boot(2, 3);
     cluster.awaitHealthy(2, 3);
@@ -113,7 +115,7 @@ class PutBackHostsTest {
         refusal
             .err()
             .lines()
-            .filter(l -> l.contains("restore that cluster's birth.yml"))
+            .filter(l -> l.contains(Phrases.RESTORE_THAT_CLUSTER + " birth.yml"))
             .findFirst()
             .orElseThrow();
     return line.substring(line.lastIndexOf(": ") + 2);

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -91,7 +92,7 @@ class RecoveryHostsTest extends Loss {
       allRemedies.add(remedies(ownSeed(host, "verify").expect(REFUSED).out()));
       Result status = ownSeed(host, "status").expect(FAILED);
       allRemedies.add(remedies(status.err()));
-      assertThat(status.err()).contains("changes that the later one lacks");
+      assertThat(status.err()).contains(Phrases.CHANGES_THAT_LATER_ONE_LACKS);
     }
     String rejoin = ": java -jar " + TestCluster.JAR + " apply --rejoin";
     assertThat(allRemedies)
@@ -101,7 +102,7 @@ class RecoveryHostsTest extends Loss {
     ownSeed(2, "apply --rejoin").expect(0);
     ownSeed(3, "apply --rejoin").expect(0);
     for (int host : cluster.all()) {
-      assertThat(ownSeed(host, "apply").expect(0).out()).startsWith("nothing to change");
+      assertThat(ownSeed(host, "apply").expect(0).out()).startsWith(Phrases.NOTHING_TO_CHANGE);
       assertThat(cluster.readFrom(host, "before")).isEqualTo("the loss");
       assertThat(cluster.etcdctlOfOne(host, "get --prefix --keys-only later").out().lines())
           .filteredOn(line -> line.startsWith("later"))
@@ -126,13 +127,14 @@ class RecoveryHostsTest extends Loss {
 
     Result compressed = restore("/root/copy.gz").expect(FAILED);
     byHand(SURVIVOR, compressed.advice().get(0).replaceFirst("^unpack it first: ", ""));
-    assertThat(restore("/root/copy").expect(0).out()).contains("/root/copy, of an unknown time: ");
+    assertThat(restore("/root/copy").expect(0).out())
+        .contains("/root/copy, " + Phrases.OF_UNKNOWN_TIME + ": ");
     assertThat(cluster.readFrom(SURVIVOR, "before")).isEqualTo("the backup");
 
     byHand(SURVIVOR, STOP);
     String replaced = "ls " + DATA + "/aside/member-*/snap/db";
     assertThat(restore(cluster.hosts.shell(SURVIVOR, replaced).out().strip()).expect(0).out())
-        .contains("it has no checksum");
+        .contains(Phrases.IT_HAS_NO_CHECKSUM);
     assertThat(cluster.readFrom(SURVIVOR, "before")).isEqualTo("afterwards");
 
     for (int host : cluster.all()) {
@@ -159,7 +161,7 @@ class RecoveryHostsTest extends Loss {
     cluster.hosts.newCard(cluster.all());
 
     assertThat(restore("/media/usb/backup.db").expect(0).out())
-        .contains("etcd's authentication was on and will be off");
+        .contains(Phrases.AUTHENTICATION_WILL_BE_OFF);
     cluster.etcdctl(SURVIVOR, "put after \"the restore\"").expect(0);
     for (int host : cluster.all()) {
       cluster.run(host).expect(0);
@@ -186,7 +188,7 @@ class RecoveryHostsTest extends Loss {
   }
 
   private static List<String> remedies(String output) {
-    assertThat(output).contains("two clusters run at the same time");
+    assertThat(output).contains(Phrases.TWO_CLUSTERS_RUN_AT_SAME_TIME);
     String begin = "  do: ";
     return output
         .lines()

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,7 +43,8 @@ class RenewHostsTest {
           assertInstalls(cluster, host, load);
         }
         cluster.run(1, "certs", "check", "--within", "41d").expect(NOT_AS_IT_SHOULD_BE);
-        assertThat(cluster.run(2).expect(0).err()).contains("x-k3s-m-2.pem expires on ");
+        assertThat(cluster.run(2).expect(0).err())
+            .contains("x-k3s-m-2.pem " + Phrases.EXPIRES_ON + " ");
 
         renew(cluster, authority, "--new-keys");
         output.add(cluster.run(1, "plan", "--json").expect(PENDING).out());
@@ -61,7 +63,7 @@ class RenewHostsTest {
       assertThat(now).as("nothing was restarted").isEqualTo(pids);
       for (int host : cluster.all()) {
         assertThat(cluster.run(host, "verify").expect(0).out())
-            .contains("certificates: those on this host are served at https://");
+            .contains(Phrases.CERTIFICATES_ARE_SERVED_AT + " https://");
         output.add(
             cluster
                 .hosts
@@ -97,7 +99,7 @@ class RenewHostsTest {
 
       certificates(made, cluster.seed.folder());
       assertThat(cluster.run(1).expect(WRONG_INPUT).err())
-          .contains("error: /media/usb/ca.pem has not issued the certificates");
+          .contains("error: /media/usb/ca.pem " + Phrases.HAS_NOT_ISSUED_CERTIFICATES);
 
       certificates(before, cluster.seed.folder());
       try (WriteLoad load = WriteLoad.begin(cluster)) {
@@ -191,7 +193,10 @@ class RenewHostsTest {
     assertServed(cluster, host, 2380, name + ".pem");
     assertThat(cluster.hosts.shell(host, "cat /var/log/etcd/service.log").expect(0).out())
         .contains(
-            "completed the interrupted replacement of /etc/etcd/" + name + ".pem and its key");
+            Phrases.COMPLETED_INTERRUPTED_REPLACEMENT_OF
+                + " /etc/etcd/"
+                + name
+                + ".pem and its key");
   }
 
   private void assertInstalls(TestCluster cluster, int host, WriteLoad load) {

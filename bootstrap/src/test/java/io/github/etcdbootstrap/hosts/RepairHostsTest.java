@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -127,7 +128,7 @@ class RepairHostsTest extends Repair {
         time=$(stat -c '%Z %z' $file | sed 's/^\\([0-9]*\\) .*\\.\\([0-9]*\\) .*/\\1\\2/')
         sed -i "s|,[0-9]*\\( $file\\)$|,$time\\1|" /run/etcd-bootstrap/verified
         """);
-    assertThat(cluster.run(HOST).expect(0).out()).startsWith("nothing to change");
+    assertThat(cluster.run(HOST).expect(0).out()).startsWith(Phrases.NOTHING_TO_CHANGE);
 
     Result verified = cluster.run(HOST, "verify").expect(NOT_AS_IT_SHOULD_BE);
 

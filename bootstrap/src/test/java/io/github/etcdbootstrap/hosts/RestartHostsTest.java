@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -53,7 +54,7 @@ class RestartHostsTest {
       assertThat(run.out()).contains(TUNED).contains(Integer.toString(value));
       assertThat(run.took()).isGreaterThan(BETWEEN_THE_TWO_LOOKS);
       isRestartedWith(value, host, before);
-      assertThat(cluster.run(host).expect(0).out()).startsWith("nothing to change");
+      assertThat(cluster.run(host).expect(0).out()).startsWith(Phrases.NOTHING_TO_CHANGE);
       System.out.printf("restarted for another tuning in %.1f s%n", run.seconds());
     }
     whole = true;
@@ -117,7 +118,7 @@ class RestartHostsTest {
     cluster.hosts.shell(1, "sed -i 's/^etcd:x:[0-9]*:/etcd:x:733:/' /etc/passwd").expect(0);
     Map<Integer, String> before = cluster.etcdPids();
 
-    assertThat(cluster.run(1).expect(REFUSED).err()).contains("it runs as user", "x-k3s-m-3");
+    assertThat(cluster.run(1).expect(REFUSED).err()).contains(Phrases.IT_RUNS_AS_USER, "x-k3s-m-3");
 
     Thread.sleep(UNTIL_IT_PURGES.toMillis());
     assertThat(cluster.isHealthy(1)).isTrue();

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,10 +50,10 @@ class RotateHostsTest {
     try (WriteLoad load = WriteLoad.begin(TestCluster.of(laptop, 3))) {
       Result first = laptop.up().expect(PENDING);
       assertThat(first.out())
-          .contains("new CA, step 1 of 3")
+          .contains(Phrases.NEW_CA_STEP + " 1 of 3")
           .contains(Laptop.login(1) + " rc-service k3s restart\n")
           .contains(Laptop.login(3) + " rc-service k3s restart\n")
-          .doesNotContain("new CA, step 2 of 3");
+          .doesNotContain(Phrases.NEW_CA_STEP + " 2 of 3");
       System.out.printf("1 of 3 took %.1f s; %s%n", first.seconds(), load.endAndFindAll());
     }
 
@@ -62,17 +63,24 @@ class RotateHostsTest {
     try (WriteLoad load = WriteLoad.begin(TestCluster.of(laptop, 3, client))) {
       Result rest = laptop.onTerminal("yes", "up").expect(0);
       assertThat(rest.out())
-          .contains("This restarts K3s on 3 Pis, one at a time. Continue? yes or no:")
-          .contains(" is connected to etcd, but is not a member. ")
-          .containsPattern(Laptop.login(2) + " .* its node is ready")
-          .contains("new CA, step 2 of 3", "new CA, step 3 of 3", END)
+          .contains(
+              Phrases.THIS_RESTARTS_K3S_ON
+                  + " 3 "
+                  + Phrases.ONE_PI_AT_A_TIME
+                  + "? "
+                  + Phrases.YES_OR_NO
+                  + ":")
+          .contains(" " + Phrases.IS_CONNECTED_TO_ETCD + ". ")
+          .containsPattern(Laptop.login(2) + " .* " + Phrases.ITS_NODE_IS_READY)
+          .contains(Phrases.NEW_CA_STEP + " 2 of 3", Phrases.NEW_CA_STEP + " 3 of 3", END)
           .contains(" cluster lock-out");
       System.out.printf("the rest took %.1f s; %s%n", rest.seconds(), load.endAndFindAll());
     }
 
     assertThat(laptop.run("status", "--seed", stolen.toString()).exit()).isNotZero();
     laptop.run("status", "--seed", "seed").expect(0);
-    assertThat(laptop.up().expect(0).out()).contains(Laptop.login(2) + ": nothing to change");
+    assertThat(laptop.up().expect(0).out())
+        .contains(Laptop.login(2) + ": " + Phrases.NOTHING_TO_CHANGE);
   }
 
   @Test
@@ -86,8 +94,9 @@ class RotateHostsTest {
     laptop.hosts.cableOut(3);
     assertThat(laptop.up("--yes").expect(FAILED).out())
         .contains(
-            Laptop.login(3) + " cannot be reached", "The old keys open the cluster until then.")
-        .doesNotContain("new CA, step 1 of 3");
+            Laptop.login(3) + " " + Phrases.CANNOT_BE_REACHED,
+            Phrases.OLD_KEYS_OPEN_CLUSTER_UNTIL_THEN + ".")
+        .doesNotContain(Phrases.NEW_CA_STEP + " 1 of 3");
     laptop.hosts.cableIn(3);
 
     for (String state :
@@ -101,7 +110,8 @@ class RotateHostsTest {
 
     assertThat(laptop.seed("client.pem")).hasSameTextualContentAs(own.resolve("client.pem"));
     assertThat(laptop.seed("ca.pem")).hasSameTextualContentAs(own.resolve("ca.pem"));
-    assertThat(laptop.up().expect(0).out()).contains(Laptop.login(2) + ": nothing to change");
+    assertThat(laptop.up().expect(0).out())
+        .contains(Laptop.login(2) + ": " + Phrases.NOTHING_TO_CHANGE);
     Agreement.isReachedIn(TestCluster.of(laptop, 3));
   }
 

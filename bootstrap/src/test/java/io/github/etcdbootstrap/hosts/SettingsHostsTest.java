@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
@@ -101,25 +102,26 @@ class SettingsHostsTest {
   @Test
   @Order(1)
   void theNewCardIsLikeTheOldOne() {
-    assertThat(laptop.up("--plan").expect(0).out()).contains("pi-files: /etc/ssh is not kept");
+    assertThat(laptop.up("--plan").expect(0).out())
+        .contains("pi-files: /etc/ssh " + Phrases.IS_NOT_KEPT);
     DiskSnapshot copies = DiskSnapshot.of(laptop.seed("pi-settings"));
     laptop.up().expect(0);
     assertThat(DiskSnapshot.of(laptop.seed("pi-settings")).changesSince(copies)).isEmpty();
     List<String> old = on(PI, SETTINGS).lines().toList();
     insertNewCard();
     assertThat(laptop.up("--plan").expect(3).out())
-        .containsPattern("7.13: bring back your settings of .*/etc/msmtprc");
+        .containsPattern("7.13: " + Phrases.BRING_BACK_YOUR_SETTINGS_OF + " .*/etc/msmtprc");
 
     Result back = laptop.up().expect(0);
 
     System.out.println(back.out());
     assertThat(back.out())
         .containsSubsequence(
-            "your settings of ",
+            Phrases.YOUR_SETTINGS_OF + " ",
             "/boot/usercfg.txt",
-            "restarting with your boot files",
-            "home/photos is restored",
-            "is up (",
+            Phrases.RESTARTING_WITH_YOUR_BOOT_FILES,
+            "home/photos " + Phrases.IS_RESTORED,
+            Phrases.IS_UP + " (",
             "Done:")
         .doesNotContain("Lost:");
     assertThat(on(PI, "cat %s/1.jpg".formatted(photos.folder))).isEqualTo("tree\n");
@@ -140,7 +142,8 @@ class SettingsHostsTest {
     Result waiting = laptop.up().expect(1);
 
     assertThat(waiting.out())
-        .contains("/mnt/nas is not mounted", "K3s was not started", "3 of 3 members");
+        .contains(
+            "/mnt/nas " + Phrases.IS_NOT_MOUNTED, Phrases.K3S_WAS_NOT_STARTED, "3 of 3 members");
     on(1, "mv /media/usb/away /media/usb/nas");
     on(PI, "mount /mnt/nas");
     laptop.up().expect(0);

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -49,7 +50,8 @@ class SmallRestartHostsTest {
     Result run = cluster.run(host).expect(0);
 
     assertThat(run.out()).contains(TUNED);
-    assertThat(run.out() + run.err()).containsPattern("cluster is down|no quorum|quorum is lost");
+    assertThat(run.out() + run.err())
+        .containsPattern(Phrases.CLUSTER_IS_DOWN + "|no quorum|quorum is lost");
     assertThat(cluster.etcdPid(host)).isNotEmpty().isNotEqualTo(before);
     cluster.awaitHealthy(cluster.all());
     cluster.run(host, "verify").expect(0);
@@ -65,10 +67,10 @@ class SmallRestartHostsTest {
     Result run = cluster.run(1).expect(FAILED);
 
     assertThat(run.out()).contains(TUNED);
-    assertThat(run.err()).contains("the cluster cannot be written to: 1 of 2 members up");
+    assertThat(run.err()).contains(Phrases.CLUSTER_CANNOT_BE_WRITTEN_TO + ": 1 of 2 members up");
     assertThat(cluster.etcdPid(1)).isNotEmpty().isNotEqualTo(before);
     cluster.hosts.exec(2, "rc-service", "etcd", "start").expect(0);
     cluster.awaitHealthy(1, 2);
-    assertThat(cluster.run(1).expect(0).out()).startsWith("nothing to change");
+    assertThat(cluster.run(1).expect(0).out()).startsWith(Phrases.NOTHING_TO_CHANGE);
   }
 }

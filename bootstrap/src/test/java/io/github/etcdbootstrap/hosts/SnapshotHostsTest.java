@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -36,11 +37,12 @@ class SnapshotHostsTest {
       }
       assertThat(revision(cluster, taken.get(STAY - 2))).as("the last but one").isEqualTo(STAY + 1);
       assertThat(cluster.run(1, "verify").expect(0).out())
-          .contains("snapshots: the newest is from");
+          .contains("snapshots: " + Phrases.NEWEST_IS_FROM);
       assertThat(cluster.run(1, "snapshot", "check").expect(0).out())
           .contains(" is intact: revision 9, ", " keys, ", "kB\n");
       passHours(cluster, 13);
-      assertThat(cluster.run(1, "verify").expect(FAILED).err()).contains("check that cron runs");
+      assertThat(cluster.run(1, "verify").expect(FAILED).err())
+          .contains(Phrases.CHECK_THAT_CRON_RUNS);
 
       cluster.hosts.shell(1, "rc-service etcd stop && " + HOURLY).expect(0);
       assertThat(cluster.hosts.shell(1, "ls " + FOLDER + "/*.db").lines()).isEqualTo(taken);
@@ -57,7 +59,7 @@ class SnapshotHostsTest {
     List<String> there = cluster.hosts.shell(1, "ls " + FOLDER + "/*.db").expect(0).lines();
     assertThat(there).hasSize(STAY).contains(taken.get(STAY - 1));
     assertThat(taken).filteredOn(there::contains).hasSize(STAY - 1);
-    assertThat(cluster.run(1, "verify").expect(0).out()).contains("the clock was wrong");
+    assertThat(cluster.run(1, "verify").expect(0).out()).contains(Phrases.CLOCK_WAS_WRONG);
 
     String two = "%1$s save & %1$s save && wait $!".formatted("/etc/periodic/hourly/etcd-snapshot");
     List<String> saved = cluster.hosts.shell(1, two).expect(0).lines();

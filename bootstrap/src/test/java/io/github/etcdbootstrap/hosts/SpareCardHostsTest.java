@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -128,15 +129,16 @@ class SpareCardHostsTest {
     insertSpareCard(NEW);
 
     assertThat(laptop.up("--wait", "0").expect(1).out())
-        .contains("is not in the Pi of x-k3s-m-3", "up --spare x-k3s-m-3");
+        .contains(Phrases.IS_NOT_IN_PI_OF + " x-k3s-m-3", "up --spare x-k3s-m-3");
     Result back = laptop.up("--spare", "x-k3s-m-3").expect(0);
 
     assertThat(back.out())
-        .containsPattern("spare-1 \\(192[.]168[.]7[.]1\\d\\d\\) is the new card of x-k3s-m-3")
-        .contains(Laptop.login(OLD) + ": home/photos is restored as it was on ")
+        .containsPattern(
+            "spare-1 \\(192[.]168[.]7[.]1\\d\\d\\) " + Phrases.IS_NEW_CARD_OF + " x-k3s-m-3")
+        .contains(Laptop.login(OLD) + ": home/photos " + Phrases.IS_RESTORED_AS_ON + " ")
         .contains("3 of 3 members")
-        .contains("/boot/usercfg.txt: this is another Pi. It had: fan=1")
-        .doesNotContain("its clock is behind");
+        .contains("/boot/usercfg.txt: " + Phrases.THIS_IS_ANOTHER_PI + ": fan=1")
+        .doesNotContain(Phrases.ITS_CLOCK_IS_BEHIND);
     assertThat(laptop.hosts.shell(NEW, "cat /etc/msmtprc /boot/usercfg.txt").out())
         .isEqualTo("fan=1\n");
     assertThat(laptop.hosts.exec(NEW, "cat", photos.folder + "/1.jpg").out()).isEqualTo("tree\n");
@@ -157,7 +159,8 @@ class SpareCardHostsTest {
     laptop.hosts.boot(OLD);
 
     String reason = "has the address 192.168.7.13, so this Pi keeps silent; switch this Pi off if";
-    assertThat(laptop.hosts.console(OLD)).contains("etcd-run: not starting etcd: ", reason);
+    assertThat(laptop.hosts.console(OLD))
+        .contains("etcd-run: " + Phrases.NOT_STARTING_ETCD + ": ", reason);
     assertThat(laptop.hosts.exec(OLD, "etcd-bootstrap", "status").err()).contains(reason);
     assertThat(laptop.hosts.exec(OLD, "rc-service", "etcd", "status").out()).contains("stopped");
     assertThat(laptop.hosts.exec(OLD, "k3s", "kubectl", "get", "nodes").exit()).isNotZero();
@@ -180,7 +183,7 @@ class SpareCardHostsTest {
     Stream.of(1, 2).forEach(this::insertSpareCard);
 
     assertThat(laptop.up("--restore", "--yes").expect(0).out())
-        .contains("is the new card of x-k3s-m-1", "is the new card of x-k3s-m-2")
+        .contains(Phrases.IS_NEW_CARD_OF + " x-k3s-m-1", Phrases.IS_NEW_CARD_OF + " x-k3s-m-2")
         .contains("3 of 3 members");
 
     assertThat(nodes().lines().filter(node -> node.matches("x-k3s-m-[123] +Ready .*"))).hasSize(3);
@@ -191,7 +194,7 @@ class SpareCardHostsTest {
   void itAlsoReplacesThatOfAnAgent() {
     insertSpareCard(AGENT);
 
-    assertThat(laptop.up().expect(0).out()).contains("is the new card of x-k3s-m-5");
+    assertThat(laptop.up().expect(0).out()).contains(Phrases.IS_NEW_CARD_OF + " x-k3s-m-5");
 
     assertThat(nodes()).containsPattern("x-k3s-m-5 +Ready");
   }
@@ -206,8 +209,8 @@ class SpareCardHostsTest {
     laptop.hosts.boot(AGENT);
 
     assertThat(laptop.hosts.console(AGENT))
-        .contains("etcd-address: another machine (" + macAddress(1) + ") has the address")
-        .contains(" 192.168.7.15, so this Pi keeps silent; switch this Pi off if");
+        .contains("etcd-address: another machine (" + macAddress(1) + ") " + Phrases.HAS_ADDRESS)
+        .contains(" 192.168.7.15, " + Phrases.SO_THIS_PI_KEEPS_SILENT);
     String ask = "arping -b -c 3 -I eth0 192.168.7.15";
     assertThat(laptop.hosts.shell(2, ask).out())
         .contains(macAddress(1))

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -85,7 +86,7 @@ class StartOverHostsTest {
       assertThat(cluster.readFrom(host, "new")).isEqualTo("data");
       assertThat(cluster.readFrom(host, "old")).isEmpty();
       cluster.hosts.shell(host, "ls /var/lib/etcd/aside/member-*/wal/*.wal").expect(0);
-      assertThat(cluster.run(host).expect(0).out()).startsWith("nothing to change");
+      assertThat(cluster.run(host).expect(0).out()).startsWith(Phrases.NOTHING_TO_CHANGE);
     }
   }
 
@@ -101,7 +102,7 @@ class StartOverHostsTest {
     Result alone = cluster.run(sleeper).expect(REFUSED);
 
     assertThat(alone.err())
-        .contains("the copy kept on this card", "refused: ", "may be too old to decide");
+        .contains(Phrases.COPY_KEPT_ON_THIS_CARD, "refused: ", Phrases.MAY_BE_TOO_OLD_TO_DECIDE);
     assertThat(cluster.etcdPid(sleeper)).isEqualTo(pid);
     assertThat(cluster.diskWithoutData(sleeper).changesSince(disk)).isEmpty();
     cluster.hosts.plug(sleeper, cluster.seed.stick());
@@ -116,7 +117,7 @@ class StartOverHostsTest {
     for (int host : cluster.all()) {
       Result start = cluster.hosts.exec(host, "rc-service", "etcd", "start");
       assertThat(start.exit()).isNotZero();
-      assertThat(start.out() + start.err()).contains("run etcd-bootstrap on this host");
+      assertThat(start.out() + start.err()).contains(Phrases.RUN_ETCD_BOOTSTRAP_ON_THIS_HOST);
     }
 
     List<Result> refusals = cluster.runAtOnce(cluster.all());
@@ -132,7 +133,7 @@ class StartOverHostsTest {
     assertThat(after.clusterId()).isNotEqualTo(before.clusterId());
     for (int host : cluster.all()) {
       cluster.hosts.shell(host, "ls /var/lib/etcd.bak/member/wal/*.wal").expect(0);
-      assertThat(cluster.run(host).expect(0).out()).startsWith("nothing to change");
+      assertThat(cluster.run(host).expect(0).out()).startsWith(Phrases.NOTHING_TO_CHANGE);
     }
   }
 

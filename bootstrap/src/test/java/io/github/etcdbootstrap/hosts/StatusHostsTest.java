@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -46,7 +47,7 @@ class StatusHostsTest {
 
     System.out.println(shown);
     assertThat(shown.strip())
-        .startsWith("All is well: etcd runs on 3 Pis.")
+        .startsWith(Phrases.ALL_IS_WELL + ": " + Phrases.ETCD_RUNS_ON + " 3 Pis.")
         .containsPattern("x-k3s-m-2 +(leader|follower) +- +\\d+ \\w+ +\\d+% +\\d+% +[\\d.]+ GB")
         .containsPattern("certificate +\\S+[.]pem ends on \\d{4}-")
         .doesNotContain("| NAME");
@@ -63,17 +64,17 @@ class StatusHostsTest {
     DiskSnapshot before = DiskSnapshot.ofAllButLogsAndData(laptop.hosts.disk(1));
     Background<Result> watch =
         Background.begin(() -> laptop.onTerminal("", "status", "--watch", "--color", "never"));
-    awaitScreen(log, "All is well");
+    awaitScreen(log, Phrases.ALL_IS_WELL);
     assertThat(laptop.hosts.exec(1, "pidof", "java").out()).isEmpty();
 
     laptop.hosts.powerCut(3);
-    awaitScreen(log, "x-k3s-m-3 does not answer");
+    awaitScreen(log, "x-k3s-m-3 " + Phrases.DOES_NOT_ANSWER);
     assertThat(DiskSnapshot.ofAllButLogsAndData(laptop.hosts.disk(1)).changesSince(before))
         .isEmpty();
     laptop.hosts.boot(3);
     laptop.letIn(3);
     laptop.up().expect(0);
-    awaitScreen(log, "All is well");
+    awaitScreen(log, Phrases.ALL_IS_WELL);
 
     LocalCommand.run(
             Map.of(),

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -59,8 +60,8 @@ class StolenHostsTest {
     Background<Result> loggedIn = Background.begin(() -> logInAsThief(1, "sleep 1000"));
 
     assertThat(lockOutStolenPi("2").out())
-        .contains("2  " + THIEF + ", on all Pis")
-        .contains(Laptop.login(1) + " no longer lets in the ssh key " + THIEF);
+        .contains("2  " + THIEF + ", " + Phrases.ON_ALL_PIS)
+        .contains(Laptop.login(1) + " " + Phrases.NO_LONGER_LETS_IN_SSH_KEY + " " + THIEF);
 
     assertThat(opened(stolen, 1, 2)).isEmpty();
     loggedIn.end();
@@ -78,13 +79,15 @@ class StolenHostsTest {
     Wait.until(
         "it says what it is",
         Duration.ofMinutes(2),
-        () -> laptop.hosts.shell(STOLEN, status).out().contains("it was locked out as stolen"));
+        () ->
+            laptop.hosts.shell(STOLEN, status).out().contains(Phrases.IT_WAS_LOCKED_OUT_AS_STOLEN));
 
     laptop.up(Laptop.login(STOLEN)).expect(0);
 
     isPiStolen = false;
     assertThat(opened(laptop.shared("pi"), 1, 2, STOLEN)).isEmpty();
-    assertThat(laptop.up().expect(0).out()).contains(Laptop.login(STOLEN) + ": nothing to change");
+    assertThat(laptop.up().expect(0).out())
+        .contains(Laptop.login(STOLEN) + ": " + Phrases.NOTHING_TO_CHANGE);
   }
 
   /** Lets in the key of a stolen laptop, wherever the ssh server of a host looks for keys. */
@@ -149,7 +152,7 @@ class StolenHostsTest {
     open(stolen, 1, 2);
     laptop.hosts.shell(1, "/usr/local/bin/k3s token create").expect(0);
 
-    assertThat(lockOutStolenPi("").out()).contains("`k3s token create` that were deleted: 1");
+    assertThat(lockOutStolenPi("").out()).contains(Phrases.TOKENS_WERE_DELETED + ": 1");
 
     openNothing(stolen, 1, 2);
     for (int host : List.of(1, 2)) {
@@ -160,12 +163,13 @@ class StolenHostsTest {
         .containsPattern("x-k3s-m-1 +Ready")
         .containsPattern("x-k3s-m-2 +Ready")
         .doesNotContain("x-k3s-m-3");
-    assertThat(laptop.up().expect(0).out()).contains(Laptop.login(2) + ": nothing to change");
+    assertThat(laptop.up().expect(0).out())
+        .contains(Laptop.login(2) + ": " + Phrases.NOTHING_TO_CHANGE);
 
     // It is found again, and its K3s still has the old token.
     laptop.hosts.cableIn(STOLEN);
     assertThat(laptop.up(Laptop.login(STOLEN)).expect(0).out())
-        .contains("K3s was removed with its old keys. To install it there again: ");
+        .contains(Phrases.K3S_WAS_REMOVED_WITH_OLD_KEYS + ": ");
     laptop.up("--k3s", "--yes", "--k3s-airgap", k3sFiles.toString()).expect(0);
     laptop.hosts.shell(STOLEN, "rc-service k3s restart").expect(0);
     Wait.until(
@@ -187,10 +191,10 @@ class StolenHostsTest {
     Path stolen = keysOfToday("laptop");
     open(stolen, 1, 2, 3);
 
-    laptop.cutAt("new CA, step 2 of 3", ANSWER.formatted(""), "up", "--stolen");
-    laptop.cutAt("restarting K3s with new keys", "yes", "up");
+    laptop.cutAt(Phrases.NEW_CA_STEP + " 2 of 3", ANSWER.formatted(""), "up", "--stolen");
+    laptop.cutAt(Phrases.RESTARTING_K3S_WITH_NEW_KEYS, "yes", "up");
     assertThat(laptop.up().expect(0).out())
-        .contains("Locked out: all 3 members refuse the old keys");
+        .contains(Phrases.LOCKED_OUT + ": all 3 " + Phrases.MEMBERS_REFUSE_OLD_KEYS);
 
     openNothing(stolen, 1, 2, 3);
   }
@@ -206,11 +210,11 @@ class StolenHostsTest {
 
     Result ended = laptop.up("--stolen", "--yes").expect(1);
     assertThat(ended.out() + ended.err())
-        .contains("etcd gives no answer")
-        .doesNotContain("Locked out");
+        .contains(Phrases.ETCD_GIVES_NO_ANSWER)
+        .doesNotContain(Phrases.LOCKED_OUT);
     assertThat(laptop.up().expect(0).out())
         .as("the repair needs no answer")
-        .doesNotContain("locking out");
+        .doesNotContain(Phrases.LOCKING_OUT);
   }
 
   private void setAgentToken() {
@@ -248,9 +252,15 @@ class StolenHostsTest {
       Result ended =
           laptop.onTerminal(ANSWER.formatted(sshKeys), "up", "--stolen", "x-k3s-m-3").expect(0);
       assertThat(ended.out())
-          .contains("x-k3s-m-3 is removed from the cluster", "Continue? yes or no:")
-          .contains("Locked out: all 2 members refuse the old keys, on ports 2379 and 2380")
-          .contains("Only you can do the rest:", "delete the old snapshots");
+          .contains(
+              "x-k3s-m-3 " + Phrases.IS_REMOVED_FROM_CLUSTER,
+              "Continue? " + Phrases.YES_OR_NO + ":")
+          .contains(
+              Phrases.LOCKED_OUT
+                  + ": all 2 "
+                  + Phrases.MEMBERS_REFUSE_OLD_KEYS
+                  + ", on ports 2379 and 2380")
+          .contains(Phrases.ONLY_YOU_CAN_DO_REST + ":", Phrases.DELETE_OLD_SNAPSHOTS);
       System.out.printf(
           "cluster lock-out took %.1f s; %s%n", ended.seconds(), load.endAndFindAll());
       return ended;
@@ -276,12 +286,12 @@ class StolenHostsTest {
   private void openNothing(Path keys, Integer... members) {
     assertThat(opened(keys, members)).isEmpty();
     assertThat(withKubeconfig(keys).err())
-        .contains("x509: certificate signed by unknown authority");
+        .contains("x509: " + Phrases.CERTIFICATE_SIGNED_BY_UNKNOWN_AUTHORITY);
     for (int member : List.of(1, 2)) {
       // With the token of a snapshot K3s finds no keys, and its servers refuse it.
       String use = "K3S_TOKEN=$(cat /opt/ssh/%s/k3s-token) /usr/local/bin/k3s token rotate 2>&1";
       assertThat(laptop.hosts.shell(member, use.formatted(keys.getFileName())).out())
-          .contains("not authorized");
+          .contains(Phrases.NOT_AUTHORIZED);
       assertThat(
               laptop
                   .hosts

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -103,7 +104,8 @@ final class StopEverywhere {
     assertThat(State.of(cluster).differencesFrom(undisturbed))
         .as("after %s", rerun)
         .allMatch(scenario::mayAdd);
-    assertThat(cluster.run(StopScenario.HOST).expect(0).out()).startsWith("nothing to change");
+    assertThat(cluster.run(StopScenario.HOST).expect(0).out())
+        .startsWith(Phrases.NOTHING_TO_CHANGE);
   }
 
   /**

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -53,7 +54,7 @@ abstract class TakeOverAndAfter extends TakeOver {
 
       Result again = cluster.run(host).expect(0);
 
-      assertThat(again.out()).startsWith("nothing to change");
+      assertThat(again.out()).startsWith(Phrases.NOTHING_TO_CHANGE);
       assertThat(cluster.etcdPids()).isEqualTo(pids);
       assertThat(cluster.diskWithoutData(host).changesSince(disk)).isEmpty();
     }

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AutoClose;
@@ -48,8 +49,8 @@ class TakeOverNewerHostsTest {
     Result run = cluster.run(1).expect(REFUSED);
 
     assertThat(run.err())
-        .contains("was written by etcd " + NEW + ", but cluster.yml wants " + OLD)
-        .contains("the etcd that runs here says so", "set `version: \"" + NEW + "\"`");
+        .contains(Phrases.WAS_WRITTEN_BY_ETCD + " " + NEW + ", but cluster.yml wants " + OLD)
+        .contains(Phrases.ETCD_THAT_RUNS_HERE_SAYS_SO, "set `version: \"" + NEW + "\"`");
     assertThat(cluster.diskWithoutData(1).changesSince(disk)).isEmpty();
     cluster.awaitHealthy(cluster.all());
   }
@@ -63,7 +64,8 @@ class TakeOverNewerHostsTest {
 
     Result run = cluster.run(1).expect(REFUSED);
 
-    assertThat(run.err()).contains("was written by etcd " + NEW, "/var/log/etcd/etcd.log says so");
+    assertThat(run.err())
+        .contains(Phrases.WAS_WRITTEN_BY_ETCD + " " + NEW, "/var/log/etcd/etcd.log says so");
     assertThat(cluster.disk(1).changesSince(disk)).isEmpty();
     cluster.hosts.exec(1, "rc-service", "etcd", "start").expect(0);
     cluster.awaitHealthy(cluster.all());

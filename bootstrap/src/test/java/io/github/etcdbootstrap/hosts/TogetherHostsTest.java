@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +35,8 @@ class TogetherHostsTest {
       Map<Integer, String> pids = cluster.etcdPids();
       for (int time = 0; time < TIMES; time++) {
         assertThat(cluster.runAtOnce(cluster.all()))
-            .allSatisfy(run -> assertThat(run.expect(0).out()).startsWith("nothing to change"));
+            .allSatisfy(
+                run -> assertThat(run.expect(0).out()).startsWith(Phrases.NOTHING_TO_CHANGE));
       }
       assertThat(cluster.etcdPids()).isEqualTo(pids);
     }
@@ -53,14 +55,14 @@ class TogetherHostsTest {
           assertThat(runs).allSatisfy(run -> run.expect(0));
           WriteLoad.Acknowledged writes = load.endAndFindAll();
           assertThat(writes.longestGap()).as(writes.toString()).isLessThan(LONGEST_GAP);
-          queued |= runs.stream().anyMatch(run -> run.err().contains("is changing the cluster"));
+          queued |= runs.stream().anyMatch(run -> run.err().contains(Phrases.IS_CHANGING_CLUSTER));
           System.out.printf(
               "restarted on all at once, %d: %s; runs took %s%n",
               time, writes, runs.stream().map(Result::seconds).toList());
         }
         cluster.etcdPids().forEach((host, pid) -> assertThat(pid).isNotEqualTo(before.get(host)));
         assertThat(cluster.runAtOnce(cluster.all()))
-            .allSatisfy(run -> assertThat(run.out()).startsWith("nothing to change"));
+            .allSatisfy(run -> assertThat(run.out()).startsWith(Phrases.NOTHING_TO_CHANGE));
       }
       assertThat(queued).as("a run that waited for another's lock said so").isTrue();
       Agreement.isReachedIn(cluster);
@@ -93,7 +95,7 @@ class TogetherHostsTest {
           "two of five repaired at once, in %s s: %s%n",
           runs.stream().map(Result::seconds).toList(), load.endAndFindAll());
       assertThat(runs).allSatisfy(run -> run.expect(0));
-      assertThat(runs).anyMatch(run -> run.err().contains("is changing the cluster"));
+      assertThat(runs).anyMatch(run -> run.err().contains(Phrases.IS_CHANGING_CLUSTER));
       isWhole(cluster);
     }
   }
@@ -115,14 +117,14 @@ class TogetherHostsTest {
       // The old member is removed, but no member can be added while the first one is down.
       Result other = cluster.run(2).expect(before.equals("add-learner") ? 0 : REFUSED);
       System.out.printf("took the lock of one that stood still: %.1f s%n", other.seconds());
-      assertThat(other.out()).contains("remove member");
+      assertThat(other.out()).contains(Phrases.REMOVE_MEMBER);
       ListedMembers members = ListedMembers.by(cluster, 3);
       cluster.hosts.shell(1, "kill -CONT $(pidof java)").expect(0);
       Result woken = frozen.end();
       System.out.printf("woken before %s: exit %d%n", before, woken.exit());
 
       assertThat(woken.exit()).as(woken.toString()).isIn(FAILED, REFUSED);
-      assertThat(woken.err()).contains("until its lock in the cluster expired");
+      assertThat(woken.err()).contains(Phrases.UNTIL_ITS_LOCK_IN_CLUSTER_EXPIRED);
       assertThat(ListedMembers.by(cluster, 3)).isEqualTo(members);
       cluster.run(1).expect(0);
       cluster.run(2).expect(0);

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,7 +64,8 @@ class UpAgainHostsTest {
     laptop.hosts.powerCut(2);
     assertThat(laptop.up("--plan").expect(FAILED).out())
         .contains(
-            Laptop.login(1) + ": nothing to change", Laptop.login(2) + " cannot be reached: ");
+            Laptop.login(1) + ": " + Phrases.NOTHING_TO_CHANGE,
+            Laptop.login(2) + " " + Phrases.CANNOT_BE_REACHED + ": ");
     laptop.hosts.newCard(2);
     laptop.letIn(2);
     assertThat(laptop.up().expect(FAILED).out()).contains("do: ").contains("ssh-keygen -R");
@@ -75,7 +77,8 @@ class UpAgainHostsTest {
         .contains("| x-k3s-m-4 |")
         .doesNotContain("leave");
     hasTheAcknowledgedWrite(4);
-    assertThat(laptop.up().expect(0).out()).contains(Laptop.login(3) + ": nothing to change");
+    assertThat(laptop.up().expect(0).out())
+        .contains(Laptop.login(3) + ": " + Phrases.NOTHING_TO_CHANGE);
   }
 
   /** ssh on the laptop still has the host key of the dead card, but `up` asks no question. */
@@ -90,8 +93,8 @@ class UpAgainHostsTest {
   void anotherLaptopCopiesTheSeedFromTheHosts() throws IOException {
     laptop.forget();
     assertThat(laptop.up(Laptop.login(2)).expect(0).out())
-        .contains("Copying the newer seed from " + Laptop.login(2))
-        .contains(Laptop.login(3) + ": nothing to change");
+        .contains(Phrases.COPYING_NEWER_SEED_FROM + " " + Laptop.login(2))
+        .contains(Laptop.login(3) + ": " + Phrases.NOTHING_TO_CHANGE);
     // On a busy machine members may answer too late.
     Wait.until(
         "the members answer the laptop",
@@ -114,12 +117,13 @@ class UpAgainHostsTest {
         .shell(4, holds + "(exec sleep 9999 3>0.wal >/dev/null 2>&1 & echo $! >/run/k3s)")
         .expect(0);
     assertThat(laptop.up(Laptop.login(4)).expect(WRONG_INPUT).err())
-        .contains("error: " + Laptop.login(4) + ": K3s already has its own etcd with data here");
+        .contains("error: " + Laptop.login(4) + ": " + Phrases.K3S_ALREADY_HAS_ITS_OWN_ETCD);
     laptop.hosts.shell(4, "kill $(cat /run/k3s); ! test -e /etc/etcd-bootstrap").expect(0);
 
     laptop.hosts.shell(2, "mkdir -p %s; echo x >%s/state.db".formatted(db, db)).expect(0);
     assertThat(laptop.up("--k3s").expect(REFUSED).out())
-        .contains("refused: K3s already has deployments here", "seen: " + db + "/state.db: ");
+        .contains(
+            "refused: " + Phrases.K3S_ALREADY_HAS_DEPLOYMENTS_HERE, "seen: " + db + "/state.db: ");
     String aside = "mv /var/lib/rancher/k3s/server /var/lib/rancher/k3s/server.aside; apk add curl";
     assertThat(laptop.up("--k3s", "--begin-empty").expect(0).out()).contains(aside);
 
@@ -165,7 +169,8 @@ class UpAgainHostsTest {
         .shell(1, "ln -s /bin/busybox /run/k3s-server; (%s) >/dev/null 2>&1 &".formatted(listen))
         .expect(0);
     assertThat(laptop.up("--k3s").expect(0).out())
-        .contains(Laptop.login(1) + ": nothing to change", "To list the nodes of K3s:");
+        .contains(
+            Laptop.login(1) + ": " + Phrases.NOTHING_TO_CHANGE, Phrases.TO_LIST_NODES_OF_K3S + ":");
     assertThat(laptop.seed("kubeconfig")).content().contains("https://192.168.7.11:6443");
   }
 
@@ -181,10 +186,10 @@ class UpAgainHostsTest {
 
     assertThat(laptop.onTerminal("yes", "up", "--k3s").expect(FAILED).out())
         .contains(
-            "Install K3s now, on one Pi at a time? yes or no:",
-            Laptop.login(2) + ": error: K3s could not be installed or started",
-            "seen: https://get.k3s.io is not reached",
-            "do: check its Internet connection",
+            Phrases.INSTALL_K3S_NOW + "? " + Phrases.YES_OR_NO + ":",
+            Laptop.login(2) + ": error: " + Phrases.K3S_COULD_NOT_BE_INSTALLED,
+            "seen: https://get.k3s.io " + Phrases.IS_NOT_REACHED,
+            "do: " + Phrases.CHECK_ITS_INTERNET_CONNECTION,
             "x-k3s-m-1 Ready");
     laptop.hosts.shell(3, "! test -e /etc/init.d/k3s").expect(0);
 
@@ -198,7 +203,7 @@ class UpAgainHostsTest {
     }
     assertCopiesARotatedToken();
     assertThat(laptop.up(Laptop.login(4)).expect(0).out())
-        .containsPattern("install K3s there too: .* up --k3s\n");
+        .containsPattern(Phrases.INSTALL_K3S_THERE_TOO + ": .* up --k3s\n");
   }
 
   private void assertCopiesARotatedToken() throws IOException {
@@ -228,13 +233,14 @@ class UpAgainHostsTest {
         .containsPattern("x-k3s-m-3: \\d+ MB → ");
 
     assertThat(laptop.up("--plan --defrag").expect(3).out())
-        .contains(Laptop.login(1) + ": shrink its database", Laptop.login(2) + ": shrink its ")
+        .contains(
+            Laptop.login(1) + ": " + Phrases.SHRINK_ITS_DATABASE, Laptop.login(2) + ": shrink its ")
         .doesNotContain(Laptop.login(3) + ": shrink");
     assertThat(laptop.up("--defrag").expect(0).out())
-        .containsPattern("Copied the backup of \\S+Z to \\S+/seed/snapshots ")
+        .containsPattern(Phrases.COPIED_BACKUP_OF + " \\S+Z to \\S+/seed/snapshots ")
         .containsPattern(Laptop.login(1) + ": \\d+ MB → ")
         .containsPattern(Laptop.login(2) + ": \\d+ MB → ")
-        .contains(Laptop.login(3) + ": its database stays as it is: ");
+        .contains(Laptop.login(3) + ": " + Phrases.ITS_DATABASE_STAYS_AS_IT_IS + ": ");
     hasTheAcknowledgedWrite(2);
   }
 
@@ -246,7 +252,9 @@ class UpAgainHostsTest {
     String[] all = {"up", "pi@" + TestHosts.address(1), Laptop.login(2), Laptop.login(3)};
 
     assertThat(laptop.run(all).expect(WRONG_INPUT).err())
-        .contains("pi@192.168.7.11: this user is not root", "run this command on a terminal");
+        .contains(
+            "pi@192.168.7.11: " + Phrases.THIS_USER_IS_NOT_ROOT,
+            Phrases.RUN_THIS_COMMAND_ON_TERMINAL);
 
     assertThat(laptop.onTerminal("secret", all).expect(0).out()).containsOnlyOnce("password");
     assertThat(laptop.onTerminal("secret", "up").expect(0).out())
@@ -278,7 +286,8 @@ class UpAgainHostsTest {
     laptop.hosts.powerCut(3);
     Result listed = laptop.run("snapshot", "list").expect(0);
     assertThat(listed.out()).containsPattern("saved-.* \\| x-k3s-m-1, here \\(given-up cluster\\)");
-    assertThat(listed.err()).contains("warning: " + Laptop.login(3) + " cannot be reached: ");
+    assertThat(listed.err())
+        .contains("warning: " + Laptop.login(3) + " " + Phrases.CANNOT_BE_REACHED + ": ");
   }
 
   /**
@@ -292,7 +301,8 @@ class UpAgainHostsTest {
     laptop.newCards(1, 2, 3);
 
     assertThat(laptop.up().expect(REFUSED).out())
-        .startsWith("refused: nothing is left of k3s: all cards are new");
+        .startsWith(
+            "refused: " + Phrases.NOTHING_IS_LEFT_OF + " k3s: " + Phrases.ALL_CARDS_ARE_NEW);
     laptop.hosts.writeImage(1, old);
     laptop.hosts.boot(1);
     laptop.letIn(1);

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import java.time.Duration;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -37,14 +38,24 @@ class UpAgentHostsTest {
     assertThat(nodes()).containsPattern("x-k3s-m-2 +Ready");
     assertThat(laptop.hosts.exec(AGENT, "ls", "/etc/etcd", "/var/lib/etcd").exit()).isNotZero();
     assertThat(laptop.up().expect(0).out())
-        .contains(Laptop.login(AGENT) + ": K3s is already installed");
+        .contains(Laptop.login(AGENT) + ": " + Phrases.K3S_IS_ALREADY_INSTALLED);
 
     getsCertificatesForHalfAYear();
     assertThat(laptop.up("--plan").expect(3).out())
-        .contains(Laptop.login(AGENT) + ": restart K3s, which renews its certificates");
+        .contains(
+            Laptop.login(AGENT)
+                + ": "
+                + Phrases.RESTART_K3S
+                + ", "
+                + Phrases.WHICH_RENEWS_ITS_CERTIFICATES);
     assertThat(laptop.up().expect(0).out())
-        .contains(Laptop.login(AGENT) + ": restarting K3s, which renews its certificates");
-    assertThat(laptop.up().expect(0).out()).doesNotContain("restarting K3s");
+        .contains(
+            Laptop.login(AGENT)
+                + ": "
+                + Phrases.RESTARTING_K3S
+                + ", "
+                + Phrases.WHICH_RENEWS_ITS_CERTIFICATES);
+    assertThat(laptop.up().expect(0).out()).doesNotContain(Phrases.RESTARTING_K3S);
 
     laptop.newCards(AGENT);
     connect(AGENT);

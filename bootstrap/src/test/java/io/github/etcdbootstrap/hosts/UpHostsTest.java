@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -46,7 +47,11 @@ class UpHostsTest {
 
     assertThat(refused.err())
         .startsWith(
-            "error: " + Laptop.login(2) + ": K3s runs here as an agent of https://192.168.7.2")
+            "error: "
+                + Laptop.login(2)
+                + ": "
+                + Phrases.K3S_RUNS_HERE_AS_AGENT_OF
+                + " https://192.168.7.2")
         .contains("k3s-agent-uninstall.sh");
     assertThat(laptop.seed("cluster.yml")).doesNotExist();
     laptop.hosts.shell(2, "rm " + files).expect(0);
@@ -58,7 +63,7 @@ class UpHostsTest {
     Result first = laptop.up(ALL).expect(0);
 
     assertThat(shown(first.out()))
-        .contains("\netcd: " + NEWER + ", the recommended release.")
+        .contains("\netcd: " + NEWER + ", " + Phrases.RECOMMENDED_RELEASE + ".")
         .contains(shown(page()));
     assertKeysArePrivate();
     // ssh also runs commands without a profile, and without /usr/local/bin.
@@ -73,7 +78,7 @@ class UpHostsTest {
 
     Result second = countingJvms(() -> laptop.up(ALL).expect(0));
 
-    assertThat(second.out()).contains(Laptop.login(2) + ": nothing to change");
+    assertThat(second.out()).contains(Laptop.login(2) + ": " + Phrases.NOTHING_TO_CHANGE);
     assertThat(DiskSnapshot.ofAllButLogsAndData(laptop.hosts.disk(1)).changesSince(before))
         .isEmpty();
     System.out.printf("up: %.1f s, then %.1f s%n", first.seconds(), second.seconds());
@@ -106,7 +111,7 @@ class UpHostsTest {
     assertThat(laptop.hosts.shell(3, gate).out()).contains("permit yes");
     laptop.hosts.powerCut(3);
     Result refused = laptop.up(Laptop.login(1), "--replace", "x-k3s-m-2", "--yes").expect(1);
-    assertThat(refused.out()).contains("it stays on, since x-k3s-m-3 is down");
+    assertThat(refused.out()).contains(Phrases.IT_STAYS_ON + " x-k3s-m-3 " + Phrases.IS_DOWN);
     laptop.hosts.shell(2, ". /etc/profile; etcdctl member list").expect(0);
     laptop.hosts.boot(3);
     laptop.letIn(3);
@@ -122,17 +127,16 @@ class UpHostsTest {
     laptop.hosts.shell(1, ". /etc/profile; etcdctl snapshot save /root/x.db").expect(0);
     Files.writeString(laptop.seed("../alert"), "/bin/true\n");
     Map<String, String> said = new LinkedHashMap<>();
-    said.put("", Laptop.login(1) + ": nothing to change");
-    said.put("--defrag", Laptop.login(1) + ": nothing to change");
-    said.put("--alert-file alert", "save the address for messages");
-    said.put("--k3s-address 192.168.7.10", "save 192.168.7.10 as K3s' address");
+    said.put("", Laptop.login(1) + ": " + Phrases.NOTHING_TO_CHANGE);
+    said.put("--defrag", Laptop.login(1) + ": " + Phrases.NOTHING_TO_CHANGE);
+    said.put("--alert-file alert", Phrases.SAVE_ADDRESS_FOR_MESSAGES);
+    said.put("--k3s-address 192.168.7.10", "save 192.168.7.10 " + Phrases.AS_K3S_ADDRESS);
     said.put("--k3s --agent root@192.168.7.99", Laptop.login(3) + ": install K3s (channel stable)");
     said.put("--etcd 3.6.14", "etcd %s → 3.6.14".formatted(NEWER));
-    said.put("--restore " + backup, "This restores the state in " + backup);
-    said.put("--stolen", "This makes all old keys useless");
-    said.put("--remove x-k3s-m-3", "x-k3s-m-3 leaves the cluster");
-    said.put(
-        "--remove", "This deletes K3s with everything in it, etcd and their data on x-k3s-m-1");
+    said.put("--restore " + backup, Phrases.THIS_RESTORES + " the state in " + backup);
+    said.put("--stolen", Phrases.THIS_MAKES_ALL_OLD_KEYS_USELESS);
+    said.put("--remove x-k3s-m-3", "x-k3s-m-3 " + Phrases.LEAVES_THE_CLUSTER);
+    said.put("--remove", Phrases.THIS_DELETES_K3S_WITH_EVERYTHING + " x-k3s-m-1");
     List<DiskSnapshot> files = files();
     String cluster = cluster();
     said.forEach(
@@ -188,7 +192,8 @@ class UpHostsTest {
       "off"
     };
     String plan = laptop.up("--plan", String.join(" ", typed)).expect(3).out();
-    assertThat(plan.lines().filter(line -> line.endsWith(": install K3s (from your files)")))
+    assertThat(
+            plan.lines().filter(line -> line.endsWith(": " + Phrases.INSTALL_K3S_FROM_YOUR_FILES)))
         .hasSize(3);
 
     Result first = laptop.up(typed).expect(0);
@@ -199,9 +204,13 @@ class UpHostsTest {
     assertThat(laptop.seed("kubeconfig")).content().contains("https://192.168.7.11:6443");
     assertThat(laptop.hosts.exec(3, "ls", "/mnt/k3s/agent/images").out()).startsWith("k3s-airgap-");
     assertK3sStartedInOrder();
-    assertThat(laptop.up("--plan --k3s").expect(0).out()).doesNotContain("install K3s");
+    assertThat(laptop.up("--plan --k3s").expect(0).out()).doesNotContain(Phrases.INSTALL_K3S);
     assertThat(laptop.up("--k3s").expect(0).out())
-        .contains(Laptop.login(2) + ": nothing to change: K3s runs on x-k3s-m-2 and uses ");
+        .contains(
+            Laptop.login(2)
+                + ": "
+                + Phrases.NOTHING_TO_CHANGE
+                + ": K3s runs on x-k3s-m-2 and uses ");
     assertK3sStartedInOrder();
     assertThat(laptop.up().expect(0).out()).doesNotContain("--k3s");
     System.out.printf("up --k3s: %.1f s%n", first.seconds());
@@ -215,12 +224,18 @@ class UpHostsTest {
     Result plan = laptop.up("--plan --remove x-k3s-m-3").expect(3);
     String removal = plan.out().lines().findFirst().orElseThrow();
     assertThat(removal)
-        .startsWith("x-k3s-m-3 leaves the cluster \"k3s\". K3s, etcd and their data");
+        .startsWith(
+            "x-k3s-m-3 "
+                + Phrases.LEAVES_THE_CLUSTER
+                + " \"k3s\". "
+                + Phrases.K3S_ETCD_AND_THEIR_DATA);
 
     assertThat(laptop.up("--remove x-k3s-m-3 --yes").expect(0).out()).contains(removal);
 
     assertThat(laptop.up("--plan").expect(0).out())
-        .contains(Laptop.login(1) + ": nothing to change", Laptop.login(2) + ": nothing to change")
+        .contains(
+            Laptop.login(1) + ": " + Phrases.NOTHING_TO_CHANGE,
+            Laptop.login(2) + ": " + Phrases.NOTHING_TO_CHANGE)
         .doesNotContain("x-k3s-m-3");
   }
 

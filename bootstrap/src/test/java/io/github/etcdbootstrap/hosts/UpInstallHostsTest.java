@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -76,8 +77,8 @@ class UpInstallHostsTest {
 
     for (int host = 1; host <= 2; host++) {
       assertThat(result.out())
-          .contains(Laptop.login(host) + ": erasing the card")
-          .contains(Laptop.login(host) + ": restarting from its card");
+          .contains(Laptop.login(host) + ": " + Phrases.ERASING_THE_CARD)
+          .contains(Laptop.login(host) + ": " + Phrases.RESTARTING_FROM_ITS_CARD);
       assertThat(isInstalled(host)).isTrue();
       // The owner can still log in, and K3s has the cgroup that it needs.
       assertThat(laptop.hosts.disk(host).resolve("root/.ssh/authorized_keys"))
@@ -102,25 +103,30 @@ class UpInstallHostsTest {
     write(host(3).resolve("no-mirror"), "");
 
     assertThat(laptop.up(ALL[0], "--k3s", "--k3s-airgap", ".").expect(WRONG_INPUT).err())
-        .contains("install.sh: the installer of K3s is missing");
+        .contains("install.sh: " + Phrases.INSTALLER_OF_K3S_IS_MISSING);
     Result refused = laptop.up(ALL).expect(WRONG_INPUT);
 
     assertThat(refused.err())
-        .contains(Laptop.login(3) + ": apk cannot read its repositories: updating and opening http")
+        .contains(
+            Laptop.login(3)
+                + ": "
+                + Phrases.APK_CANNOT_READ_ITS_REPOSITORIES
+                + ": updating and opening http")
         .contains("ssh " + Laptop.login(3) + " apk update");
 
     Folder.remove(host(3).resolve("no-mirror"));
     write(host(3).resolve("programs/packages"), PACKAGES_WITHOUT_JAVA);
     assertThat(laptop.up(ALL).expect(WRONG_INPUT).err())
-        .contains(Laptop.login(3) + ": its package mirror has no Java 17, 21 or 25");
+        .contains(
+            Laptop.login(3) + ": " + Phrases.ITS_PACKAGE_MIRROR_HAS_NO_JAVA + " 17, 21 or 25");
     assertThat(List.of(1, 2, 3)).allMatch(this::hasImage);
     assertThat(laptop.seed("cards.yml")).exists();
 
     laptop.hosts.powerCut(3);
     List<String> patient = Stream.concat(Stream.of("--wait", "1"), Stream.of(ALL)).toList();
     assertThat(laptop.up(patient.toArray(String[]::new)).expect(WRONG_INPUT).err())
-        .contains(Laptop.login(3) + " cannot be reached")
-        .contains("no card was erased, and no cluster was started");
+        .contains(Laptop.login(3) + " " + Phrases.CANNOT_BE_REACHED)
+        .contains(Phrases.NO_CARD_WAS_ERASED + ", " + Phrases.NO_CLUSTER_WAS_STARTED);
     assertThat(List.of(1, 2)).allMatch(this::hasImage);
   }
 
@@ -208,7 +214,7 @@ class UpInstallHostsTest {
     laptop.hosts.boot(1);
 
     assertThat(laptop.up("--plan", ALL[0]).expect(3).out())
-        .contains(ALL[0] + ": install Alpine, which erases its card: ubda, 2 GB");
+        .contains(ALL[0] + ": " + Phrases.INSTALL_ALPINE_WHICH_ERASES_ITS_CARD + ": ubda, 2 GB");
     installed(laptop.up(ALL[0]));
 
     assertThat(photo("ubdb")).isEqualTo("me");
@@ -220,7 +226,7 @@ class UpInstallHostsTest {
     Files.write(laptop.hosts.blankCard(1, CARD).resolve("x-k3s-m-1.apkovl.tar.gz"), overlay);
     laptop.hosts.boot(1);
     assertThat(laptop.up(ALL[0]).expect(WRONG_INPUT).err())
-        .contains("Alpine runs from memory there", "add --install");
+        .contains(Phrases.ALPINE_RUNS_FROM_MEMORY_THERE, "add --install");
     assertThat(hasImage(1)).isTrue();
   }
 
@@ -252,12 +258,12 @@ class UpInstallHostsTest {
 
     assertThat(laptop.up(ALL[0]).expect(WRONG_INPUT).err()).contains("add --install");
     assertThat(laptop.up("--install", ALL[0]).expect(WRONG_INPUT).err())
-        .contains("which needs a confirmation on a terminal");
+        .contains(Phrases.WHICH_NEEDS_CONFIRMATION_ON_TERMINAL);
     assertThat(laptop.onTerminal("yes", "up", "--install", ALL[0]).out())
         .contains(
-            "ERASES the card in x-k3s-m-1 (192.168.7.11): ubda, 2 GB, with photos/."
-                + " Type x-k3s-m-1:")
-        .contains("no card was erased");
+            Phrases.ERASES_CARD_IN
+                + " x-k3s-m-1 (192.168.7.11): ubda, 2 GB, with photos/. Type x-k3s-m-1:")
+        .contains(Phrases.NO_CARD_WAS_ERASED);
     assertThat(hasImage(1)).isTrue();
 
     laptop.onTerminal("x-k3s-m-1", "up", "--install", ALL[0]);
@@ -290,12 +296,12 @@ class UpInstallHostsTest {
     Wait.until(
         "a failure",
         Duration.ofMinutes(1),
-        () -> laptop.up(ALL[0]).err().contains("do not switch it off: its card is partly erased"));
+        () -> laptop.up(ALL[0]).err().contains(Phrases.DO_NOT_SWITCH_IT_OFF));
     Folder.remove(host(1).resolve("no-mirror"));
     String counted = "/sys/block/ubda/diskseq";
     laptop.ssh(1, "echo 10 >/run/other; mount -o bind /run/other " + counted).expect(0);
     assertThat(laptop.up("--install", ALL[0]).expect(WRONG_INPUT).err())
-        .contains("it may have been pulled out");
+        .contains(Phrases.IT_MAY_HAVE_BEEN_PULLED_OUT);
     laptop.ssh(1, "umount " + counted).expect(0);
 
     installed(laptop.up(ALL[0]));
@@ -320,7 +326,7 @@ class UpInstallHostsTest {
     laptop.hosts.powerCut(1);
 
     assertThat(laptop.up("--wait", "0", ALL[0]).expect(WRONG_INPUT).err())
-        .contains("Alpine was being installed on its card", "erase its card");
+        .contains(Phrases.ALPINE_WAS_BEING_INSTALLED, Phrases.ERASE_ITS_CARD);
 
     blankCard(1);
     laptop.hosts.boot(1);
@@ -338,7 +344,7 @@ class UpInstallHostsTest {
     laptop.hosts.boot(1);
 
     assertThat(laptop.up("--plan", ALL[0]).expect(3).out())
-        .contains("install Alpine, which erases its card: ubda, ")
+        .contains(Phrases.INSTALL_ALPINE_WHICH_ERASES_ITS_CARD + ": ubda, ")
         .doesNotContain(", with ");
     installed(laptop.up(ALL[0]));
   }

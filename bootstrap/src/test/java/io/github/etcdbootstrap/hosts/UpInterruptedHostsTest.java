@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
@@ -42,11 +43,11 @@ class UpInterruptedHostsTest {
     // Each laptop already has a cluster.yml, so the second one is asked to move its own away.
     assertThat(both).extracting(Result::exit).containsExactlyInAnyOrder(0, WRONG_INPUT);
     Result second = both.get(0).exit() == 0 ? both.get(1) : both.get(0);
-    assertThat(second.out()).contains("waiting for another `up` to finish there");
-    assertThat(second.err()).contains("another machine has changed the seed on ", "do: move ");
+    assertThat(second.out()).contains(Phrases.WAITING_FOR_ANOTHER_UP_TO_FINISH);
+    assertThat(second.err()).contains(Phrases.ANOTHER_MACHINE_HAS_CHANGED_SEED + " ", "do: move ");
     Laptop late = both.get(0).exit() == 0 ? other : laptop;
     late.forget();
-    assertThat(late.up(ALL).expect(0).out()).contains("Copying the newer seed from ");
+    assertThat(late.up(ALL).expect(0).out()).contains(Phrases.COPYING_NEWER_SEED_FROM + " ");
   }
 
   /** The hosts are known to be new, so the cluster cannot be running already. */
@@ -61,13 +62,13 @@ class UpInterruptedHostsTest {
         .expect(0);
     for (String plan : new String[] {"", "--plan"}) {
       assertThat(laptop.up(plan).expect(WRONG_INPUT).err())
-          .contains("error: " + Laptop.login(1) + ": port 2379, which etcd needs, is taken");
+          .contains("error: " + Laptop.login(1) + ": port 2379, " + Phrases.WHICH_ETCD_NEEDS);
     }
     laptop.hosts.shell(1, "kill $(cat /run/nc)").expect(0);
 
     String left = "mkdir -p /var/lib/etcd/member/wal; echo >/var/lib/etcd/member/wal/0.wal";
     laptop.hosts.shell(2, left).expect(0);
-    assertThat(laptop.up().out()).doesNotContain("the first members start together");
+    assertThat(laptop.up().out()).doesNotContain(Phrases.FIRST_MEMBERS_START_TOGETHER);
     laptop.hosts.shell(2, "rm -r /var/lib/etcd").expect(0);
 
     laptop.up().expect(0);
@@ -78,15 +79,16 @@ class UpInterruptedHostsTest {
     cutOffAt("copying ");
     assertThat(laptop.hosts.shell(1, "ls /var/lib/etcd/member").exit()).isNotZero();
     // Its card dies while the others wait for it.
-    cutOffAt("setting up etcd");
+    cutOffAt(Phrases.SETTING_UP_ETCD);
     laptop.newCards(2);
     laptop.up().expect(0);
 
     String settings = "tuning: {election-timeout: 6000}\n";
     Files.writeString(laptop.seed("cluster.yml"), settings, StandardOpenOption.APPEND);
-    cutOffAt("restart etcd");
+    cutOffAt(Phrases.RESTART_ETCD);
     laptop.up().expect(0);
-    assertThat(laptop.up().expect(0).out()).contains(Laptop.login(2) + ": nothing to change");
+    assertThat(laptop.up().expect(0).out())
+        .contains(Laptop.login(2) + ": " + Phrases.NOTHING_TO_CHANGE);
   }
 
   /** The other user searches all readable files and command lines again and again. */
@@ -114,6 +116,8 @@ class UpInterruptedHostsTest {
   /** Unplugs the second host when a run has reached this step there. */
   private void cutOffAt(String step) {
     assertThat(laptop.upCutOff(2, step))
-        .contains(Laptop.login(2) + " cannot be reached: ", "do: check that it is on");
+        .contains(
+            Laptop.login(2) + " " + Phrases.CANNOT_BE_REACHED + ": ",
+            "do: " + Phrases.CHECK_THAT_IT_IS_ON);
   }
 }

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,14 +58,16 @@ class UpRemoveHostsTest {
         .contains("x-k3s-m-2 Ready")
         .doesNotContain("x-k3s-m-3");
     isAsBefore(3);
-    assertThat(laptop.up().expect(0).out()).contains(Laptop.login(2) + ": nothing to change");
+    assertThat(laptop.up().expect(0).out())
+        .contains(Laptop.login(2) + ": " + Phrases.NOTHING_TO_CHANGE);
   }
 
   /** It is listed as an agent too, which nobody would need for a majority. */
   private void refusesAMemberThatTheOthersNeed() throws IOException {
     Files.writeString(laptop.seed("agents.yml"), "x-k3s-m-3: " + Laptop.login(3) + "\n");
     laptop.hosts.powerCut(2);
-    assertThat(laptop.up("--remove", "x-k3s-m-3", "--yes").expect(4).out()).contains("not healthy");
+    assertThat(laptop.up("--remove", "x-k3s-m-3", "--yes").expect(4).out())
+        .contains(Phrases.NOT_HEALTHY);
     laptop.hosts.shell(1, ". /etc/profile.d/etcd.sh; etcdctl put still works").expect(0);
     laptop.hosts.boot(2);
     laptop.letIn(2);

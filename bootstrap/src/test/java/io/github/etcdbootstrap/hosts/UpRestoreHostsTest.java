@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.host.TestDatabase;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -100,14 +101,17 @@ class UpRestoreHostsTest {
   void restoresTheSnapshotOnNewCards() {
     laptop.newCards(1, 2, 3);
     assertThat(laptop.up().expect(REFUSED).out())
-        .contains("no Pi has any data of k3s: all cards are new")
+        .contains(Phrases.NO_PI_HAS_ANY_DATA_OF + " k3s: " + Phrases.ALL_CARDS_ARE_NEW)
         .containsPattern("do: restore the state of .* ago: java .* cluster restore\n");
 
     Result restored = laptop.up("--restore", "--yes").expect(0);
 
     assertThat(restored.out())
         .containsPattern(
-            "The etcd cluster \"k3s\" has no majority. This restores the state of \\d+ [A-Z]");
+            Phrases.ETCD_CLUSTER_K3S_HAS_NO_MAJORITY
+                + ". "
+                + Phrases.THIS_RESTORES
+                + " the state of \\d+ [A-Z]");
     System.out.printf("cluster restore: %.1f s%n", restored.seconds());
     assertRestored();
     for (int host : new int[] {1, 2, 3}) {
@@ -126,10 +130,10 @@ class UpRestoreHostsTest {
     laptop.forget();
     laptop.seedWithRelease(3);
 
-    laptop.cutAt("copying the data to restore", "", "up", "--restore", "brought.db");
+    laptop.cutAt(Phrases.COPYING_DATA_TO_RESTORE, "", "up", "--restore", "brought.db");
     assertThat(laptop.up().expect(0).out())
-        .contains("Continuing to restore brought.db")
-        .contains("K3s needs the token of this data, which was not found. Write it into ");
+        .contains(Phrases.CONTINUING_TO_RESTORE + " brought.db")
+        .contains(Phrases.K3S_NEEDS_TOKEN_OF_THIS_DATA + " ");
 
     assertRestored();
   }
@@ -146,7 +150,7 @@ class UpRestoreHostsTest {
     for (String[] arguments : new String[][] {{"--restore", "empty.db"}, {}}) {
       Result refused = laptop.up(arguments);
       assertThat(refused.exit()).isNotZero();
-      assertThat(refused.out()).contains("empty.db is not restored yet: the next `up` continues");
+      assertThat(refused.out()).contains("empty.db " + Phrases.IS_NOT_RESTORED_YET);
       request = refused.out().replaceFirst("(?s).*To cancel the restore: rm (\\S+).*", "$1");
       for (int host : new int[] {1, 2, 3}) {
         assertThat(laptop.hosts.shell(host, "pidof etcd").exit()).isNotZero();
@@ -171,7 +175,9 @@ class UpRestoreHostsTest {
 
     assertThat(laptop.up("--restore", "newer.db").expect(0).out())
         .contains(
-            "newer.db was written by etcd 3.6, which etcd %s cannot read, so k3s gets etcd %s"
+            ("newer.db "
+                    + Phrases.WAS_WRITTEN_BY_ETCD
+                    + " 3.6, which etcd %s cannot read, so k3s gets etcd %s")
                 .formatted(TestSeed.FIRST, NEWER));
 
     for (int host : new int[] {1, 2, 3}) {
@@ -191,14 +197,14 @@ class UpRestoreHostsTest {
     Result restored = laptop.onTerminal("k3s", "up", "--restore", snapshot());
     assertThat(restored.exit()).as(restored.out()).isEqualTo(1);
     assertThat(restored.out())
-        .contains("If only power or network failed, fix that, then run:")
-        .contains(Laptop.login(3) + " may still have the old data.");
+        .contains(Phrases.IF_ONLY_POWER_OR_NETWORK_FAILED + ":")
+        .contains(Laptop.login(3) + " " + Phrases.MAY_STILL_HAVE_OLD_DATA + ".");
     put("later", "again");
     laptop.hosts.boot(3);
     laptop.letIn(3);
 
     assertThat(laptop.onTerminal("", "up", "--restore", snapshot()).expect(0).out())
-        .contains("and has been in use since");
+        .contains(Phrases.HAS_BEEN_IN_USE_SINCE);
 
     for (int host : new int[] {1, 2, 3}) {
       assertThat(get(host, "before")).isEqualTo("snapshot");
@@ -214,7 +220,8 @@ class UpRestoreHostsTest {
     for (String[] arguments : new String[][] {{"--restore"}, {}}) {
       String said = laptop.up(arguments).expect(REFUSED).out();
       assertThat(said)
-          .startsWith("refused: nothing is left of k3s: all cards are new")
+          .startsWith(
+              "refused: " + Phrases.NOTHING_IS_LEFT_OF + " k3s: " + Phrases.ALL_CARDS_ARE_NEW)
           .containsOnlyOnce("  do: ");
       if (arguments.length == 0) {
         String[] move = said.replaceFirst("(?s).*: mv (.*?) && java .*", "$1").split(" ");
@@ -233,12 +240,11 @@ class UpRestoreHostsTest {
     Result plain = laptop.up();
     assertThat(plain.exit()).isNotZero();
     assertThat(plain.out())
-        .contains(
-            "Only if the other Pis are gone for good, restore the data that is left:\n  java ")
+        .contains(Phrases.ONLY_IF_OTHER_PIS_ARE_GONE + ":\n  java ")
         .contains("cluster restore");
 
     assertThat(laptop.up("--restore", "--yes").expect(0).out())
-        .contains("This restores the latest data on x-k3s-m-1");
+        .contains(Phrases.THIS_RESTORES + " " + Phrases.LATEST_DATA_ON + " x-k3s-m-1");
 
     for (int host : new int[] {1, 2, 3}) {
       assertThat(get(host, "before")).isEqualTo("snapshot");
@@ -254,12 +260,12 @@ class UpRestoreHostsTest {
     laptop.newCards(1, 2);
 
     assertThat(laptop.up("--restore", "--yes").expect(REFUSED).out())
-        .contains("x-k3s-m-3 does not answer, and may have newer data")
+        .contains("x-k3s-m-3 " + Phrases.DOES_NOT_ANSWER + ", " + Phrases.MAY_HAVE_NEWER_DATA)
         .contains("cluster restore --gone x-k3s-m-3 --yes");
 
     laptop.hosts.cableIn(3);
     assertThat(laptop.up("--restore", "--yes").expect(0).out())
-        .contains("This restores the latest data on x-k3s-m-3");
+        .contains(Phrases.THIS_RESTORES + " " + Phrases.LATEST_DATA_ON + " x-k3s-m-3");
     assertThat(get(1, "later")).isEqualTo("written");
   }
 
@@ -276,8 +282,11 @@ class UpRestoreHostsTest {
     startK3s();
     assertThat(laptop.up("--restore", "--yes").expect(REFUSED).out())
         .containsPattern(
-            "The etcd cluster \"k3s\" is running. This restores the state of \\d+ [A-Z]")
-        .contains("run the same command on a terminal");
+            Phrases.ETCD_CLUSTER_K3S_IS_RUNNING
+                + ". "
+                + Phrases.THIS_RESTORES
+                + " the state of \\d+ [A-Z]")
+        .contains(Phrases.RUN_SAME_COMMAND_ON_TERMINAL);
     laptop.onTerminal("yes", "up", "--restore").expect(REFUSED);
     assertThat(get(1, "later")).isEqualTo("written");
     laptop.hosts.shell(2, SLOW_K3S).expect(0);
@@ -290,7 +299,7 @@ class UpRestoreHostsTest {
         .as("no old process of K3s can write to the restored data")
         .isNotZero();
     for (int host : new int[] {1, 2, 3}) {
-      assertThat(said).contains(Laptop.login(host) + ": K3s is running again");
+      assertThat(said).contains(Laptop.login(host) + ": " + Phrases.K3S_IS_RUNNING_AGAIN);
       laptop.hosts.shell(host, "rc-service k3s status").expect(0);
     }
     Matcher back =
@@ -310,7 +319,7 @@ class UpRestoreHostsTest {
     for (String step : List.of("saving a snapshot of the current data", "stopping K3s")) {
       laptop.cutAt(step, "k3s", restore);
       assertThat(laptop.up().expect(0).out())
-          .contains("Nothing was restored: k3s runs as before")
+          .contains(Phrases.NOTHING_WAS_RESTORED)
           .contains("cluster restore " + snapshot());
       assertThat(get(1, "later")).isEqualTo("written");
       for (int host : new int[] {1, 2, 3}) {
@@ -318,7 +327,7 @@ class UpRestoreHostsTest {
       }
     }
 
-    laptop.cutAt("stopping etcd", "k3s", restore);
+    laptop.cutAt(Phrases.STOPPING_ETCD, "k3s", restore);
     for (int host : new int[] {1, 2, 3}) {
       Wait.until(
           "etcd is stopped",
@@ -326,7 +335,8 @@ class UpRestoreHostsTest {
           () -> laptop.hosts.shell(host, STOP).exit() == 0);
     }
     assertThat(laptop.up().expect(0).out())
-        .contains("To go back to it:", "Lost:\n  what was written to etcd later than the data of ");
+        .contains(
+            Phrases.TO_GO_BACK_TO_IT + ":", "Lost:\n  " + Phrases.WRITTEN_TO_ETCD_LATER + " ");
     assertRestored();
 
     for (String step :
@@ -336,7 +346,7 @@ class UpRestoreHostsTest {
             "as a learner")) {
       put("later", "written");
       laptop.cutAt(step, "k3s", restore);
-      assertThat(laptop.up().expect(0).out()).contains("To go back to it:");
+      assertThat(laptop.up().expect(0).out()).contains(Phrases.TO_GO_BACK_TO_IT + ":");
       assertRestored();
     }
   }

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -119,12 +120,12 @@ class UpdateHostsTest {
     alpine.release(2);
     Result plan = laptop.up("--plan", "--update").expect(3);
     assertThat(plan.out())
-        .contains(Laptop.login(AGENT) + ": update 4 packages, restart if needed")
-        .contains(Laptop.login(1) + ": update 4 packages, restart if needed");
+        .contains(Laptop.login(AGENT) + ": update 4 " + Phrases.PACKAGES_RESTART_IF_NEEDED)
+        .contains(Laptop.login(1) + ": update 4 " + Phrases.PACKAGES_RESTART_IF_NEEDED);
     laptop.onTerminal("no", "up", "--update").expect(0);
     assertThat(kernels()).isEqualTo(all("6.1-rpi"));
     assertThat(laptop.run("status").expect(0).out())
-        .containsPattern("it has had none on .*" + TestHosts.name(AGENT) + " since ");
+        .containsPattern(Phrases.IT_HAS_HAD_NONE_ON + " .*" + TestHosts.name(AGENT) + " since ");
 
     WriteLoad.Acknowledged written;
     WriteLoad.Acknowledged byKubectl;
@@ -152,15 +153,15 @@ class UpdateHostsTest {
   void anInterruptedUpdateGoesOn() {
     String[] update = {"--update", "3.20", "--yes"};
     on(1, "k3s kubectl cordon " + TestHosts.name(2));
-    laptop.upUntilItHasSaid("downloading its packages", update);
-    laptop.upUntilItHasSaid("moving its pods away", update);
+    laptop.upUntilItHasSaid(Phrases.DOWNLOADING_ITS_PACKAGES, update);
+    laptop.upUntilItHasSaid(Phrases.MOVING_ITS_PODS_AWAY, update);
     laptop.up().expect(0);
     assertThat(closed()).as("only its owner has closed it").containsExactly(2);
 
-    laptop.upUntilItHasSaid("updating its packages", update);
+    laptop.upUntilItHasSaid(Phrases.UPDATING_ITS_PACKAGES, update);
     laptop.upUntilItHasSaid("restarting", update);
     awaitAll();
-    laptop.upUntilItHasSaid("192.168.7.1[123]: its node is ready", update);
+    laptop.upUntilItHasSaid("192.168.7.1[123]: " + Phrases.ITS_NODE_IS_READY, update);
     awaitAll();
     finishAfterAPowerCut(update);
     laptop.up(update).expect(0);
@@ -176,7 +177,8 @@ class UpdateHostsTest {
     on(1, ". /etc/profile; etcdctl put %s home/database".formatted(STAYING));
 
     assertThat(laptop.up("--reboot", TestHosts.name(3), "--yes").expect(FAILED).out())
-        .contains("it was not restarted, since these pods did not leave in time: home/database");
+        .contains(
+            "it was not restarted, since " + Phrases.THESE_PODS_DID_NOT_LEAVE + ": home/database");
 
     assertThat(boot(3)).isEqualTo(before);
     assertThat(closed()).isEmpty();
@@ -203,7 +205,7 @@ class UpdateHostsTest {
     String before = boot(1);
     laptop
         .upUntilItSays(
-            "switched off; switch it on again to continue",
+            Phrases.SWITCHED_OFF_SWITCH_IT_ON_AGAIN,
             () -> {
               Wait.until("it is off", LONGEST, () -> !succeedsOn("true").contains(1));
               Background<Duration> boot = Background.begin(() -> laptop.hosts.timedBoot(1));
@@ -233,7 +235,7 @@ class UpdateHostsTest {
 
     assertThat(
             laptop.up("--reboot", TestHosts.name(3), "--yes", "--wait", "60").expect(FAILED).out())
-        .contains(Laptop.login(3) + ": it has not come back after the restart. The others work on");
+        .contains(Laptop.login(3) + ": " + Phrases.IT_HAS_NOT_COME_BACK);
 
     laptop.hosts.boot(3);
     assertThat(closed()).containsExactly(3);
@@ -248,13 +250,13 @@ class UpdateHostsTest {
     String paused = "grep -q pausing /run/etcd-bootstrap/update/said";
     Result cut =
         laptop.upUntilItSays(
-            "updating its packages",
+            Phrases.UPDATING_ITS_PACKAGES,
             () -> {
               Wait.until("an update has begun", LONGEST, () -> !succeedsOn(paused).isEmpty());
               laptop.hosts.powerCut(succeedsOn(paused).get(0));
             },
             update);
-    assertThat(cut.out()).contains("the connection was lost during its update");
+    assertThat(cut.out()).contains(Phrases.CONNECTION_WAS_LOST_DURING_ITS_UPDATE);
     int off = ALL.stream().filter(host -> !succeedsOn("true").contains(host)).findFirst().get();
     String interrupted = "An update or restart was interrupted on " + TestHosts.name(off);
     assertThat(laptop.run("status").out()).contains(interrupted);

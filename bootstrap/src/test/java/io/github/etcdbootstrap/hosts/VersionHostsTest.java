@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -67,7 +68,7 @@ class VersionHostsTest {
       System.out.println(OLD + " → " + NEW + ": " + load.endAndFindAll());
     }
     cluster.awaitVoters(1, NEW);
-    assertThat(cluster.run(1).expect(0).out()).startsWith("nothing to change");
+    assertThat(cluster.run(1).expect(0).out()).startsWith(Phrases.NOTHING_TO_CHANGE);
     Members after = new Members(cluster.status(1));
     assertThat(after.clusterId()).isEqualTo(before.clusterId());
     assertThat(after.idsByName()).isEqualTo(before.idsByName());

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -41,12 +42,15 @@ class VolumeStatusHostsTest {
         .as("K3s gave its list")
         .isZero();
     assertThat(laptop.run("status").expect(0).out())
-        .contains("| home/photos | x-k3s-m-3 | less than an hour ago | x-k3s-m-1, x-k3s-m-2 |")
+        .contains(
+            "| home/photos | x-k3s-m-3 | "
+                + Phrases.LESS_THAN_HOUR_AGO
+                + " | x-k3s-m-1, x-k3s-m-2 |")
         .containsPattern(REFUSED + ".*401 Unauthorized");
     Result verified = laptop.hosts.exec(3, Duration.ofMinutes(5), "etcd-bootstrap", "verify");
     assertThat(verified.exit()).isNotZero();
     assertThat(verified.out()).contains(REFUSED);
     assertThat(laptop.up("--replace", TestHosts.name(3), "--yes").expect(0).out())
-        .containsSubsequence("once more, and reading the copies", "switching off");
+        .containsSubsequence(Phrases.ONCE_MORE_AND_READING_COPIES, Phrases.SWITCHING_OFF);
   }
 }

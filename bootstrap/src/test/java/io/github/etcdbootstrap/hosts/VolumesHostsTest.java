@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -134,7 +135,9 @@ class VolumesHostsTest {
 
     assertThat(laptop.up().expect(0).out())
         .containsSubsequence(
-            "home/assist is restored as it was on ", " ago, from ", "installing the K3s agent");
+            "home/assist " + Phrases.IS_RESTORED_AS_ON + " ",
+            " ago, from ",
+            Phrases.INSTALLING_K3S_AGENT);
 
     assertThat(pod.rows(pod.folder)).isBetween(1, copied);
     pod.start();
@@ -156,7 +159,9 @@ class VolumesHostsTest {
                 .up("--restore-volume", pod.claim, "--from", day.toString(), "--yes")
                 .expect(0)
                 .out())
-        .contains("home/assist will be as it was on ", "These pods are replaced: " + pod.name());
+        .contains(
+            "home/assist will be as it was on ",
+            Phrases.THESE_PODS_ARE_REPLACED + ": " + pod.name());
 
     assertThat(pod.rows(pod.folder)).isBetween(1, earlier);
     assertThat(pod.rows(pod.folder + ".before-*")).isGreaterThan(earlier);
@@ -229,9 +234,11 @@ class VolumesHostsTest {
     connect(3);
 
     assertThat(laptop.up("--restore", "--yes").expect(0).out())
-        .contains("home/albums is restored as it was on ", "home/photos is restored as it was on ")
-        .contains("home/assist is restored as it was on ")
-        .containsSubsequence("K3s no longer knows these volumes", pod(AGENT).folder + "2");
+        .contains(
+            "home/albums " + Phrases.IS_RESTORED_AS_ON + " ",
+            "home/photos " + Phrases.IS_RESTORED_AS_ON + " ")
+        .contains("home/assist " + Phrases.IS_RESTORED_AS_ON + " ")
+        .containsSubsequence(Phrases.K3S_NO_LONGER_KNOWS_THESE_VOLUMES, pod(AGENT).folder + "2");
 
     laptop.hosts.shell(AGENT, "rm -r %s2".formatted(pod(AGENT).folder)).expect(0);
     for (int host : new int[] {1, 3, AGENT}) {
@@ -259,7 +266,7 @@ class VolumesHostsTest {
     laptop.hosts.cableIn(3);
     connect(3);
     assertThat(laptop.up(Laptop.login(3), "--k3s", "--yes").expect(0).out())
-        .contains("home/photos is restored as it was on ");
+        .contains("home/photos " + Phrases.IS_RESTORED_AS_ON + " ");
     pod(3).start();
     assertThat(repositories()).containsAll(of(3, stolen));
 

@@ -5,6 +5,7 @@ import static io.github.etcdbootstrap.openrc.AlertedCluster.QUARTER;
 import static io.github.etcdbootstrap.openrc.AlertedCluster.SECRET;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
@@ -190,10 +191,14 @@ class AlertScriptTest {
     cluster.runAll(3, 2, 1);
     cluster.runAll(3, 2, 1);
     assertThat(cluster.messages())
-        .containsExactly("k3s: the database is full: nothing can be written to the cluster" + FIX);
+        .containsExactly(
+            "k3s: the database is full: " + Phrases.NOTHING_CAN_BE_WRITTEN_TO_CLUSTER + FIX);
     cluster.alarm("");
     cluster.runAll(3, 2, 1);
-    assertThat(cluster.messages()).singleElement().asString().startsWith("k3s: all is well again");
+    assertThat(cluster.messages())
+        .singleElement()
+        .asString()
+        .startsWith("k3s: " + Phrases.ALL_IS_WELL_AGAIN);
   }
 
   @Test

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.openrc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -86,7 +87,7 @@ class AtBootTest {
     command("ip", after(9, "echo '2: eth0 inet 192.168.7.11/24'", "exit 0"));
     assertThat(boot()).isZero();
     assertThat(text("var/log/etcd-bootstrap.log").lines()).hasSize(1);
-    assertThat(text("console")).contains("waiting for an address of this host\n");
+    assertThat(text("console")).contains(Phrases.WAITING_FOR_ADDRESS_OF_THIS_HOST + "\n");
   }
 
   @Test
@@ -223,7 +224,7 @@ class AtBootTest {
     Files.delete(root.resolve("media/usb/cluster.yml"));
     put("var/lib/etcd-bootstrap/seed/cluster.yml", "");
     assertThat(boot()).isZero();
-    assertThat(text("console")).contains("waiting for the seed in /media/usb\n");
+    assertThat(text("console")).contains(Phrases.WAITING_FOR_SEED_IN + " /media/usb\n");
   }
 
   /** The script does not understand these settings, so it does not wait for a seed. */
@@ -310,7 +311,7 @@ class AtBootTest {
     put("var/lib/etcd-bootstrap/seed/cluster.yml", "");
     assertThat(boot()).isZero();
     assertThat(text("runs").lines()).hasSize(1);
-    assertThat(text("console")).contains("waiting for the seed in /media/usb\n");
+    assertThat(text("console")).contains(Phrases.WAITING_FOR_SEED_IN + " /media/usb\n");
   }
 
   @Test

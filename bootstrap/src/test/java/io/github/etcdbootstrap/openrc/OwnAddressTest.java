@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.openrc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -170,8 +171,8 @@ class OwnAddressTest {
 
       assertThat(ended.status()).isZero();
       assertThat(ended.output())
-          .startsWith("etcd-address: another machine (dc:a6:32:00:00:01) has the address")
-          .contains(" 192.168.7.13, so this Pi keeps silent; switch this Pi off if");
+          .startsWith("etcd-address: another machine (dc:a6:32:00:00:01) " + Phrases.HAS_ADDRESS)
+          .contains(" 192.168.7.13, " + Phrases.SO_THIS_PI_KEEPS_SILENT);
       assertThat(asked())
           .startsWith("link set eth0 up arp on", "-D -c 1 -w 1 -I eth0 192.168.7.13")
           .endsWith("link set eth0 arp off");

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.openrc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
@@ -95,6 +96,7 @@ class RestoreVolumeJarTest {
     assertThat(host.run("restore", "pvc-2_home_other")).isEqualTo(5);
     host.command("restic", "echo 'Fatal: 401 Unauthorized' >&2; exit 1");
     assertThat(host.run("restore", host.volume)).isEqualTo(4);
-    assertThat(host.text("out")).isEqualTo("no copies from elsewhere: 401 Unauthorized\n");
+    assertThat(host.text("out"))
+        .isEqualTo(Phrases.NO_COPIES_FROM + " elsewhere: 401 Unauthorized\n");
   }
 }

@@ -4,6 +4,7 @@ import static io.github.etcdbootstrap.openrc.CronHost.HOUR;
 import static io.github.etcdbootstrap.openrc.CronHost.SNAPSHOTS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.model.Retention;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -183,7 +184,13 @@ class SnapshotScriptTest {
     assertThat(host.snapshots()).hasSize(1);
     assertThat(host.names("nas/x-k3s-m-1")).isEmpty();
     assertThat(host.text(TROUBLE))
-        .startsWith("no snapshot is copied to " + root + "/nas/x-k3s-m-1: other users can read ")
+        .startsWith(
+            Phrases.NO_SNAPSHOT_IS_COPIED_TO
+                + " "
+                + root
+                + "/nas/x-k3s-m-1: "
+                + Phrases.OTHER_USERS_CAN_READ
+                + " ")
         .contains("; " + remedy);
 
     host.put("modes", "700 root\n");
@@ -195,7 +202,7 @@ class SnapshotScriptTest {
     host.run();
     assertThat(host.text(TROUBLE))
         .as("the copies that exist already")
-        .contains("other users can read");
+        .contains(Phrases.OTHER_USERS_CAN_READ);
   }
 
   /**

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.openrc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.text.Cases;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -158,7 +159,8 @@ class VolumeCopiesJarTest {
     VolumeHost.await("the pod is on", () -> Files.exists(host.folder().resolve("on")));
     host.run("copy");
     pod.destroyForcibly();
-    assertThat(host.text("out")).isEqualTo("default/db: its pods cannot be frozen\n");
+    assertThat(host.text("out"))
+        .isEqualTo("default/db: " + Phrases.ITS_PODS_CANNOT_BE_FROZEN + "\n");
   }
 
   /** The store may need the pod, such as one that is the DNS server of its network. */
@@ -173,7 +175,12 @@ class VolumeCopiesJarTest {
       host.run("copy");
       assertThat(pod.isFrozen()).isFalse();
       assertThat(host.text("out"))
-          .isEqualTo("default/db: elsewhere does not answer while its pods are frozen\n");
+          .isEqualTo(
+              "default/db: elsewhere "
+                  + Phrases.DOES_NOT_ANSWER
+                  + " "
+                  + Phrases.WHILE_ITS_PODS_ARE_FROZEN
+                  + "\n");
       assertThat(host.text(VolumeHost.STATUS)).contains(good);
       host.run("list");
       assertThat(host.text("out").lines().map(line -> line.split("\t")[2]))

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.openrc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.k3s.VolumeReport;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -193,7 +194,8 @@ class VolumeStoreJarTest {
     new Random(1).nextBytes(large);
     Files.write(host.folder().resolve("file"), large);
     host.run("copy");
-    assertThat(host.text("out")).endsWith("default/db: it is not copied: there is no room left\n");
+    assertThat(host.text("out"))
+        .endsWith("default/db: it is not copied: there is " + Phrases.NO_ROOM + " left\n");
   }
 
   @Tag("k3s")

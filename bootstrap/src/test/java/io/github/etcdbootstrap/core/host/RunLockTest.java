@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.core.host;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -47,8 +48,7 @@ class RunLockTest {
       assertThat(other.inputReader().readLine()).isEqualTo("locked");
       assertThatThrownBy(() -> RunLock.acquire(host.root))
           .isInstanceOf(HostFailure.class)
-          .hasMessage(
-              "etcd-bootstrap is already running on this host (process " + other.pid() + ")");
+          .hasMessage(Phrases.ETCD_BOOTSTRAP_IS_ALREADY_RUNNING + " (process " + other.pid() + ")");
     } finally {
       other.destroyForcibly().waitFor();
     }

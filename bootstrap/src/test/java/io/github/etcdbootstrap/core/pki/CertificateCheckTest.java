@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.core.pki;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.model.Architecture;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.NodeConfig;
@@ -117,7 +118,7 @@ class CertificateCheckTest {
   @Test
   void reportsAllProblemsTogether() {
     seed.put("server", CA.request().usages(KeyPurposeId.id_kp_serverAuth).issue());
-    assertSays("server.pem lacks the usage clientAuth: etcd's gRPC gateway");
+    assertSays("server.pem " + Phrases.LACKS_USAGE_CLIENTAUTH + ": etcd's gRPC gateway");
     assertSays("server.pem does not cover 192.168.7.11 (it covers no host)");
     assertSays("server.pem does not cover 127.0.0.1");
     assertThat(check().warnings()).singleElement().asString().contains("etcd.edge.huatai.me");
@@ -219,7 +220,7 @@ class CertificateCheckTest {
         .extracting(Problem::cause)
         .asString()
         .startsWith("/seed/ca.pem has issued none of this host's certificates (")
-        .endsWith(" was issued by CN=test CA, which is not in /seed/ca.pem)");
+        .endsWith(" " + Phrases.WAS_ISSUED_BY + " CN=test CA, which is not in /seed/ca.pem)");
   }
 
   @Test

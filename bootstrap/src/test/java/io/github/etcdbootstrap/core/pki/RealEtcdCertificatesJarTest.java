@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.core.pki;
 import static io.github.etcdbootstrap.core.pki.CertificateCase.Etcd.ACCEPTS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.Endpoints;
@@ -147,9 +148,9 @@ class RealEtcdCertificatesJarTest {
             .usages(KeyPurposeId.id_kp_clientAuth)
             .issue());
     write();
-    assertThat(refused()).contains("client.pem was issued by");
+    assertThat(refused()).contains("client.pem " + Phrases.WAS_ISSUED_BY);
     assertThat(etcdctl("--command-timeout=3s", "get", "a")).doesNotContain("OK").contains("rror");
-    assertThat(log()).containsAnyOf("unknown authority", "bad certificate");
+    assertThat(log()).containsAnyOf(Phrases.UNKNOWN_AUTHORITY, "bad certificate");
   }
 
   @Test
@@ -157,16 +158,16 @@ class RealEtcdCertificatesJarTest {
     startEtcd();
     seed.put("client", own().usages(KeyPurposeId.id_kp_serverAuth).issue());
     write();
-    assertThat(refused()).contains("client.pem lacks the usage clientAuth");
+    assertThat(refused()).contains("client.pem " + Phrases.LACKS_USAGE_CLIENTAUTH);
     assertThat(etcdctl("--command-timeout=3s", "get", "a")).contains("rror");
-    assertLogged("incompatible key usage");
+    assertLogged(Phrases.INCOMPATIBLE_KEY_USAGE);
   }
 
   @Test
   void clientsAndThisProgramRefuseAnotherHostsCertificate() throws Exception {
     seed.put("server", own().hosts("10.0.0.1").issue());
     startEtcd();
-    assertThat(refused()).contains("server.pem does not cover " + address);
+    assertThat(refused()).contains("server.pem " + Phrases.DOES_NOT_COVER + " " + address);
     assertThat(etcdctl("--command-timeout=3s", "get", "a")).contains("rror");
     assertThat(curl("https://" + address + ":2379/health")).contains("curl: (60)");
   }
@@ -191,10 +192,10 @@ class RealEtcdCertificatesJarTest {
     };
     assertThat(run(ask)).contains("\"name\":\"x-k3s-m-1\"");
     seed.put("x-k3s-m-1", own().hosts("10.0.0.1").issue());
-    assertThat(refused()).contains("x-k3s-m-1.pem does not cover " + address);
+    assertThat(refused()).contains("x-k3s-m-1.pem " + Phrases.DOES_NOT_COVER + " " + address);
     write();
     assertThat(run(ask)).contains("curl: (");
-    assertLogged("rejected connection", "is valid for 10.0.0.1, not " + address);
+    assertLogged("rejected connection", Phrases.IS_VALID_FOR + " 10.0.0.1, not " + address);
   }
 
   /** Keys with their parameters before them, and a chain of two certificates. */

@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.core.seed;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.model.Architecture;
 import io.github.etcdbootstrap.core.model.IpAddress;
 import io.github.etcdbootstrap.core.port.Host;
@@ -62,7 +63,9 @@ class MemberIdentityTest {
     assertThatThrownBy(() -> MemberIdentity.of(ExampleCluster.spec(), identity))
         .isInstanceOf(BadInput.class)
         .hasMessage(
-            "this host is %s with %s: %s\n  correct the host or cluster.yml, whose members are "
+            ("this host is %s with %s: %s\n  correct the host or cluster.yml, "
+                        + Phrases.WHOSE_MEMBERS_ARE
+                        + " ")
                     .formatted(hostname, addresses.replaceAll("(?=,|$)", " (eth0)"), why)
                 + "x-k3s-m-1 192.168.7.11, x-k3s-m-2 192.168.7.12, x-k3s-m-3 192.168.7.13");
   }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
+import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.model.Birth;
 import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.model.Content;
@@ -264,7 +265,7 @@ class SeedMakerTest extends SeedMakerFixture {
             at(Instant.parse(now), Instant.parse("2026-11-23T00:00:00Z")));
     assertThatThrownBy(() -> maker.make(Optional.of(clusterYml(TWO))))
         .isInstanceOf(RefusedChange.class)
-        .hasMessageStartingWith("no certificate was issued: this machine's clock is ")
+        .hasMessageStartingWith(Phrases.NO_CERTIFICATE_WAS_ISSUED + " ")
         .hasMessageContaining(now);
     assertThatThrownBy(() -> maker.renew(false)).isInstanceOf(RefusedChange.class);
     assertThat(top).isEmptyDirectory();

@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.core.seed;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.text.BadInput;
@@ -159,7 +160,7 @@ class SeedPlacesTest {
   void usesTheCopyOnTheCardWhereThereIsNoSeed() throws IOException {
     addSeed("var/lib/etcd-bootstrap/seed");
     assertThat(find(Optional.empty(), "").missingSeed().orElseThrow())
-        .startsWith("no seed found")
+        .startsWith(Phrases.NO_SEED_FOUND)
         .endsWith("/media/* and /media/*/seed");
     String gone = root.resolve("media/usb").toString();
     assertThat(find(Optional.of(gone), "").missingSeed())

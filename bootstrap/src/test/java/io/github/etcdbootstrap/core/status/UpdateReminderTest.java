@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.core.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.model.SystemNote;
 import java.time.LocalDate;
 import java.util.List;
@@ -22,7 +23,9 @@ class UpdateReminderTest {
     assertThat(words("2026-12-01 current")).isEmpty();
     assertThat(words("2026-11-30 current"))
         .isEqualTo(
-            "note: Alpine lacks updates: it has had none on pi since 2026-11-30\n  do: etcd-bootstrap host update");
+            "note: Alpine lacks updates: "
+                + Phrases.IT_HAS_HAD_NONE_ON
+                + " pi since 2026-11-30\n  do: etcd-bootstrap host update");
     assertThat(words("2026-10-31 current")).startsWith("warning: Alpine lacks updates");
     assertThat(words("2026-12-30 outdated"))
         .startsWith("note: pi runs older programs than are installed\n");

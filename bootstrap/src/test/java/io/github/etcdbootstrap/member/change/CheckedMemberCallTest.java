@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.member.change;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.model.EtcdId;
 import io.github.etcdbootstrap.core.port.ChangeLock.LockAnswer;
 import io.github.etcdbootstrap.core.port.Cluster.MemberList;
@@ -99,7 +100,7 @@ class CheckedMemberCallTest {
     world.cluster.lose();
     RefusedChange over = catchThrowableOfType(RefusedChange.class, () -> stop.apply(world.world()));
 
-    assertThat(over.refusal().reason()).contains("until its lock in the cluster expired");
+    assertThat(over.refusal().reason()).contains(Phrases.UNTIL_ITS_LOCK_IN_CLUSTER_EXPIRED);
     assertThat(world.host.commands).isEmpty();
     world.cluster.lock = LockAnswer.HELD;
     assertThat(stop.apply(world.world())).isEqualTo(ChangeResult.DONE);
@@ -183,7 +184,7 @@ class CheckedMemberCallTest {
 
     RefusedChange over = refused();
 
-    assertThat(over.refusal().reason()).contains("until its lock in the cluster expired");
+    assertThat(over.refusal().reason()).contains(Phrases.UNTIL_ITS_LOCK_IN_CLUSTER_EXPIRED);
     assertThat(world.cluster.made).containsExactly("lock", REMOVE, "unlock");
   }
 
@@ -213,7 +214,7 @@ class CheckedMemberCallTest {
     world.clock.after(Duration.ofMinutes(4), () -> world.cluster.lock = LockAnswer.HELD);
 
     assertThat(remove()).isEqualTo(ChangeResult.DONE);
-    assertThat(world.report.waits).contains("for x-k3s-m-3, which is changing the cluster");
+    assertThat(world.report.waits).contains("for x-k3s-m-3, which " + Phrases.IS_CHANGING_CLUSTER);
     assertThat(world.clock.sinceStart()).isGreaterThanOrEqualTo(Duration.ofMinutes(4));
   }
 
@@ -247,8 +248,7 @@ class CheckedMemberCallTest {
         .startsWith("the cluster has an alarm and cannot be changed");
 
     world.cluster.lock = new LockAnswer(LockAnswer.Kind.NO_QUORUM, "");
-    assertThat(refused().refusal().reason())
-        .startsWith("no majority of the members answered in time");
+    assertThat(refused().refusal().reason()).startsWith(Phrases.NO_MAJORITY_OF_MEMBERS_ANSWERED);
     assertThat(world.cluster.made).isEmpty();
   }
 

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.mockito.Mockito.doThrow;
 import static org.mockito.Mockito.spy;
 
+import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.model.Birth;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.HostPath;
@@ -299,8 +300,9 @@ class FoundersMeetingTest {
     assertThatThrownBy(() -> meet(false))
         .isInstanceOf(RefusedChange.class)
         .hasMessage(
-            "x-k3s-m-1 has run before: https://192.168.7.14:2380, which joined its cluster "
-                + "later, is calling it");
+            "x-k3s-m-1 has run before: https://192.168.7.14:2380, which "
+                + Phrases.JOINED_ITS_CLUSTER_LATER
+                + ", is calling it");
     Mark started = MARK.withState(Mark.State.STARTED);
     assertThat(world.host.look(Layout.MARKS.child(started.fileName())).content())
         .as("the mark for later runs, which nobody may call")

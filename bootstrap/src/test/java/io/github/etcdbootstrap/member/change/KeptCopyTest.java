@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.model.Birth;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.HostPath;
@@ -143,7 +144,7 @@ class KeptCopyTest extends ObservedHost {
     assertThat(keepSeed().toString()).doesNotContain("the PEM of");
     assertThat(keepSeed().describe())
         .startsWith(
-            "keep a copy of the seed in /var/lib/etcd-bootstrap/seed: birth.yml, cluster.yml,")
+            Phrases.KEEP_COPY_OF_SEED_IN + " /var/lib/etcd-bootstrap/seed: birth.yml, cluster.yml,")
         .doesNotContain("the PEM of");
   }
 

@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.member.change;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.EtcdId;
 import io.github.etcdbootstrap.core.model.HostPath;
@@ -355,7 +356,7 @@ class SafeRestartTest {
     world.clock.after(Duration.ofSeconds(3), world.cluster::lose);
 
     assertThat(refusedRestart().refusal().reason())
-        .contains("until its lock in the cluster expired");
+        .contains(Phrases.UNTIL_ITS_LOCK_IN_CLUSTER_EXPIRED);
     assertThat(world.host.commands).isEmpty();
   }
 }

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.member.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.message.MembersTableTest;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.EtcdVersion;
@@ -125,7 +126,7 @@ class ApplyCommandTest {
 
     assertThat(sessions.run("apply").out())
         .contains("x-k3s-m-2 slow to answer, x-k3s-m-3 down\n")
-        .endsWith("Next: run the same command on x-k3s-m-3.\n");
+        .endsWith(Phrases.RUN_SAME_COMMAND_ON + " x-k3s-m-3.\n");
   }
 
   @Test
@@ -185,7 +186,7 @@ class ApplyCommandTest {
             Content.of("# Written by etcd-bootstrap\nrc_need=nfsmount\n"),
             Ownership.root(0644)));
 
-    assertThat(sessions.run("plan").out()).contains("keep a copy of /etc/conf.d/etcd");
+    assertThat(sessions.run("plan").out()).contains(Phrases.KEEP_A_COPY_OF + " /etc/conf.d/etcd");
   }
 
   /** The owner did not choose the version, so the advice must not look like a mistake of theirs. */
@@ -270,7 +271,7 @@ class ApplyCommandTest {
     Ran ran = sessions.run(command.split(" "));
 
     assertThat(ran.exit()).isEqualTo(exit);
-    assertThat(ran.out()).doesNotContain("on the next");
+    assertThat(ran.out()).doesNotContain(Phrases.ON_THE_NEXT);
     assertThat(ran.err())
         .contains(
             "error: the cluster cannot be written to: 1 of 3 members up, silent: x-k3s-m-2"

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.member.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.model.Ownership;
@@ -41,7 +42,7 @@ class K3sCommandTest {
     assertThat(ran.exit()).isEqualTo(1);
     assertThat(ran.err())
         .startsWith("error: x-k3s-m-1 is not a healthy member: ")
-        .endsWith("\n  do: run etcd-bootstrap on this host first\n");
+        .endsWith("\n  do: " + Phrases.RUN_ETCD_BOOTSTRAP_ON_THIS_HOST + " first\n");
     assertThat(sessions.world.host.files).doesNotContainKey(ETCD_YAML);
   }
 
@@ -172,7 +173,7 @@ class K3sCommandTest {
       assertThat(ran.exit()).isEqualTo(1);
       assertThat(ran.out())
           .startsWith("This removes the keys of K3s, 1 in all, from the etcd cluster \"k3s-edge\",")
-          .endsWith("type the name of the cluster, k3s-edge: nothing was changed\n");
+          .endsWith(Phrases.TYPE_NAME_OF_CLUSTER + ", k3s-edge: nothing was changed\n");
     }
     assertThat(sessions.world.cluster.keys.values).hasSize(1);
 
@@ -194,8 +195,8 @@ class K3sCommandTest {
 
     assertThat(ran.exit()).isEqualTo(4);
     assertThat(ran.err())
-        .contains("refused: K3s still runs on a host, and writes to this cluster\n");
-    assertThat(sessions.logged).noneMatch(line -> line.contains("a bug"));
+        .contains("refused: " + Phrases.K3S_STILL_RUNS_ON_HOST + ", and writes to this cluster\n");
+    assertThat(sessions.logged).noneMatch(line -> line.contains(Phrases.A_BUG));
   }
 
   private Ran startOver(String answer) {

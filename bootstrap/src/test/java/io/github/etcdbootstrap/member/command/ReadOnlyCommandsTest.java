@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.member.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.message.MembersTable;
 import io.github.etcdbootstrap.core.message.MembersTableTest;
 import io.github.etcdbootstrap.core.model.Birth;
@@ -133,7 +134,8 @@ class ReadOnlyCommandsTest extends ReadOnlyCommandFixture {
 
     Ran ran = sessions.run("status");
 
-    assertThat(ran.err()).contains("it was locked out as stolen, or has missed a new CA");
+    assertThat(ran.err())
+        .contains(Phrases.IT_WAS_LOCKED_OUT_AS_STOLEN + ", or has missed a new CA");
     assertThat(ran.out()).doesNotContain("run etcd-bootstrap on x-k3s-m-2");
   }
 
@@ -167,7 +169,7 @@ class ReadOnlyCommandsTest extends ReadOnlyCommandFixture {
 
     Ran ran = sessions.run(line.split(" "));
     assertThat(ran.exit()).isEqualTo(line.startsWith("status") ? 0 : ExitCode.REFUSED);
-    assertThat(ran.out()).doesNotContain("is a healthy member", "\"healthy\": true");
+    assertThat(ran.out()).doesNotContain(Phrases.IS_A_HEALTHY_MEMBER, "\"healthy\": true");
     assertThat(ran.out() + ran.err())
         .contains("the cluster refuses client.pem", "etcdctl --user root auth disable");
   }

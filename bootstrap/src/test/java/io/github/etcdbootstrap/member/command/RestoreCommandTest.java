@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.member.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.port.Cluster.PeerPage;
 import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.LocalMember.OwnHealth;
@@ -83,7 +84,7 @@ class RestoreCommandTest extends RestoreFixture {
       assertThat(ran.exit()).isEqualTo(ExitCode.REFUSED);
       assertThat(ran.out() + ran.err())
           .contains(
-              "two clusters run at the same time",
+              Phrases.TWO_CLUSTERS_RUN_AT_SAME_TIME,
               "the later cluster %s was started on x-k3s-m-1 at ".formatted(birth().clusterId()),
               "the earlier cluster %s runs on x-k3s-m-2, x-k3s-m-3".formatted(before.clusterId()),
               "  do: on x-k3s-m-2: etcd-bootstrap apply --rejoin\n"

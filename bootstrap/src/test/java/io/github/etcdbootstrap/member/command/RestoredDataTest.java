@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.member.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.model.DatabaseSize;
 import io.github.etcdbootstrap.core.model.DatabaseState;
 import io.github.etcdbootstrap.core.model.EtcdVersion;
@@ -49,26 +50,30 @@ class RestoredDataTest extends RestoreFixture {
     world.host.written.put(copy, now);
     assertThat(restore("", "/root/snapshot.db").out())
         .contains("db, of an unknown time: it contains none, and the file was written or copied")
-        .contains(", less than an hour ago\n");
+        .contains(", " + Phrases.LESS_THAN_HOUR_AGO + "\n");
 
     world.host.leases.put(copy, now.minus(Duration.ofDays(200)));
     assertThat(restore("", "/root/snapshot.db").out())
         .contains("/root/snapshot.db, of " + now.minus(Duration.ofDays(200)))
         .contains(", 200 days ago\n")
-        .doesNotContain("less than an hour ago");
+        .doesNotContain(Phrases.LESS_THAN_HOUR_AGO);
 
     HostPath named = HostPath.of("/root/scheduled-20200102T030405Z.db");
     world.host.files.put(named, file("x"));
     assertThat(restore("", named.value()).out()).contains("db, of 2020-01-02T03:04:05Z, ");
     HostPath misnamed = HostPath.of("/root/scheduled-20209902T030405Z.db");
-    assertThat(restore("", misnamed.value()).out()).contains("db, of an unknown time: ");
+    assertThat(restore("", misnamed.value()).out())
+        .contains("db, " + Phrases.OF_UNKNOWN_TIME + ": ");
   }
 
   @Test
   void saysThatAMembersDatabaseHasNoChecksum() {
     world.host.snapshots = arguments -> List.of("38ed9e21, 5, 10, 20 kB", "unproved");
     assertThat(restore("", "/old/snap/db").out())
-        .contains("a member's own database: it has no checksum, and may lack the last writes");
+        .contains(
+            "a member's own database: "
+                + Phrases.IT_HAS_NO_CHECKSUM
+                + ", and may lack the last writes");
     assertThat(restore("").out()).doesNotContain("no checksum");
   }
 
@@ -104,7 +109,7 @@ class RestoredDataTest extends RestoreFixture {
       Ran newer = restore("yes\n", named);
       assertThat(newer.exit()).isEqualTo(ExitCode.REFUSED);
       assertThat(newer.err())
-          .contains("db was written by etcd 3.6, and etcd 3.5.2 cannot read it\n")
+          .contains("db " + Phrases.WAS_WRITTEN_BY_ETCD + " 3.6, and etcd 3.5.2 cannot read it\n")
           .contains("  do: write a version of 3.6 into cluster.yml");
 
       world.host.databaseState = state("3.5.0", false, 2L << 30);
@@ -122,7 +127,7 @@ class RestoredDataTest extends RestoreFixture {
   void saysBeforeTheQuestionWhatIsNotRestored() {
     world.host.databaseState = state("3.5.0", true, 5);
     assertThat(restore("no\n", "/x.db").out())
-        .contains("\n  etcd's authentication was on and will be off: ")
+        .contains("\n  " + Phrases.AUTHENTICATION_WILL_BE_OFF + ": ")
         .contains("\n  the members' data differed when this was saved (alarm CORRUPT)");
   }
 }

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.member.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.model.Birth;
 import io.github.etcdbootstrap.core.model.EtcdId;
 import io.github.etcdbootstrap.core.port.Cluster;
@@ -97,7 +98,7 @@ class RunOptionsTest {
             "warning: 2 members tolerate no more failures than 1 would: use an odd" + " number\n");
     assertThat(ran.exit()).isZero();
     assertThat(ran.out())
-        .contains("remove member ", "stop etcd: it has left the cluster")
+        .contains(Phrases.REMOVE_MEMBER + " ", "stop etcd: it has left the cluster")
         .endsWith("x-k3s-m-1 has left k3s-edge; its data is kept in /var/lib/etcd/aside\n");
     assertThat(sessions.logged).anyMatch(line -> line.contains("leave"));
     assertThat(sessions.logged).noneMatch(line -> line.contains(" apply"));

@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.member.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonParser;
+import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.DatabaseSize;
 import io.github.etcdbootstrap.core.model.DatabaseState;
@@ -111,7 +112,7 @@ class SnapshotCommandTest {
     assertThat(ran.exit()).isEqualTo(1);
     assertThat(ran.out())
         .startsWith("/x is intact: revision 5, ")
-        .contains("\n  etcd's authentication was on and will be off");
+        .contains("\n  " + Phrases.AUTHENTICATION_WILL_BE_OFF);
     assertThat(ran.err())
         .startsWith("error: /x was written by etcd 3.6, and etcd 3.5.2 cannot read it\n  do: ");
   }

@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.member.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
+import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.EtcdId;
 import io.github.etcdbootstrap.core.model.HostPath;
@@ -53,7 +54,10 @@ class VerifyCommandTest extends ReadOnlyCommandFixture {
     Ran ran = sessions.run("verify");
     assertThat(ran.exit()).isZero();
     assertThat(ran.err())
-        .contains("warning: K3s runs here as an agent of another server, and no K3s server can")
+        .contains(
+            "warning: "
+                + Phrases.K3S_RUNS_HERE_AS_AGENT_OF
+                + " another server, and no K3s server can")
         .contains("  do: remove the agent, then run again: k3s-agent-uninstall.sh;");
   }
 

@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.member.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
+import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.model.NodeFile;
@@ -77,8 +78,10 @@ class VerifyHostTest extends ReadOnlyCommandFixture {
     snapshotOf(now.minus(Duration.ofHours(25)));
     Ran late = sessions.run("verify");
     assertThat(late.exit()).isEqualTo(1);
-    assertThat(late.out()).containsPattern("\nsnapshots: the newest is from .*Z, 25 h ago\n");
-    assertThat(late.err()).contains("  do: check that cron runs (rc-service crond status)");
+    assertThat(late.out())
+        .containsPattern("\nsnapshots: " + Phrases.NEWEST_IS_FROM + " .*Z, 25 h ago\n");
+    assertThat(late.err())
+        .contains("  do: " + Phrases.CHECK_THAT_CRON_RUNS + " (rc-service crond status)");
     JsonObject json = json(sessions.run("verify", "--json")).getAsJsonObject("snapshots");
     assertThat(json.keySet()).containsExactly("newest", "late", "verdict");
     assertThat(json.get("late").getAsBoolean()).isTrue();
@@ -93,8 +96,9 @@ class VerifyHostTest extends ReadOnlyCommandFixture {
     assertThat(alone.exit()).isZero();
     assertThat(alone.out())
         .containsPattern(
-            "\nsnapshots: the time of the newest is unknown; one is dated 20.*Z: the clock was"
-                + " wrong then, or is now\n");
+            "\nsnapshots: the time of the newest is unknown; one is dated 20.*Z: "
+                + Phrases.CLOCK_WAS_WRONG
+                + " then, or is now\n");
     HostPath older = Layout.SNAPSHOTS.child("scheduled-2.db");
     sessions.world.host.write(new NodeFile(older, Content.of("x"), Ownership.root(0600)));
     sessions.world.host.written.put(older, now.minus(Duration.ofDays(4)));

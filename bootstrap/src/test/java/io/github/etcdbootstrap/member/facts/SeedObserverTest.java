@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.member.facts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.model.Birth;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.HostPath;
@@ -61,7 +62,8 @@ class SeedObserverTest extends ObservedHost {
   void theCopyOnTheCardIsNotShared() {
     world.seed.standsInFor = Optional.of("no seed found");
 
-    assertThat(observe().seed().whyNotShared()).isEqualTo("it is the copy kept on this card");
+    assertThat(observe().seed().whyNotShared())
+        .isEqualTo("it is " + Phrases.COPY_KEPT_ON_THIS_CARD);
     assertThat(observe().seed().isKeptCopy()).isTrue();
   }
 

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.member.k3s;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.k3s.K3sNode;
 import io.github.etcdbootstrap.core.k3s.PlannedOptions;
 import io.github.etcdbootstrap.core.k3s.ServerSettings;
@@ -103,7 +104,9 @@ class NetworkNeedsTest {
     routes(DEFAULT, "eth0 0000000A 00000000 000000FF");
     assertThat(causes(""))
         .containsExactly(
-            "this host uses 10.42.0.11 (eth0), which belongs to K3s' pods (10.42.0.0/16)");
+            "this host uses 10.42.0.11 (eth0), "
+                + Phrases.WHICH_BELONGS_TO_K3S_PODS
+                + " (10.42.0.0/16)");
   }
 
   @Test

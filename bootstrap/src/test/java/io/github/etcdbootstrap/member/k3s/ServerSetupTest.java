@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.member.k3s;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.model.IpAddress;
@@ -181,7 +182,7 @@ class ServerSetupTest {
   private void sees(String what, String toKeep) {
     Refusal refusal = own().orElseThrow();
     assertThat(refusal.reason())
-        .isEqualTo("K3s already has deployments here, and would start without them");
+        .isEqualTo(Phrases.K3S_ALREADY_HAS_DEPLOYMENTS_HERE + ", and would start without them");
     assertThat(refusal.evidence()).containsExactly(what);
     assertThat(refusal.commands())
         .containsExactly(

@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.member.k3s;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.k3s.Token;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.HostPath;
@@ -170,16 +171,12 @@ class TokenChoiceTest {
   @Test
   void aWrongTokenIsReportedBeforeK3sStarts() {
     startK3sWith("right");
-    refuses(
-        one,
-        "the token that K3s uses in this cluster is not on this host; the seed does "
-            + "not have it either",
-        COPY);
+    refuses(one, Phrases.TOKEN_IS_NOT_ON_THIS_HOST + "; the seed does not have it either", COPY);
 
     file(one, CONFIG, "token: wrong\n");
     refuses(
         one,
-        CONFIG + ":1: `token` is not the token that K3s uses in this cluster",
+        CONFIG + ":1: `token` " + Phrases.IS_NOT_TOKEN_THAT_K3S_USES + " in this cluster",
         "remove it there; then " + COPY);
 
     one.seed.files.put("k3s-token", Content.of("right\n"));

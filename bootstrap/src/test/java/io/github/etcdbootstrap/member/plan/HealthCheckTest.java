@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.member.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.model.Birth;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.EtcdId;
@@ -144,7 +145,8 @@ class HealthCheckTest {
     assertThat(world.clock.sinceStart()).isLessThan(Duration.ofSeconds(20));
     assertThat(Outage.look(world.cluster, world.config).orElseThrow().words())
         .isEqualTo(
-            "the cluster cannot be written to: 2 of 4 members up, silent: x-k3s-m-3 (192.168.7.13),"
+            Phrases.CLUSTER_CANNOT_BE_WRITTEN_TO
+                + ": 2 of 4 members up, silent: x-k3s-m-3 (192.168.7.13),"
                 + " https://192.168.7.14:2380 (added, and never started)");
   }
 

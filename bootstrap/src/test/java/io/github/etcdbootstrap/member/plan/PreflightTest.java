@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.Ownership;
 import io.github.etcdbootstrap.core.port.FileState;
@@ -149,7 +150,7 @@ class PreflightTest {
                     .listener("192.168.7.11", 2379, "k3s-server", 12)
                     .listener("192.168.7.11", 2380, "k3s-server", 12)))
         .containsExactly(
-            "K3s already has its own etcd with data here, on the ports that this one needs");
+            Phrases.K3S_ALREADY_HAS_ITS_OWN_ETCD + ", on the ports that this one needs");
   }
 
   @Test

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.member.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.command.Console;
 import io.github.etcdbootstrap.core.k3s.K3sNode;
 import io.github.etcdbootstrap.core.k3s.K3sVersion;
@@ -182,7 +183,7 @@ class StatusScreensTest {
       readings.replaceAll((name, reading) -> none);
 
       assertThat(new OverviewScreen(overview(true), false).text())
-          .startsWith("All is well")
+          .startsWith(Phrases.ALL_IS_WELL)
           .contains("x-k3s-a-1  -         ready v1.34.3  not asked\n", "backup       not asked\n");
     }
   }

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.member.wiring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.LocalMember.OwnHealth;
@@ -34,7 +35,7 @@ class RunLogTest {
         .startsWith(
             "etcd-bootstrap (unpacked): apply",
             "warning: conf.yml.in:3: `debug` is left out",
-            "install etcd 3.5.2 for arm64 in /usr/local/lib/etcd/v3.5.2")
+            Phrases.INSTALL_ETCD + " 3.5.2 for arm64 in /usr/local/lib/etcd/v3.5.2")
         .endsWith("x-k3s-m-1 is a healthy member of k3s-edge");
     assertThat(logged()).containsSequence(planned);
     assertThat(String.join("", logged())).doesNotContain("the PEM of");

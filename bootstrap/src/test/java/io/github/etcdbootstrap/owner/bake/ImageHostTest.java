@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.owner.bake;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.model.Architecture;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.HostPath;
@@ -137,7 +138,7 @@ class ImageHostTest {
   void refusesTheRootOfThisMachine() throws Exception {
     assertThatThrownBy(() -> new ImageHost("/", TestImage.TIME))
         .isInstanceOf(BadInput.class)
-        .hasMessageContaining("this machine's own root");
+        .hasMessageContaining("this machine's " + Phrases.OWN_ROOT);
     Path link = Files.createSymbolicLink(outside.resolve("link"), Path.of("/"));
     assertThatThrownBy(() -> new ImageHost(link.toString(), TestImage.TIME))
         .isInstanceOf(BadInput.class);

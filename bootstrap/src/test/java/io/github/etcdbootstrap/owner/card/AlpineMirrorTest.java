@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.owner.card;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.Report;
 import java.io.IOException;
@@ -76,7 +77,7 @@ class AlpineMirrorTest implements Report {
     TestTarball.write(tarball, TestTarball.files("3.23.3"));
     assertThatThrownBy(() -> release(NEWEST))
         .isInstanceOf(HostFailure.class)
-        .hasMessageContaining("aarch64.tar.gz: its SHA-256 is ");
+        .hasMessageContaining("aarch64.tar.gz: " + Phrases.ITS_CHECKSUM_IS + " ");
     assertThat(cached(tarball).getParent()).isEmptyDirectory();
   }
 

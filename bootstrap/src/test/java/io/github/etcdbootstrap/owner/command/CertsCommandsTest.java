@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.owner.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
+import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.program.SystemClock;
 import io.github.etcdbootstrap.core.seed.FolderLock;
@@ -91,7 +92,10 @@ class CertsCommandsTest {
     assertThat(ran.err().lines())
         .hasSize(2)
         .anyMatch(line -> line.contains("can be read by other users: chmod go= " + seed + "/a-key"))
-        .anyMatch(line -> line.contains("a-server.pem does not cover the service name etcd.ex"));
+        .anyMatch(
+            line ->
+                line.contains(
+                    "a-server.pem " + Phrases.DOES_NOT_COVER + " the service name etcd.ex"));
     assertThat(init().err()).contains("can be read by other users: chmod go= ");
     assertThat(init().out()).startsWith("nothing to make");
   }

@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.owner.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.text.BadInput;
 import java.io.IOException;
@@ -43,7 +44,7 @@ class LabFolderTest {
     try (LabFolder first = open(folder)) {
       assertThatThrownBy(() -> open(folder))
           .isInstanceOf(HostFailure.class)
-          .hasMessageContaining("a lab runs in " + first.place())
+          .hasMessageContaining(Phrases.LAB_RUNS_IN + " " + first.place())
           .hasMessageContaining("process " + ProcessHandle.current().pid());
     }
     open(folder).close();

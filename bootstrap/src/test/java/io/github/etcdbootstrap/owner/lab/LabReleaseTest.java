@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.sun.net.httpserver.HttpServer;
+import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.model.IpAddress;
 import io.github.etcdbootstrap.core.model.MemberName;
 import io.github.etcdbootstrap.core.model.Release;
@@ -89,7 +90,7 @@ class LabReleaseTest {
     Release other = Tarballs.release(wanted, release().sources().get(0));
 
     HostFailure failure = catchThrowableOfType(HostFailure.class, () -> fetch(other));
-    assertThat(failure.problem().cause()).contains("its SHA-256 is");
+    assertThat(failure.problem().cause()).contains(Phrases.ITS_CHECKSUM_IS);
     assertThat(failure.problem().remedy()).endsWith("/lab --etcd etcd-v3.5.2-linux-arm64.tar.gz");
     assertThat(Path.of(folder.seed())).isEmptyDirectory();
   }

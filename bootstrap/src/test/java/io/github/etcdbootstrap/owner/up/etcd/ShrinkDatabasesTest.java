@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.owner.up.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.owner.up.FakeRemote;
 import io.github.etcdbootstrap.owner.up.RecordedProgress;
 import io.github.etcdbootstrap.owner.up.host.HostResult;
@@ -39,7 +40,9 @@ class ShrinkDatabasesTest {
     assertThat(done).containsExactly("x-k3s-m-3 defrag", "x-k3s-m-1 defrag");
     assertThat(progress.said)
         .containsExactly(
-            "x-k3s-m-2: its database stays as it is: 31 MB, of which 30 MB is in use",
+            "x-k3s-m-2: "
+                + Phrases.ITS_DATABASE_STAYS_AS_IT_IS
+                + ": 31 MB, of which 30 MB is in use",
             "x-k3s-m-3: 91 MB → 30 MB",
             "x-k3s-m-1: 91 MB → 30 MB");
   }

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.owner.up.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.owner.up.FakeRemote;
 import io.github.etcdbootstrap.owner.up.RecordedProgress;
 import java.util.ArrayList;
@@ -38,6 +39,6 @@ class HostSurveyTest {
     hosts.get(1).says.put("lock", "busy\nlocked\n");
     assertThat(take()).isTrue();
     assertThat(progress.said)
-        .containsExactly("x-k3s-m-2: waiting for another `up` to finish there");
+        .containsExactly("x-k3s-m-2: " + Phrases.WAITING_FOR_ANOTHER_UP_TO_FINISH);
   }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.model.IpAddress;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.text.BadInput;
@@ -64,7 +65,7 @@ class ReachedHostTest {
     host.look.replaceAll(line -> line.replace("reached 192.168.7.11", "reached 192.168.7.50"));
     assertThatThrownBy(host::reached)
         .isInstanceOf(HostFailure.class)
-        .hasMessageContaining("this address moves from one K3s server to another");
+        .hasMessageContaining(Phrases.ADDRESS_MOVES_BETWEEN_SERVERS);
   }
 
   /** An IPv6 address may change, so it is only used if the owner typed it. */

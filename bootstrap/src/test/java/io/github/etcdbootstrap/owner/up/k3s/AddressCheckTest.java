@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.owner.up.k3s;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.SharedAddress;
 import io.github.etcdbootstrap.core.text.BadInput;
@@ -48,7 +49,8 @@ class AddressCheckTest {
   void refusesAnAddressThatTheServersCannotShare(String address, String why) {
     assertThatThrownBy(() -> require(address))
         .isInstanceOf(BadInput.class)
-        .hasMessageContaining("K3s cannot have the address %s: it %s".formatted(address, why));
+        .hasMessageContaining(
+            (Phrases.K3S_CANNOT_HAVE_ADDRESS + " %s: it %s").formatted(address, why));
     assertThatCode(() -> require("192.168.7.50")).doesNotThrowAnyException();
   }
 
@@ -57,7 +59,7 @@ class AddressCheckTest {
     hosts.get(0).exits.put("is-free 192.168.7.50 eth0", 1);
     assertThatThrownBy(() -> check("192.168.7.50").requireFree())
         .isInstanceOf(BadInput.class)
-        .hasMessageContaining("it is already in use by another machine");
+        .hasMessageContaining(Phrases.IT_IS_ALREADY_IN_USE);
 
     hosts.get(2).look.add("shared 192.168.7.50");
     assertThatCode(() -> check("192.168.7.50").requireFree()).doesNotThrowAnyException();

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.owner.up.k3s;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.NodeFile;
 import io.github.etcdbootstrap.core.model.SharedAddress;
@@ -149,7 +150,7 @@ class AddressSetupTest {
             "no server holds K3s' address 192.168.7.50, although K3s is ready on root@x-k3s-m-1,"
                 + " root@x-k3s-m-2")
         .contains("grep Keepalived /var/log/messages")
-        .doesNotContain("K3s answers at");
+        .doesNotContain(Phrases.K3S_ANSWERS_AT);
   }
 
   @Test

@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.owner.up.k3s;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.k3s.InstallLine;
 import io.github.etcdbootstrap.core.k3s.K3sVersion;
 import io.github.etcdbootstrap.core.model.Sha256;
@@ -47,7 +48,7 @@ class K3sFilesTest {
             "/sha256sum-arm64.txt is missing",
             "/k3s-arm64 is missing",
             "/k3s-airgap-images-arm64.tar.zst is missing",
-            "install.sh: the installer of K3s is missing or damaged\n  curl -fLo ");
+            "install.sh: " + Phrases.INSTALLER_OF_K3S_IS_MISSING + " or damaged\n  curl -fLo ");
 
     file("install.sh", "#!/bin/sh\n");
     file("k3s-arm64", "program");

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.owner.up.k3s;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.owner.up.FakeRemote;
 import io.github.etcdbootstrap.owner.up.host.K3sNodes;
@@ -23,7 +24,9 @@ class NetworkCheckTest {
     Problem problem = problems("10.42.0.11 eth0 24", "--disable=traefik").get(0);
     assertThat(problem.cause())
         .isEqualTo(
-            "root@x-k3s-m-1: this host uses 10.42.0.11 (eth0), which belongs to K3s' pods (10.42.0.0/16)");
+            "root@x-k3s-m-1: "
+                + Phrases.THIS_HOST_USES
+                + " 10.42.0.11 (eth0), which belongs to K3s' pods (10.42.0.0/16)");
     assertThat(problem.remedy())
         .contains("--k3s-extra-args '--disable=traefik --cluster-cidr=10.52.0.0/16");
     assertThat(problems("10.42.0.11 eth0 24", "--agent-token=swordfish").get(0).remedy())

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.owner.up.login;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.model.IpAddress;
 import io.github.etcdbootstrap.core.model.LoginKey;
@@ -159,7 +160,7 @@ class StolenKeysTest {
 
     assertThat(later.removeFrom(FakeRemote.reached(hosts))).isFalse();
 
-    assertThat(view.said).last().asString().contains("run `up` on a terminal");
+    assertThat(view.said).last().asString().contains(Phrases.RUN_UP_ON_TERMINAL);
     assertThat(hosts).allMatch(host -> host.logins.contains(phone));
     assertThat(later.all()).extracting(LoginKey::toString).containsExactly("jan@phone");
   }

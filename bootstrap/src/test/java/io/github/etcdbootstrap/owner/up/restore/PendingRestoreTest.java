@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.owner.up.restore;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.owner.up.FakeRemote;
 import io.github.etcdbootstrap.owner.up.restore.PendingRestore.Stage;
@@ -38,7 +39,7 @@ class PendingRestoreTest extends RestoreDecisionFixture {
     startFromBackup();
     hosts.get(0).healthy().look.add(DATA);
     assertThat(confirmed(NEWEST, survey(3), false)).isEmpty();
-    assertThat(said()).containsExactly("Continuing to restore x.db");
+    assertThat(said()).containsExactly(Phrases.CONTINUING_TO_RESTORE + " x.db");
     Restore restore = new Restore(here(), upSeed().history(), spec, progress, NOW);
     assertThat(restore.run(survey(3).hosts(), List::of).hosts()).hasSize(3);
   }
@@ -57,7 +58,7 @@ class PendingRestoreTest extends RestoreDecisionFixture {
     assertThat(confirmed(Optional.of("x.db"), survey(3), true))
         .as("nothing is restored twice")
         .isEmpty();
-    assertThat(said()).containsExactly("Continuing to restore x.db");
+    assertThat(said()).containsExactly(Phrases.CONTINUING_TO_RESTORE + " x.db");
   }
 
   /** All cards may fail again before every host has joined. */
@@ -84,7 +85,7 @@ class PendingRestoreTest extends RestoreDecisionFixture {
             .first()
             .asString()
             .startsWith("k3s-edge was already restored from x.db on 22 December, ")
-            .endsWith("and has been in use since.");
+            .endsWith(Phrases.HAS_BEEN_IN_USE_SINCE + ".");
       }
     }
     progress.typed = "k3s-edge";

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.owner.up.seed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.Sha256;
 import io.github.etcdbootstrap.core.port.Folder;
@@ -89,7 +90,7 @@ class SeedSnapshotsTest {
     assertThat(bring())
         .singleElement()
         .asString()
-        .startsWith("Copied the backup of 2022-01-31T08:00:00Z to " + seed + "/snapshots (");
+        .startsWith(Phrases.COPIED_BACKUP_OF + " 2022-01-31T08:00:00Z to " + seed + "/snapshots (");
     assertThat(bring()).isEmpty();
 
     assertThat(done).containsExactly("x-k3s-m-2 gives scheduled-20220131T080000Z.db");

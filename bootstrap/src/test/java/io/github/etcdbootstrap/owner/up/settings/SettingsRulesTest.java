@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.owner.up.settings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import java.io.IOException;
@@ -86,7 +87,8 @@ class SettingsRulesTest {
             first ->
                 assertThat(first).contains("pi-files: /etc/shadow is not kept, since it belongs"),
             second ->
-                assertThat(second).contains("~/.profile is not kept, since it is not the full"));
+                assertThat(second)
+                    .contains("~/.profile " + Phrases.IS_NOT_KEPT + ", since it is not the full"));
   }
 
   @ParameterizedTest

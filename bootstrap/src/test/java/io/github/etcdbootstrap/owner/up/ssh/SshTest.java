@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.owner.up.ssh;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.host.CommandInput;
 import io.github.etcdbootstrap.core.host.OutputListener;
 import io.github.etcdbootstrap.core.text.BadInput;
@@ -200,7 +201,7 @@ class SshTest {
           .containsExactly(
               "if the card is new, remove the old key: ssh-keygen -R changed",
               "log in once and say yes: ssh root@new",
-              "check that it is on, and that this works: ssh root@off");
+              Phrases.CHECK_THAT_IT_IS_ON + ", and that this works: ssh root@off");
       assertThat(progress.said).isEmpty();
 
       HostSurvey asked = HostSurvey.of(ssh, all, true, progress);

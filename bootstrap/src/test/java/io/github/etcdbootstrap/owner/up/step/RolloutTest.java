@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.owner.up.step;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.member.plan.FakeClock;
@@ -114,7 +115,7 @@ class RolloutTest {
     assertThat(done).hasSize(12);
     assertThat(progress.said)
         .contains("x-k3s-m-1: installing Java", "x-k3s-m-1: Java installed")
-        .contains("x-k3s-m-2: its clock is behind: setting it to " + clock.now());
+        .contains("x-k3s-m-2: " + Phrases.ITS_CLOCK_IS_BEHIND + ": setting it to " + clock.now());
   }
 
   @Test

@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.owner.up.system;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.owner.up.FakeRemote;
 import io.github.etcdbootstrap.owner.up.RecordedProgress;
@@ -50,6 +51,6 @@ class NodePodsTest {
 
     assertThatThrownBy(() -> node.leave(new RecordedProgress(), machine))
         .isInstanceOf(HostFailure.class)
-        .hasMessageEndingWith("these pods did not leave in time: home/web-1");
+        .hasMessageEndingWith(Phrases.THESE_PODS_DID_NOT_LEAVE + ": home/web-1");
   }
 }

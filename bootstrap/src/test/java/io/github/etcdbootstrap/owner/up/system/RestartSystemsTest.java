@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.owner.up.system;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.owner.up.FakeRemote;
@@ -24,7 +25,7 @@ class RestartSystemsTest extends SystemsFixture {
     assertThat(run(request(Work.RESTART))).isEqualTo(ExitCode.FAILED);
 
     assertThat(restarted()).isEmpty();
-    assertThat(String.join("\n", view.said)).contains("it stays on, since x-k3s-m-4 is down");
+    assertThat(String.join("\n", view.said)).contains(Phrases.IT_STAYS_ON + " x-k3s-m-4 is down");
   }
 
   @Test
