@@ -75,9 +75,7 @@ class ChronyHostsTest {
 
   /** Gives a host the part of the Internet that K3s' installer needs. */
   private void connect(int host) {
-    shell(
-        host,
-        "echo '#!/bin/sh' >/sbin/apk; chmod 755 /sbin/apk; ln -s /opt/ssh/k3s/curl /usr/bin/curl");
+    shell(host, K3sOnLaptop.CONNECT);
   }
 
   private String shell(int host, String line) {

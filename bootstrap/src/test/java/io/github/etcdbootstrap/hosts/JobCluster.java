@@ -42,13 +42,11 @@ final class JobCluster implements AutoCloseable {
       """
       cd %1$s
       mkdir -p sbin usr/bin etc/local.d etc/runlevels/default
-      echo '#!/bin/sh' >sbin/apk
-      ln -sf /opt/ssh/k3s/curl usr/bin/curl
+      ln -sf /opt/ssh/k3s/apk sbin/apk
       (cd %2$s && find . -type f -o -type l) | while read -r file; do
         mkdir -p "${file%%/*}"
         ln -sf "/opt/ssh/restic/$file" "$file"
       done
-      chmod 755 sbin/apk
       """;
 
   private static final String SSH_AT_BOOT =

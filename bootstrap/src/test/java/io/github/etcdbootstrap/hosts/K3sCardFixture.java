@@ -74,9 +74,7 @@ abstract class K3sCardFixture {
         .hosts
         .shell(host, "mkdir -p %1$s; cp /opt/ssh/k3s/settings/* %1$s".formatted(settings))
         .expect(0);
-    String apk = "echo '#!/bin/sh' >/sbin/apk; chmod 755 /sbin/apk; ";
-    String curl = "ln -sf /opt/ssh/k3s/curl /usr/bin/curl";
-    laptop.hosts.shell(host, apk + installRestic + curl).expect(0);
+    laptop.hosts.shell(host, K3sOnLaptop.CONNECT + installRestic).expect(0);
     if (K3sOnLaptop.IS_REAL) {
       K3sPod.prepare(laptop.hosts, host);
     }

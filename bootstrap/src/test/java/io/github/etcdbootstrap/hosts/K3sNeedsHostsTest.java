@@ -115,7 +115,8 @@ class K3sNeedsHostsTest {
   void upSaysWhyK3sEndsAndRepairsItOnceTheCauseIsGone() {
     shell(SERVER, "echo 'export IPTABLES_MODE=legacy' >/etc/conf.d/k3s");
 
-    assertThat(install(laptop).expect(1).out()).containsPattern("kube-proxy exited: .*iptables");
+    assertThat(install(laptop).expect(1).out())
+        .containsPattern("seen: .*iptables is not available");
 
     shell(SERVER, "rm /etc/conf.d/k3s");
     install(laptop).expect(0);

@@ -12,6 +12,10 @@ import java.util.Map;
 final class K3sOnLaptop {
   private static final String KIND = System.getProperty("k3s", "stand-in");
   static final boolean IS_REAL = KIND.equals("real");
+
+  /** The shell line that gives a host a package mirror with `curl`, and so the Internet. */
+  static final String CONNECT = "ln -sf /opt/ssh/k3s/apk /sbin/apk; ";
+
   private static final String FILES =
       Path.of("..", "test-fixtures", "k3s", "files").toAbsolutePath().normalize().toString();
   private static final Duration BUILDING = Duration.ofHours(2);

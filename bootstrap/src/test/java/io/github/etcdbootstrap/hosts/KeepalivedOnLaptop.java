@@ -11,15 +11,16 @@ final class KeepalivedOnLaptop {
   /** Lets a host install it as Alpine's package does, and K3s' installer get its files. */
   static final String APK =
       """
+      rm -f /sbin/apk
       cat >/sbin/apk <<'END'
       #!/bin/sh
       case "$*" in
         "add keepalived"*) cp -a /opt/ssh/keepalived/. / ;;
         "del keepalived") rm /etc/init.d/keepalived /usr/sbin/keepalived ;;
       esac
+      exec /opt/ssh/k3s/apk "$@"
       END
       chmod 755 /sbin/apk
-      ln -sf /opt/ssh/k3s/curl /usr/bin/curl
       """;
 
   private KeepalivedOnLaptop() {}

@@ -22,7 +22,6 @@ final class ResticOnLaptop {
 
   /** Gives a host these programs, and the part of the Internet that K3s' installer needs. */
   static void connect(Laptop laptop, int host) {
-    String apk = "echo '#!/bin/sh' >/sbin/apk; chmod 755 /sbin/apk; ";
-    laptop.hosts.shell(host, apk + INSTALL + "ln -sf /opt/ssh/k3s/curl /usr/bin/curl").expect(0);
+    laptop.hosts.shell(host, K3sOnLaptop.CONNECT + INSTALL).expect(0);
   }
 }

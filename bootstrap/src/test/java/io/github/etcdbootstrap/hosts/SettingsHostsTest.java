@@ -29,8 +29,7 @@ class SettingsHostsTest {
       """
       /opt/ssh/apk/install
       apk del k3s tool
-      sed -i '1a case $* in *curl* | *restic* | *rest-server* | *jq*) exit ;; esac' /sbin/apk
-      ln -sf /opt/ssh/k3s/curl /usr/bin/curl
+      sed -i '1a case $* in *curl* | *restic* | *rest-server* | *jq*) exec /opt/ssh/k3s/apk "$@" ;; esac' /sbin/apk
       echo root=UUID=$RANDOM modules=ext4 quiet >/boot/cmdline.txt
       echo '# Your own settings' >/boot/usercfg.txt
       """;

@@ -43,8 +43,7 @@ class SpareCardHostsTest {
       """
       cd %1$s
       mkdir -p sbin usr/bin etc/init.d
-      echo '#!/bin/sh' >sbin/apk
-      ln -sf /opt/ssh/k3s/curl usr/bin/curl
+      ln -sf /opt/ssh/k3s/apk sbin/apk
       (cd %2$s && find . -type f -o -type l) | while read -r file; do
         mkdir -p "${file%%/*}"
         ln -sf "/opt/ssh/restic/$file" "$file"
@@ -60,7 +59,7 @@ class SpareCardHostsTest {
         ifup eth0
       }
       END
-      chmod 755 sbin/apk etc/init.d/networking
+      chmod 755 etc/init.d/networking
       """;
 
   private static final String INTERFACES =

@@ -178,9 +178,7 @@ class UpAgainHostsTest {
   void theNextRunContinuesAFailedInstallationOfK3s() throws IOException {
     K3sOnLaptop.into(laptop.shared("k3s"), UpAgainHostsTest.class);
     for (int host : new int[] {1, 2, 3}) {
-      String apk = "echo '#!/bin/sh' >/sbin/apk; chmod 755 /sbin/apk; ";
-      String internet = apk + "ln -s /opt/ssh/k3s/curl /usr/bin/curl";
-      laptop.hosts.shell(host, internet).expect(0);
+      laptop.hosts.shell(host, K3sOnLaptop.CONNECT).expect(0);
     }
     laptop.hosts.shell(2, "touch /run/offline").expect(0);
 

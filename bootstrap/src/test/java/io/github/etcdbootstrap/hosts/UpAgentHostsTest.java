@@ -13,9 +13,12 @@ import org.junit.jupiter.api.Test;
 class UpAgentHostsTest {
   private static final int AGENT = 2;
 
-  /** Folders that Alpine has anyway, the key of the ssh server, and what K3s itself needs here. */
+  /**
+   * Folders that Alpine has anyway, the key of the ssh server, curl, and what K3s itself needs
+   * here.
+   */
   private static final String OF_ALPINE =
-      "/etc/dropbear/.*|(/opt|/etc)/cni/.*|.*: not there → \\{gid=0, mode=16877, uid=0}";
+      "/etc/dropbear/.*|/usr/bin/curl: .*|(/opt|/etc)/cni/.*|.*: not there → \\{gid=0, mode=16877, uid=0}";
 
   @AutoClose private final Laptop laptop = Laptop.withHosts(UpAgentHostsTest.class, 2);
 
@@ -103,7 +106,6 @@ class UpAgentHostsTest {
 
   /** Gives a host the part of the Internet that K3s' installer needs. */
   private void connect(int host) {
-    String apk = "echo '#!/bin/sh' >/sbin/apk; chmod 755 /sbin/apk; ";
-    laptop.hosts.shell(host, apk + "ln -s /opt/ssh/k3s/curl /usr/bin/curl").expect(0);
+    laptop.hosts.shell(host, K3sOnLaptop.CONNECT).expect(0);
   }
 }
