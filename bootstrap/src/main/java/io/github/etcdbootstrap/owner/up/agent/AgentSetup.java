@@ -94,7 +94,7 @@ record AgentSetup(
     String activity = isInstalled ? "restarting K3s with new settings" : "installing the K3s agent";
     HostResult result =
         new K3sInstallation(view, activity, wanted.toString(), SERVICE)
-            .run(List.of(host), any -> prepare(host, isInstalled))
+            .runWhereNeeded(List.of(host), any -> prepare(host, isInstalled))
             .get(0);
     if (result.succeeded()) {
       new ReportK3sNeeds(view).report(host);
@@ -102,13 +102,13 @@ record AgentSetup(
     return result;
   }
 
-  /** Returns the command that remains to be run, or an empty text if there is none. */
-  private String prepare(ReachedHost host, boolean isInstalled) {
+  /** Returns the command that remains to be run, if there is one. */
+  private Optional<String> prepare(ReachedHost host, boolean isInstalled) {
     ChronySettings chrony = chrony(host);
     chrony.warning().ifPresent(text -> view.say("warning: %s: %s".formatted(host.login(), text)));
     host.receive(new HostFiles(missingFiles(host, chrony), List.of()));
     new MeetK3sNeeds(view).meet(host);
-    return isInstalled ? restart(host) : install(host);
+    return isInstalled ? restart(host) : Optional.of(install(host));
   }
 
   private static ChronySettings chrony(ReachedHost host) {
@@ -133,15 +133,15 @@ record AgentSetup(
   }
 
   /**
-   * Returns the command with which an agent takes new settings, such as another token; an empty
-   * text if it has them.
+   * Returns the command with which an agent takes new settings, such as another token; empty if it
+   * has them.
    */
-  private String restart(ReachedHost host) {
+  private Optional<String> restart(ReachedHost host) {
     if (hasSettings(host)) {
-      return "";
+      return Optional.empty();
     }
     saveSettings(host);
-    return "rc-service %s restart".formatted(SERVICE);
+    return Optional.of("rc-service %s restart".formatted(SERVICE));
   }
 
   /** Returns the command that installs the agent. */

@@ -92,12 +92,17 @@ public record K3sInstallation(Progress progress, String activity, String version
   private static final String WAIT = "\\d+ MB of K3s downloaded|waiting for its node .*";
 
   /**
-   * Runs the installation until a host fails.
+   * Runs a command on each host, until a host fails.
    *
-   * @param line returns the command for a host, or an empty text if K3s is already installed there
    * @return the results of the hosts that were tried; only the last one can be a failure
    */
   public List<HostResult> run(List<ReachedHost> hosts, Function<ReachedHost, String> line) {
+    return runWhereNeeded(hosts, line.andThen(Optional::of));
+  }
+
+  /** Does the same, but only waits for the node of a host that needs no command. */
+  public List<HostResult> runWhereNeeded(
+      List<ReachedHost> hosts, Function<ReachedHost, Optional<String>> line) {
     List<HostResult> results = new ArrayList<>();
     for (ReachedHost host : hosts) {
       if (results.stream().allMatch(HostResult::succeeded)) {
@@ -109,11 +114,11 @@ public record K3sInstallation(Progress progress, String activity, String version
     return results;
   }
 
-  private HostResult run(ReachedHost host, String line) {
+  private HostResult run(ReachedHost host, Optional<String> line) {
     progress.begin(
         host.destination(), UpStage.K3S, line.isEmpty() ? "K3s is already installed" : activity);
     HostResult result = finish(host, line);
-    if (result.succeeded() && !line.isEmpty()) {
+    if (result.succeeded() && line.isPresent()) {
       progress.summary().done(activity, host);
     }
     return result;
@@ -122,7 +127,7 @@ public record K3sInstallation(Progress progress, String activity, String version
   /** Waits until the node of a K3s that is starting is ready. */
   public HostResult awaitNode(ReachedHost host) {
     progress.detail(host.destination(), activity);
-    return HostResult.of(host, () -> finish(host, /* line= */ ""));
+    return HostResult.of(host, () -> finish(host, Optional.empty()));
   }
 
   /**
@@ -134,7 +139,7 @@ public record K3sInstallation(Progress progress, String activity, String version
   public void require(ReachedHost host, Optional<String> line, String failure) {
     progress.detail(host.destination(), activity);
     List<String> output = new ArrayList<>();
-    int exit = runScript(host, line.orElse(""), output);
+    int exit = runScript(host, line, output);
     if (exit != 0) {
       String reason = output.isEmpty() ? "exit code " + exit : output.get(output.size() - 1);
       throw new HostFailure(
@@ -144,7 +149,7 @@ public record K3sInstallation(Progress progress, String activity, String version
     }
   }
 
-  private HostResult finish(ReachedHost host, String line) {
+  private HostResult finish(ReachedHost host, Optional<String> line) {
     List<String> output = new ArrayList<>();
     int exit = runScript(host, line, output);
     return exit == 0
@@ -156,11 +161,15 @@ public record K3sInstallation(Progress progress, String activity, String version
   }
 
   /** Returns the exit code of the script, and adds what it prints to {@code output}. */
-  private int runScript(ReachedHost host, String line, List<String> output) {
+  private int runScript(ReachedHost host, Optional<String> line, List<String> output) {
     OutputListener listener = new OutputListener(text -> hear(host, text, output), text -> {});
     Commands.Outcome outcome =
         host.remote()
-            .run(LONGEST, CommandInput.NONE, listener, HostScript.K3S.line(words(host, line)));
+            .run(
+                LONGEST,
+                CommandInput.NONE,
+                listener,
+                HostScript.K3S.line(words(host, line.orElse(""))));
     progress.step(host.destination(), outcome.succeeded() ? "its node is ready" : "failed");
     return outcome.exit();
   }

@@ -79,9 +79,10 @@ public record K3sInstaller(
     Optional<K3sNode> server = nodes.server(host);
     Optional<K3sVersion> target = order.line().version();
     if (!host.report().runsK3s()) {
-      return Optional.of(
-              "install K3s (%s)".formatted(release(nodes.newestVersion().or(() -> target))))
-          .filter(any -> isInstalling || server.isPresent());
+      String release = release(nodes.newestVersion().or(() -> target));
+      return isInstalling || server.isPresent()
+          ? Optional.of("install K3s (%s)".formatted(release))
+          : Optional.empty();
     }
     boolean isOlder =
         target.isEmpty()
@@ -89,8 +90,9 @@ public record K3sInstaller(
                 .flatMap(K3sNode::version)
                 .filter(v -> v.isOlderThan(target.get()))
                 .isPresent();
-    return Optional.of("upgrade K3s (%s)".formatted(release(target)))
-        .filter(any -> isInstalling && order.isReleaseNamed() && isOlder);
+    return isInstalling && order.isReleaseNamed() && isOlder
+        ? Optional.of("upgrade K3s (%s)".formatted(release(target)))
+        : Optional.empty();
   }
 
   private String release(Optional<K3sVersion> known) {
@@ -101,49 +103,65 @@ public record K3sInstaller(
 
   /** Prepares all hosts, and installs K3s on those without it if the owner agrees. */
   public int run(List<ReachedHost> hosts, Instant now) {
-    Optional<AgentToken> agentToken = AgentToken.ofAny(hosts);
-    List<HostResult> ended = prepare(hosts, order.agreed(hosts), agentToken);
-    int exit = tell(ended);
-    List<ReachedHost> refused = hosts(ended, end -> end.exit() == ExitCode.REFUSED);
-    if (!refused.isEmpty() && K3sRequest.mayBeginWithout(refused, view)) {
-      List<HostResult> again = prepare(hosts(ended, end -> !end.succeeded()), refused, agentToken);
-      ended = Stream.concat(ended.stream().filter(HostResult::succeeded), again.stream()).toList();
-      exit = tell(ended);
-    }
+    List<HostResult> prepared = prepareAll(hosts);
     // Even if one host is not ready, K3s may have been running on the others for a long time.
     Optional<ReachedHost> server = new Kubeconfig(seed.folder()).update(hosts);
-    if (exit != ExitCode.OK) {
-      return exit;
+    if (!outcome(prepared).succeeded()) {
+      return outcome(prepared).exit();
     }
-    boolean isNext = ended.stream().anyMatch(end -> !next(end).isEmpty());
+    List<ReachedHost> pending = withCommand(prepared);
     boolean isUpgrade = order.isReleaseNamed() && !nodes.all().isEmpty();
-    tellOfDifferences(hosts(ended, end -> !next(end).isEmpty()));
+    tellOfDifferences(pending);
     if (!isUpgrade) {
       tellOfUpgrade();
     }
+    if (pending.isEmpty() ? !isUpgrade : !confirmInstallation()) {
+      reportNoChange(server, pending);
+      return ExitCode.OK;
+    }
+    int exit = pending.isEmpty() ? ExitCode.OK : install(prepared);
+    return isUpgrade && exit == ExitCode.OK
+        ? new K3sUpgrade(seed, members, order, agents, view, nextUp).run(hosts, now)
+        : exit;
+  }
+
+  /** Prepares the hosts, and again those whose deployments the owner then gives up. */
+  private List<HostResult> prepareAll(List<ReachedHost> hosts) {
+    Optional<AgentToken> agentToken = AgentToken.ofAny(hosts);
+    List<HostResult> first = prepare(hosts, order.agreed(hosts), agentToken);
+    tell(first);
+    List<ReachedHost> refused = hosts(first, end -> end.exit() == ExitCode.REFUSED);
+    if (refused.isEmpty() || !K3sRequest.mayBeginWithout(refused, view)) {
+      return first;
+    }
+    List<HostResult> again = prepare(hosts(first, end -> !end.succeeded()), refused, agentToken);
+    List<HostResult> all =
+        Stream.concat(first.stream().filter(HostResult::succeeded), again.stream()).toList();
+    tell(all);
+    return all;
+  }
+
+  /** Asks the owner, and turns the copies of volumes on with the first server. */
+  private boolean confirmInstallation() {
     boolean beginsCopies =
-        isNext && nodes.all().isEmpty() && VolumeSettings.isOpen(seed.folder(), members.size());
+        nodes.all().isEmpty() && VolumeSettings.isOpen(seed.folder(), members.size());
     if (beginsCopies) {
       view.say(COPIES);
     }
-    if (isNext && (order.agreed() || view.confirmOnce(QUESTION))) {
-      if (beginsCopies) {
-        VolumeSettings.save(seed.folder(), VolumeSettings.Copies.ON);
-      }
-      exit = install(ended);
-      isNext = false;
-      server = Optional.empty();
+    boolean isConfirmed = order.agreed() || view.confirmOnce(QUESTION);
+    if (isConfirmed && beginsCopies) {
+      VolumeSettings.save(seed.folder(), VolumeSettings.Copies.ON);
     }
-    if (isUpgrade && !isNext && exit == ExitCode.OK) {
-      return new K3sUpgrade(seed, members, order, agents, view, nextUp).run(hosts, now);
-    }
+    return isConfirmed;
+  }
+
+  private void reportNoChange(Optional<ReachedHost> server, List<ReachedHost> pending) {
     server.ifPresent(nodeTable()::show);
-    if (isNext && server.isEmpty()) {
+    if (!pending.isEmpty() && server.isEmpty()) {
       view.say("Once K3s runs, this fetches the kubeconfig: " + again());
-    } else if (!isNext && server.isPresent() && !order.line().equals(InstallLine.USUAL)) {
+    } else if (pending.isEmpty() && server.isPresent() && !order.line().equals(InstallLine.USUAL)) {
       view.say("K3s is already installed, and was not changed. To change its options: " + UPGRADES);
     }
-    return exit;
   }
 
   /**
@@ -206,10 +224,9 @@ public record K3sInstaller(
 
   /** Names the options in which a new server differs from the others. */
   private void tellOfDifferences(List<ReachedHost> installed) {
-    Stream.of(SharedOptions.of(nodes).difference(order.line()))
-        .flatMap(Optional::stream)
-        .filter(any -> installed.stream().anyMatch(this::isNewServer))
-        .forEach(view::say);
+    if (installed.stream().anyMatch(this::isNewServer)) {
+      SharedOptions.of(nodes).difference(order.line()).ifPresent(view::say);
+    }
   }
 
   private boolean isNewServer(ReachedHost host) {
@@ -244,23 +261,25 @@ public record K3sInstaller(
     return ended.stream().filter(which).map(HostResult::host).toList();
   }
 
-  /**
-   * Returns the next command for a host, or an empty text if it is not ready or K3s is already
-   * installed.
-   */
-  private static String next(HostResult prepared) {
-    return prepared.succeeded() ? prepared.text(Message.Kind.COMMAND).strip() : "";
+  /** Returns the next command for a host; empty if it is not ready, or K3s needs none. */
+  private static Optional<String> command(HostResult prepared) {
+    String command = prepared.text(Message.Kind.COMMAND).strip();
+    return prepared.succeeded() && !command.isEmpty() ? Optional.of(command) : Optional.empty();
+  }
+
+  private static List<ReachedHost> withCommand(List<HostResult> prepared) {
+    return hosts(prepared, end -> command(end).isPresent());
   }
 
   /** Prints the problems of each host and the next step, and returns the exit code. */
   int tell(List<HostResult> prepared) {
     int exit = tellProblems(prepared);
     Map<String, List<String>> next = new LinkedHashMap<>();
-    prepared.stream()
-        .filter(end -> !next(end).isEmpty())
-        .forEach(
-            end ->
-                next.computeIfAbsent(next(end), any -> new ArrayList<>()).add(end.host().login()));
+    for (HostResult end : prepared) {
+      command(end)
+          .ifPresent(
+              line -> next.computeIfAbsent(line, any -> new ArrayList<>()).add(end.host().login()));
+    }
     String when = exit == ExitCode.OK && order.agreed() ? "Running on " : "Next, on ";
     next.forEach(
         (line, hosts) ->
@@ -306,7 +325,7 @@ public record K3sInstaller(
   /** Copies the files of K3s to a host that still needs them. */
   private HostResult withFiles(HostResult ended) {
     InstallLine line = lines().of(ended.host());
-    if (order.files().isEmpty() || !next(ended).contains(line.toString())) {
+    if (order.files().isEmpty() || !command(ended).orElse("").contains(line.toString())) {
       return ended;
     }
     return HostResult.of(
@@ -318,15 +337,15 @@ public record K3sInstaller(
   }
 
   private int install(List<HostResult> prepared) {
-    Map<ReachedHost, String> lines =
-        prepared.stream().collect(Collectors.toMap(HostResult::host, K3sInstaller::next));
+    Map<ReachedHost, Optional<String>> lines =
+        prepared.stream().collect(Collectors.toMap(HostResult::host, K3sInstaller::command));
     LostVolumes volumes = new LostVolumes(seed, members, view, new SystemClock());
-    List<HostResult> refused =
-        new NewCards(nodes, volumes, view).admit(hosts(prepared, end -> !next(end).isEmpty()));
+    List<HostResult> refused = new NewCards(nodes, volumes, view).admit(withCommand(prepared));
     List<ReachedHost> hosts =
         hosts(prepared, end -> refused.stream().noneMatch(no -> no.host().equals(end.host())));
     view.resume(hosts);
-    List<HostResult> installed = new K3sInstallation(view, "installing K3s").run(hosts, lines::get);
+    List<HostResult> installed =
+        new K3sInstallation(view, "installing K3s").runWhereNeeded(hosts, lines::get);
     List<HostResult> ended = Stream.concat(refused.stream(), installed.stream()).toList();
     view.end();
     new Kubeconfig(seed.folder())
