@@ -14,6 +14,7 @@ public final class Phrases {
       "after an unattended run replaced it";
   public static final String ALLOW_ONE_FIRST_START = "allow one first start";
   public static final String ALL_CARDS_ARE_NEW = "all cards are new";
+  public static final String ALL_FILES_OF_VOLUME = "all files of the volume";
   public static final String ALL_IS_WELL = "All is well";
   public static final String ALL_IS_WELL_AGAIN = "all is well again";
   public static final String ALPINE_RUNS_FROM_MEMORY_THERE = "Alpine runs from memory there";
@@ -28,6 +29,7 @@ public final class Phrases {
   public static final String BEFORE_CLAIM_WAS_DELETED =
       "before the claim was deleted and made again";
   public static final String BOTH_PUBLISH = "both publish";
+  public static final String BRINGING_IT_BACK = "bringing it back";
   public static final String BRING_BACK_YOUR_SETTINGS_OF = "bring back your settings of";
   public static final String CANNOT_BE_REACHED = "cannot be reached";
   public static final String CANNOT_BE_RESTORED = "cannot be restored: it is damaged";
@@ -80,6 +82,7 @@ public final class Phrases {
   public static final String ETCD_RUNS_ON = "etcd runs on";
   public static final String ETCD_THAT_RUNS_HERE_SAYS_SO = "the etcd that runs here says so";
   public static final String ETCD_WAITS_FOR_ETCD_BOOTSTRAP = "etcd waits for etcd-bootstrap";
+  public static final String EXPIRED_ON = "expired on";
   public static final String EXPIRES_ON = "expires on";
   public static final String FIRST_MEMBERS_START_TOGETHER = "the first members start together";
   public static final String FIRST_MESSAGE_WAS_SENT = "A first message was sent";
@@ -129,6 +132,7 @@ public final class Phrases {
   public static final String IS_UP = "is up";
   public static final String IS_VALID_FOR = "is valid for";
   public static final String ITS_ADDRESS_SAYS = "its address says";
+  public static final String ITS_APPLICATION_WROTE_MEANWHILE = "Its application wrote meanwhile";
   public static final String ITS_CHECKSUM_IS = "its SHA-256 is";
   public static final String ITS_CLOCK_IS_BEHIND = "its clock is behind";
   public static final String ITS_DATABASE_STAYS_AS_IT_IS = "its database stays as it is";
@@ -148,6 +152,7 @@ public final class Phrases {
   public static final String IT_RUNS_AS_USER = "it runs as user";
   public static final String IT_STAYS_ON = "it stays on, since";
   public static final String IT_WAS_LOCKED_OUT_AS_STOLEN = "it was locked out as stolen";
+  public static final String IT_WAS_NOT_RESTARTED = "it was not restarted, since";
   public static final String JOINED_ITS_CLUSTER_LATER = "joined its cluster later";
   public static final String K3S_ALREADY_HAS_DEPLOYMENTS_HERE = "K3s already has deployments here";
   public static final String K3S_ALREADY_HAS_ITS_OWN_ETCD =
@@ -155,6 +160,7 @@ public final class Phrases {
   public static final String K3S_ANSWERS_AT = "K3s answers at";
   public static final String K3S_CANNOT_HAVE_ADDRESS = "K3s cannot have the address";
   public static final String K3S_COULD_NOT_BE_INSTALLED = "K3s could not be installed or started";
+  public static final String K3S_DOES_NOT_RUN_ON = "K3s does not run on";
   public static final String K3S_ETCD_AND_THEIR_DATA = "K3s, etcd and their data";
   public static final String K3S_IS_ALREADY_INSTALLED = "K3s is already installed";
   public static final String K3S_IS_RUNNING_AGAIN = "K3s is running again";
@@ -168,6 +174,7 @@ public final class Phrases {
   public static final String K3S_SERVERS_NO_LONGER_SHARE_ADDRESS =
       "K3s' servers no longer share an address";
   public static final String K3S_STILL_RUNS_ON_HOST = "K3s still runs on a host";
+  public static final String K3S_STILL_WORKS = "K3s still works";
   public static final String K3S_WAS_NOT_STARTED = "K3s was not started";
   public static final String K3S_WAS_REMOVED_WITH_OLD_KEYS =
       "K3s was removed with its old keys. To install it there again";
@@ -188,7 +195,9 @@ public final class Phrases {
   public static final String MAX_OPEN_FILES = "Max open files";
   public static final String MAY_BE_TOO_OLD_TO_DECIDE = "may be too old to decide";
   public static final String MAY_HAVE_NEWER_DATA = "and may have newer data";
+  public static final String MAY_NOT_READ_ITS_DATA = "may not be able to read its data";
   public static final String MAY_STILL_HAVE_OLD_DATA = "may still have the old data";
+  public static final String MEMBERS_ARE_UP = "members are up";
   public static final String MEMBERS_REFUSE_OLD_KEYS = "members refuse the old keys";
   public static final String MESSAGES_ABOUT_THIS_CLUSTER_COME_HERE =
       "messages about this cluster come here";
@@ -225,6 +234,7 @@ public final class Phrases {
   public static final String NO_SNAPSHOT_IS_COPIED_TO = "no snapshot is copied to";
   public static final String NO_SNAPSHOT_SINCE = "no snapshot since";
   public static final String OF_UNKNOWN_TIME = "of an unknown time";
+  public static final String OLDER_VERSION_SUCH_AS = "an older version such as";
   public static final String OLD_CA_IS_NO_LONGER_TRUSTED = "the old CA is no longer trusted";
   public static final String OLD_KEYS_OPEN_CLUSTER_UNTIL_THEN =
       "The old keys open the cluster until then";
@@ -262,6 +272,7 @@ public final class Phrases {
   public static final String RUN_SAME_COMMAND_ON_TERMINAL = "run the same command on a terminal";
   public static final String RUN_THIS_COMMAND_ON_TERMINAL = "run this command on a terminal";
   public static final String RUN_UP_ON_TERMINAL = "run `up` on a terminal";
+  public static final String SAVED_SNAPSHOT_BEFORE_UPGRADE = "Saved a snapshot before the upgrade";
   public static final String SAVE_ADDRESS_FOR_MESSAGES = "save the address for messages";
   public static final String SEED_IS_READY = "is ready. Next";
   public static final String SETTING_UP_ETCD = "setting up etcd";
@@ -277,12 +288,15 @@ public final class Phrases {
   public static final String SWITCHED_OFF_SWITCH_IT_ON_AGAIN =
       "switched off; switch it on again to continue";
   public static final String SWITCHING_OFF = "switching off";
+  public static final String TAKE_OUT_THE_CARD =
+      "is off. Once its green light stays dark, take out the card";
   public static final String TAKE_SEED_THAT_LISTS_ALL_MEMBERS =
       "take a seed that lists all members";
   public static final String THEN_RUN_UMOUNT = "then run umount";
   public static final String THERE_IS_NO_DATA_IN = "there is no data in";
   public static final String THESE_PODS_ARE_REPLACED = "These pods are replaced";
   public static final String THESE_PODS_DID_NOT_LEAVE = "these pods did not leave in time";
+  public static final String THESE_VOLUMES_OF_K3S = "these volumes of K3s";
   public static final String THE_COPY_OF_THE_SEED = "and the copy of the seed";
   public static final String THIS_CARD_HAS_FIXED_ADDRESS = "this card has the fixed address";
   public static final String THIS_DELETES_K3S = "This deletes K3s";
@@ -309,6 +323,9 @@ public final class Phrases {
       "until its lock in the cluster expired";
   public static final String UPDATING_ITS_PACKAGES = "updating its packages";
   public static final String UPGRADING_K3S = "upgrading K3s";
+  public static final String UPGRADING_K3S_TO = "upgrading K3s to";
+  public static final String UP_RENEWS_IT =
+      "`up` on your own machine renews it, or here: rc-service k3s restart";
   public static final String WAITING_FOR_ADDRESS_OF_THIS_HOST =
       "waiting for an address of this host";
   public static final String WAITING_FOR_ANOTHER_UP_TO_FINISH =
@@ -321,6 +338,7 @@ public final class Phrases {
   public static final String WHERE_SHOULD_MESSAGES_GO = "Where should messages go";
   public static final String WHICH_BELONGS_TO_K3S_PODS = "which belongs to K3s' pods";
   public static final String WHICH_ETCD_NEEDS = "which etcd needs, is taken";
+  public static final String WHICH_IT_LISTS_AS_SERVER = "which it lists as a server";
   public static final String WHICH_NEEDS_CONFIRMATION_ON_TERMINAL =
       "which needs a confirmation on a terminal";
   public static final String WHICH_RENEWS_ITS_CERTIFICATES = "which renews its certificates";

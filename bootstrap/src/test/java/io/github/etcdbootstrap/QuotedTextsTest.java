@@ -60,8 +60,6 @@ class QuotedTextsTest {
   void slowTestsQuoteTheProgramOnlyThroughPhrases() {
     assertThat(inTests)
         .filteredOn(Literal::isInSlowTest)
-        // These files are not converted yet.
-        .filteredOn(quote -> !quote.file().toString().matches(".*/(K3sCardHostsTest).java"))
         .filteredOn(quote -> quote.calls().stream().limit(1).anyMatch(QUOTING.asMatchPredicate()))
         .isNotEmpty()
         .filteredOn(quote -> words(quote.text()).anyMatch(QuotedTextsTest::isFromTheProgram))

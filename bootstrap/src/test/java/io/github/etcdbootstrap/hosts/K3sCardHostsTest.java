@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.hosts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
+import io.github.etcdbootstrap.Phrases;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,18 +54,25 @@ class K3sCardHostsTest extends K3sCardFixture {
 
     assertThat(bootListedByK3s(3)).as("K3s lists the new card").isEqualTo(boot(3));
     assertThat(back.out())
-        .contains("K3s does not run on root@192.168.7.13, which it lists as a server")
-        .contains("root@192.168.7.13: home/photos is restored as it was on ")
-        .contains("warning: root@192.168.7.13: these volumes of K3s have no copy, and begin empty")
+        .contains(
+            Phrases.K3S_DOES_NOT_RUN_ON + " root@192.168.7.13, " + Phrases.WHICH_IT_LISTS_AS_SERVER)
+        .contains("root@192.168.7.13: home/photos " + Phrases.IS_RESTORED_AS_ON + " ")
+        .contains(
+            "warning: root@192.168.7.13: "
+                + Phrases.THESE_VOLUMES_OF_K3S
+                + " "
+                + Phrases.HAVE_NO_COPY)
         .contains("  home/movies: " + STORAGE + MOVIES)
-        .containsSubsequence("is up (", "Lost:\n  all files of the volume home/movies on x-k3s-m-3")
-        .doesNotContain("  home/photos: ", "Its application wrote meanwhile");
+        .containsSubsequence(
+            Phrases.IS_UP + " (",
+            "Lost:\n  " + Phrases.ALL_FILES_OF_VOLUME + " home/movies on x-k3s-m-3")
+        .doesNotContain("  home/photos: ", Phrases.ITS_APPLICATION_WROTE_MEANWHILE);
     assertThat(laptop.hosts.exec(3, "cat", REGISTRIES).out()).isEqualTo("mirrors: {}\n");
     assertThat(laptop.hosts.exec(3, "cat", STORAGE + PHOTOS + "/1.jpg").out()).isEqualTo("tree\n");
     allAreReady(FIRST);
     pod.ifPresent(K3sPod::goesOn);
     assertThat(arguments(3)).contains("--disable=runtimes").doesNotContain("token", "shelf");
-    assertThat(laptop.up().expect(0).out()).doesNotContain("bringing it back");
+    assertThat(laptop.up().expect(0).out()).doesNotContain(Phrases.BRINGING_IT_BACK);
     System.out.printf("up with a new card: %.1f s%n", back.seconds());
   }
 
@@ -117,16 +125,24 @@ class K3sCardHostsTest extends K3sCardFixture {
     String certificate = "/var/lib/rancher/k3s/server/tls/client-admin.crt ";
     String forCron = "etcd-bootstrap verify --unattended";
     assertThat(laptop.hosts.shell(1, forCron).expect(1).out())
-        .contains(certificate + "expires on ")
-        .contains("Z: `up` on your own machine renews it, or here: rc-service k3s restart");
+        .contains(certificate + Phrases.EXPIRES_ON + " ")
+        .contains("Z: " + Phrases.UP_RENEWS_IT);
     assertThat(laptop.hosts.shell(2, "etcd-bootstrap verify").expect(1).err())
-        .contains(certificate + "expired on ");
+        .contains(certificate + Phrases.EXPIRED_ON + " ");
 
     assertThat(laptop.up().expect(0).out())
         .containsSubsequence(
-            Laptop.login(2) + ": restarting K3s, which renews its certificates",
-            Laptop.login(1) + ": restarting K3s, which renews its certificates")
-        .doesNotContain(Laptop.login(3) + ": restarting K3s");
+            Laptop.login(2)
+                + ": "
+                + Phrases.RESTARTING_K3S
+                + ", "
+                + Phrases.WHICH_RENEWS_ITS_CERTIFICATES,
+            Laptop.login(1)
+                + ": "
+                + Phrases.RESTARTING_K3S
+                + ", "
+                + Phrases.WHICH_RENEWS_ITS_CERTIFICATES)
+        .doesNotContain(Laptop.login(3) + ": " + Phrases.RESTARTING_K3S);
 
     allAreReady(FIRST);
     assertThat(laptop.hosts.shell(1, forCron).out()).doesNotContain(certificate);
@@ -147,7 +163,13 @@ class K3sCardHostsTest extends K3sCardFixture {
       // The prepared card of the third host was not installed by `up`, which would wait for that.
       assertThat(laptop.up("--wait", "1").expect(1).out())
           .contains(
-              TestHosts.name(off) + " does not answer. K3s still works: 2 of 3 members are up")
+              TestHosts.name(off)
+                  + " "
+                  + Phrases.DOES_NOT_ANSWER
+                  + ". "
+                  + Phrases.K3S_STILL_WORKS
+                  + ": 2 of 3 "
+                  + Phrases.MEMBERS_ARE_UP)
           .contains("card " + TestHosts.name(off));
 
       assertThat(nodes()).contains(TestHosts.name(1), TestHosts.name(2), TestHosts.name(3));
@@ -167,13 +189,13 @@ class K3sCardHostsTest extends K3sCardFixture {
     laptop.hosts.shell(3, "mkdir -p %1$s; echo leaves >%1$s/1.jpg".formatted(folder)).expect(0);
     Result off = laptop.up("--replace", TestHosts.name(3), "--yes").expect(0);
     assertThat(off.out())
-        .contains("x-k3s-m-3 is off. Once its green light stays dark, take out the card")
+        .contains("x-k3s-m-3 " + Phrases.TAKE_OUT_THE_CARD)
         .contains(" card x-k3s-m-3\n");
 
     laptop.newPreparedCard(3);
     connect(3);
     assertThat(laptop.up().expect(0).out())
-        .contains(Laptop.login(3) + ": home/photos is restored as it was on ");
+        .contains(Laptop.login(3) + ": home/photos " + Phrases.IS_RESTORED_AS_ON + " ");
 
     assertThat(laptop.hosts.exec(3, "cat", folder + "/1.jpg").out()).isEqualTo("leaves\n");
     String note = ETCDCTL + "get --print-value-only /etcd-bootstrap/system/x-k3s-m-3";
@@ -200,7 +222,7 @@ class K3sCardHostsTest extends K3sCardFixture {
     laptop.newPreparedCard(AGENT);
     connect(AGENT);
     assertThat(laptop.up().expect(0).out())
-        .contains(Laptop.login(AGENT) + ": home/albums is restored as it was on ");
+        .contains(Laptop.login(AGENT) + ": home/albums " + Phrases.IS_RESTORED_AS_ON + " ");
 
     assertThat(laptop.hosts.exec(AGENT, "cat", song).out()).isEqualTo("la\n");
     assertThat(laptop.hosts.exec(AGENT, "cat", "/etc/init.d/k3s-agent").out())
@@ -213,7 +235,7 @@ class K3sCardHostsTest extends K3sCardFixture {
   @Tag("up")
   void theSameCommandContinuesAnInterruptedUpgrade() {
     assertThat(laptop.up("--k3s", "--yes", "--k3s-version", "v1.32.1+k3s1").expect(2).err())
-        .contains("an older version such as v1.32.1+k3s1 may not be able to read its data");
+        .contains(Phrases.OLDER_VERSION_SUCH_AS + " v1.32.1+k3s1 " + Phrases.MAY_NOT_READ_ITS_DATA);
     Path log = laptop.seed("").resolveSibling("log");
     String cut = "grep -qs '%s: upgrading' %s".formatted(Laptop.login(2), log);
     laptop.upUntil(cut, "--k3s", "--yes", "--k3s-version", NEXT, ">log", "2>&1");
@@ -224,9 +246,9 @@ class K3sCardHostsTest extends K3sCardFixture {
     assertThat(versionOf(AGENT)).contains(FIRST);
 
     assertThat(laptop.up("--k3s", "--yes", "--k3s-version", NEXT).expect(0).out())
-        .contains("Saved a snapshot before the upgrade: ")
-        .doesNotContain(Laptop.login(1) + ": upgrading K3s to " + NEXT)
-        .contains(Laptop.login(3) + ": upgrading K3s to " + NEXT);
+        .contains(Phrases.SAVED_SNAPSHOT_BEFORE_UPGRADE + ": ")
+        .doesNotContain(Laptop.login(1) + ": " + Phrases.UPGRADING_K3S_TO + " " + NEXT)
+        .contains(Laptop.login(3) + ": " + Phrases.UPGRADING_K3S_TO + " " + NEXT);
 
     allAreReady(NEXT);
     for (int host : ALL) {
@@ -245,7 +267,7 @@ class K3sCardHostsTest extends K3sCardFixture {
   @Tag("up")
   void anUpgradeTakesEachMinorVersion() {
     assertThat(laptop.up("--k3s", "--yes", "--k3s-version", LAST).expect(0).out())
-        .contains(Laptop.login(1) + ": upgrading K3s to " + LAST);
+        .contains(Laptop.login(1) + ": " + Phrases.UPGRADING_K3S_TO + " " + LAST);
 
     allAreReady(LAST);
   }

@@ -178,7 +178,10 @@ class UpdateHostsTest {
 
     assertThat(laptop.up("--reboot", TestHosts.name(3), "--yes").expect(FAILED).out())
         .contains(
-            "it was not restarted, since " + Phrases.THESE_PODS_DID_NOT_LEAVE + ": home/database");
+            Phrases.IT_WAS_NOT_RESTARTED
+                + " "
+                + Phrases.THESE_PODS_DID_NOT_LEAVE
+                + ": home/database");
 
     assertThat(boot(3)).isEqualTo(before);
     assertThat(closed()).isEmpty();

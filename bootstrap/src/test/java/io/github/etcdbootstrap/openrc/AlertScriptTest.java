@@ -192,7 +192,11 @@ class AlertScriptTest {
     cluster.runAll(3, 2, 1);
     assertThat(cluster.messages())
         .containsExactly(
-            "k3s: the database is full: " + Phrases.NOTHING_CAN_BE_WRITTEN_TO_CLUSTER + FIX);
+            "k3s: "
+                + Phrases.DATABASE_IS_FULL
+                + ": "
+                + Phrases.NOTHING_CAN_BE_WRITTEN_TO_CLUSTER
+                + FIX);
     cluster.alarm("");
     cluster.runAll(3, 2, 1);
     assertThat(cluster.messages())

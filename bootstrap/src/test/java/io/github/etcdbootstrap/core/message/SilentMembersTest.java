@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.core.message;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -16,7 +17,7 @@ class SilentMembersTest {
         .isEqualTo(
             "a does not answer. K3s still works: 2 of 3 members are up, and no other may fail.");
     assertThat(new SilentMembers(List.of("a"), 5).state())
-        .endsWith("K3s still works: 4 of 5 members are up, and 1 more may fail.");
+        .endsWith(Phrases.K3S_STILL_WORKS + ": 4 of 5 members are up, and 1 more may fail.");
     assertThat(new SilentMembers(List.of("a", "b"), 3).state())
         .isEqualTo(
             "a and b do not answer. K3s cannot work now: 1 of 3 members is up, and 2 are needed.");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.sun.net.httpserver.HttpServer;
+import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.model.Sha256;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import java.io.IOException;
@@ -102,14 +103,21 @@ class ReleaseDownloadTest {
     assertThat(staging.files()).isEqualTo(PROGRAMS);
     assertThat(report.failures)
         .containsExactly(
-            bad + ": its SHA-256 is " + Sha256.of(other) + ", expected " + Sha256.of(GOOD));
+            bad
+                + ": "
+                + Phrases.ITS_CHECKSUM_IS
+                + " "
+                + Sha256.of(other)
+                + ", expected "
+                + Sha256.of(GOOD));
   }
 
   @Test
   void theChecksumIncludesBytesAfterTheArchive() throws IOException {
     byte[] longer = Arrays.copyOf(GOOD, GOOD.length + 100_000);
 
-    assertThat(failure(GOOD, file("a", longer))).contains("its SHA-256 is " + Sha256.of(longer));
+    assertThat(failure(GOOD, file("a", longer)))
+        .contains(Phrases.ITS_CHECKSUM_IS + " " + Sha256.of(longer));
   }
 
   @Test

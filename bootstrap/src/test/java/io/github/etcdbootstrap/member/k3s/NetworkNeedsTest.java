@@ -104,7 +104,8 @@ class NetworkNeedsTest {
     routes(DEFAULT, "eth0 0000000A 00000000 000000FF");
     assertThat(causes(""))
         .containsExactly(
-            "this host uses 10.42.0.11 (eth0), "
+            Phrases.THIS_HOST_USES
+                + " 10.42.0.11 (eth0), "
                 + Phrases.WHICH_BELONGS_TO_K3S_PODS
                 + " (10.42.0.0/16)");
   }

@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.owner.up;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.host.TestDatabase;
 import io.github.etcdbootstrap.core.k3s.InstallLine;
 import io.github.etcdbootstrap.core.model.BootFiles;
@@ -276,7 +277,7 @@ class UpPlanTest {
     hosts.get(3).look.add("address 10.42.0.14 eth1 24");
     assertThatThrownBy(() -> plan(options(Typed.AGENT), hosts))
         .isInstanceOf(BadInput.class)
-        .hasMessageContaining("this host uses 10.42.0.14 (eth1)");
+        .hasMessageContaining(Phrases.THIS_HOST_USES + " 10.42.0.14 (eth1)");
   }
 
   @Test

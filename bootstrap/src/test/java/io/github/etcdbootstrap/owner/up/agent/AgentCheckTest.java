@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.owner.up.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.owner.up.FakeRemote;
@@ -38,7 +39,7 @@ class AgentCheckTest {
         .containsExactly(
             "root@x-k3s-m-4: the kernel's memory cgroup is off, and K3s needs it",
             "root@x-k3s-m-4: K3s needs port 10250, which kubelet (PID 812) uses",
-            "root@x-k3s-m-4: K3s needs port 6444, which nginx (PID 813) uses",
+            "root@x-k3s-m-4: " + Phrases.K3S_NEEDS_PORT + " 6444, which nginx (PID 813) uses",
             "root@x-k3s-m-4: this host uses 10.42.0.14 (eth0), which belongs to K3s' pods"
                 + " (10.42.0.0/16)");
   }

@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.owner.up.alpine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.host.CommandInput;
 import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.host.OutputListener;
@@ -219,7 +220,7 @@ class InstallationTest {
     assertThatThrownBy(() -> install(true, true)).hasMessageContaining("pi2 was not typed");
     assertThat(isErased()).isFalse();
     assertThat(view.said)
-        .contains("ERASES the card in pi2 (pi2): mmcblk0, 32 GB, with photos/. Type pi2:");
+        .contains(Phrases.ERASES_CARD_IN + " pi2 (pi2): mmcblk0, 32 GB, with photos/. Type pi2:");
 
     view.typed = "pi2";
     install(true, true);

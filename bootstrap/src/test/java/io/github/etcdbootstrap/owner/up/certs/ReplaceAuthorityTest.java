@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.owner.up.certs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.Folder;
@@ -147,10 +148,10 @@ class ReplaceAuthorityTest {
     assertThat(runs).isEqualTo(4);
     assertThat(steps())
         .containsExactly(
-            "new CA, step 1 of 3",
+            Phrases.NEW_CA_STEP + " 1 of 3",
             "new CA, step 2 of 3",
             "new CA, step 3 of 3",
-            "the old CA is no longer trusted, and its keys no longer give access to etcd");
+            Phrases.OLD_CA_IS_NO_LONGER_TRUSTED + ", and its keys no longer give access to etcd");
   }
 
   @Test
@@ -185,7 +186,10 @@ class ReplaceAuthorityTest {
     exit = exitOfRun;
     assertThat(changeAuthority(true)).isEqualTo(exitOfAll);
     assertThat(maker.next().state()).contains(State.WAITING);
-    assertThat(view.said).last().asString().endsWith("The old keys open the cluster until then.");
+    assertThat(view.said)
+        .last()
+        .asString()
+        .endsWith(Phrases.OLD_KEYS_OPEN_CLUSTER_UNTIL_THEN + ".");
     assertThat(view.said.contains("error: is off\n  do: look")).isEqualTo(exitOfRun == 0);
 
     reached = 3;
@@ -267,7 +271,7 @@ class ReplaceAuthorityTest {
     assertThat(changeAuthority(false)).isEqualTo(ExitCode.CHANGES_PENDING);
     assertThat(maker.next().state()).contains(State.TRUSTED);
     assertThat(view.said)
-        .contains("This restarts K3s on root@x-k3s-m-2. Continue?")
+        .contains(Phrases.THIS_RESTARTS_K3S_ON + " root@x-k3s-m-2. Continue?")
         .anyMatch(said -> said.endsWith("\n  ssh root@x-k3s-m-2 rc-service k3s restart"));
     assertThat(done).noneMatch(what -> what.contains("rc-service"));
 

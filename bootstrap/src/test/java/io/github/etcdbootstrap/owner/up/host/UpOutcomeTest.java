@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.owner.up.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.message.CardAdvice;
 import io.github.etcdbootstrap.core.message.Message;
 import io.github.etcdbootstrap.core.model.ClusterSpec;
@@ -136,6 +137,7 @@ class UpOutcomeTest {
       UpOutcome outcome = new UpOutcome(List.of(), List.of(), List.of(end), "seed");
       assertThat(message.send(outcome, view, new SuggestedCommand(""))).isZero();
     }
-    assertThat(view.said).containsExactly("A first message was sent: check that it has arrived");
+    assertThat(view.said)
+        .containsExactly(Phrases.FIRST_MESSAGE_WAS_SENT + ": check that it has arrived");
   }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.k3s.InstallLine;
 import io.github.etcdbootstrap.core.message.Message;
 import io.github.etcdbootstrap.core.port.ExitCode;
@@ -98,7 +99,7 @@ class K3sInstallerTest {
             "Next, on root@x-k3s-m-1, then root@x-k3s-m-2, then root@x-k3s-m-3:\n  install it",
             "K3s' volumes will then be copied to other Pis every night. To do without, add:"
                 + " --volume-copies off",
-            "Install K3s now, on one Pi at a time?",
+            Phrases.INSTALL_K3S_NOW + "?",
             AGAIN);
   }
 
@@ -120,10 +121,10 @@ class K3sInstallerTest {
             "x-k3s-m-2 runs 'install it'",
             "x-k3s-m-3 runs 'install it'");
     assertThat(view.said)
-        .contains("x-k3s-m-2: Using v1.34", "x-k3s-m-3: its node is ready")
+        .contains("x-k3s-m-2: Using v1.34", "x-k3s-m-3: " + Phrases.ITS_NODE_IS_READY)
         .doesNotContain(AGAIN);
     assertThat(view.said.get(view.said.size() - 1))
-        .startsWith("NAME  STATUS\none   Ready\nTo list the nodes of K3s:\n  ")
+        .startsWith("NAME  STATUS\none   Ready\n" + Phrases.TO_LIST_NODES_OF_K3S + ":\n  ")
         .endsWith(" get nodes");
     assertThat(view.passed).contains("x-k3s-m-2: waiting for its node to be ready (5 s)");
     assertThat(seed.resolve("kubeconfig")).exists();
@@ -192,10 +193,12 @@ class K3sInstallerTest {
 
     assertThat(view.said)
         .startsWith(
-            "K3s does not run on root@x-k3s-m-3, which it lists as a server: bringing it back")
+            "K3s does not run on root@x-k3s-m-3, "
+                + Phrases.WHICH_IT_LISTS_AS_SERVER
+                + ": bringing it back")
         .anyMatch(
             said ->
-                said.startsWith("warning: root@x-k3s-m-3: these volumes of K3s")
+                said.startsWith("warning: root@x-k3s-m-3: " + Phrases.THESE_VOLUMES_OF_K3S)
                     && said.contains("\n  home/photos: /var/lib/rancher/k3s/storage/pvc-"))
         .noneMatch(said -> said.endsWith("?"));
     assertThat(done)
@@ -297,7 +300,10 @@ class K3sInstallerTest {
     assertThat(view.said).hasSize(3);
     assertThat(view.said.get(0))
         .startsWith("root@one: refused: K3s already has deployments here")
-        .contains("state.db: K3s' own database, 2.5 MB, last written 2026-01-02T03:04:05Z\n");
+        .contains(
+            "state.db: "
+                + Phrases.K3S_OWN_DATABASE
+                + ", 2.5 MB, last written 2026-01-02T03:04:05Z\n");
     assertThat(view.said.get(1)).contains("/server/db/etcd: an etcd of K3s' own, 2.5 MB");
     assertThat(view.said.get(2))
         .isEqualTo("Start K3s without these deployments on root@one, root@three?");

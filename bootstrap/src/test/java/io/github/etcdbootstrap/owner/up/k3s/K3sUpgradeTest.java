@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.host.TestDatabase;
 import io.github.etcdbootstrap.core.k3s.InstallLine;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
@@ -135,7 +136,8 @@ class K3sUpgradeTest {
   void changesNothingForTheSameOrAnOlderVersion() {
     assertThat(upgrade("v1.33.1+k3s1")).isZero();
     assertThatThrownBy(() -> upgrade("v1.33.0+k3s1"))
-        .hasMessageStartingWith("K3s runs v1.33.1+k3s1, and an older version such as v1.33.0+k3s1");
+        .hasMessageStartingWith(
+            "K3s runs v1.33.1+k3s1, and " + Phrases.OLDER_VERSION_SUCH_AS + " v1.33.0+k3s1");
     assertThat(installed()).isEmpty();
   }
 

@@ -26,7 +26,9 @@ class NetworkCheckTest {
         .isEqualTo(
             "root@x-k3s-m-1: "
                 + Phrases.THIS_HOST_USES
-                + " 10.42.0.11 (eth0), which belongs to K3s' pods (10.42.0.0/16)");
+                + " 10.42.0.11 (eth0), "
+                + Phrases.WHICH_BELONGS_TO_K3S_PODS
+                + " (10.42.0.0/16)");
     assertThat(problem.remedy())
         .contains("--k3s-extra-args '--disable=traefik --cluster-cidr=10.52.0.0/16");
     assertThat(problems("10.42.0.11 eth0 24", "--agent-token=swordfish").get(0).remedy())

@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.owner.up.restore;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.host.TestDatabase;
 import io.github.etcdbootstrap.core.model.Birth;
 import io.github.etcdbootstrap.core.model.ClusterSpec;
@@ -238,7 +239,9 @@ class RestoreStepsTest {
       assertThat(up(typed)).extracting(HostResult::exit).containsExactly(4);
       assertThat(view.said.get(view.said.size() - 1))
           .isEqualTo(
-              "x.db is not restored yet: the next `up` continues. To cancel the restore: rm "
+              "x.db "
+                  + Phrases.IS_NOT_RESTORED_YET
+                  + ". To cancel the restore: rm "
                   + folder.resolve("snapshots/restore.yml"));
     }
     assertThat(steps()).containsExactly("restore", "restore");

@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.owner.up.restore;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.host.TestDatabase;
 import io.github.etcdbootstrap.core.model.Birth;
 import io.github.etcdbootstrap.core.model.Content;
@@ -53,7 +54,7 @@ class RestoreTest extends RestoreDecisionFixture {
     assertThat(confirmed(NEWEST, survey(2), false)).isEmpty();
     List<String> said = said();
     assertThat(said.get(0))
-        .isEqualTo("x-k3s-m-3 does not answer, and may have newer data (is off)");
+        .isEqualTo("x-k3s-m-3 does not answer, " + Phrases.MAY_HAVE_NEWER_DATA + " (is off)");
     assertThat(said.get(2))
         .contains("--yes is not enough while x-k3s-m-3 may have newer data")
         .contains("gone for good: etcd-bootstrap cluster restore --gone x-k3s-m-3 --yes\n");
@@ -127,7 +128,10 @@ class RestoreTest extends RestoreDecisionFixture {
     assertThat(confirmed(NEWEST, survey(3), false)).isEmpty();
     String refusal = said().get(0);
     assertThat(refusal)
-        .startsWith("refused: nothing is left of k3s-edge: all cards are new, and there is no ")
+        .startsWith(
+            "refused: "
+                + Phrases.NOTHING_IS_LEFT_OF
+                + " k3s-edge: all cards are new, and there is no ")
         .contains("  do: start an empty cluster: mv " + folder + "/birth.yml ")
         .contains(" && etcd-bootstrap up\n");
     assertThat(pending()).isEmpty();

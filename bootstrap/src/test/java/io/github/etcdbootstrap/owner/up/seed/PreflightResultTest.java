@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.owner.up.seed;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.release.PinnedReleases;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.text.BadInput;
@@ -103,7 +104,10 @@ class PreflightResultTest {
   void ignoresPortsIfTheUserIsNotRoot() {
     hosts.get(0).look.replaceAll(line -> line.equals("user 0") ? "user 1000" : line);
     hosts.get(0).look.add("listener :::2379 -");
-    assertThat(problems(survey())).singleElement().asString().contains("this user is not root");
+    assertThat(problems(survey()))
+        .singleElement()
+        .asString()
+        .contains(Phrases.THIS_USER_IS_NOT_ROOT);
   }
 
   @Test
@@ -151,7 +155,7 @@ class PreflightResultTest {
                 + " 3.5.36 --cluster 'my k3s' root@x-k3s-m-1 root@x-k3s-m-2");
     hosts.get(0).look.add(0, "root tmpfs");
     assertThat(problems(FakeRemote.survey(hosts, 1)).get(1))
-        .startsWith("no card was erased, and no cluster was started: ")
+        .startsWith("no card was erased, " + Phrases.NO_CLUSTER_WAS_STARTED + ": ")
         .endsWith(
             "; or start with the other one alone, and add more later: etcd-bootstrap up"
                 + " --etcd 3.5.36 --cluster 'my k3s' root@x-k3s-m-1");

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.owner.up.settings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.model.BootFiles;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.program.SystemClock;
@@ -151,7 +152,7 @@ class SettingsStepsTest {
     assertThat(restore()).contains("mail").doesNotContain("fan=1", "quirks=1");
     assertThat(String.join("\n", view.said))
         .contains(
-            "this is another Pi. It had: fan=1",
+            Phrases.THIS_IS_ANOTHER_PI + ": fan=1",
             "quirks=1 in /boot/cmdline.txt: this is another Pi");
   }
 

@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.owner.up.spare;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.model.BootFiles;
 import io.github.etcdbootstrap.core.model.Content;
@@ -254,7 +255,7 @@ class AdoptSpareCardsTest {
 
     assertThat(view.said)
         .containsExactly(
-            "spare-1 (192.168.7.101) is not in the Pi of pi-3.",
+            "spare-1 (192.168.7.101) " + Phrases.IS_NOT_IN_PI_OF + " pi-3.",
             "pi-3 does not answer. If it is only off, switch it on.",
             "To replace it with this Pi, type pi-3:",
             "spare-1 (192.168.7.101) stays a spare card.");

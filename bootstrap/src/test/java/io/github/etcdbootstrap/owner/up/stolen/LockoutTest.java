@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.owner.up.stolen;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.message.Message;
 import io.github.etcdbootstrap.core.model.BootFiles;
 import io.github.etcdbootstrap.core.model.Content;
@@ -198,7 +199,8 @@ class LockoutTest {
           }
         };
 
-    assertThatThrownBy(() -> up(Optional.of(""), 3)).hasMessageContaining("etcd gives no answer");
+    assertThatThrownBy(() -> up(Optional.of(""), 3))
+        .hasMessageContaining(Phrases.ETCD_GIVES_NO_ANSWER);
 
     assertThat(done).filteredOn(what -> what.endsWith("k3s start")).hasSize(3);
     assertThat(Lockout.isRunning(seed)).isTrue();
@@ -434,7 +436,7 @@ class LockoutTest {
 
     assertThat(view.said)
         .anyMatch(said -> said.contains("x-k3s-m-2, port 2380: accepts these keys"))
-        .noneMatch(said -> said.startsWith("Locked out"));
+        .noneMatch(said -> said.startsWith(Phrases.LOCKED_OUT));
     assertThat(Lockout.isRunning(seed)).isTrue();
   }
 

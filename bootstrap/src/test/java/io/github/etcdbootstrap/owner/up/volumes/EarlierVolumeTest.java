@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.owner.up.volumes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.k3s.K3sNode;
 import io.github.etcdbootstrap.core.k3s.LocalVolume;
 import io.github.etcdbootstrap.core.port.ExitCode;
@@ -109,7 +110,7 @@ class EarlierVolumeTest {
     host.copy(
         new LocalVolume("x-k3s-m-2", "home/photos", "/s/pvc-0_home_photos", false), 19, "good");
     assertThat(restore(0, true)).isEqualTo(ExitCode.REFUSED);
-    assertThat(view.said.get(0)).contains("before the claim was deleted and made again");
+    assertThat(view.said.get(0)).contains(Phrases.BEFORE_CLAIM_WAS_DELETED);
     assertThat(restore(19, true)).isZero();
     assertThat(host.changes()).containsExactly(RESTORED + 19);
   }

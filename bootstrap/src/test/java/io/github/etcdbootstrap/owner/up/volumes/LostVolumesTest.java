@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.owner.up.volumes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.k3s.K3sNode;
 import io.github.etcdbootstrap.core.k3s.LocalVolume;
 import io.github.etcdbootstrap.core.port.HostFailure;
@@ -47,7 +48,7 @@ class LostVolumesTest {
   }
 
   private void refuses(String said, LocalVolume volume) {
-    assertThatThrownBy(() -> restore(volume)).hasMessageContaining("K3s was not started");
+    assertThatThrownBy(() -> restore(volume)).hasMessageContaining(Phrases.K3S_WAS_NOT_STARTED);
     assertThat(said()).contains(said);
     assertThat(host.changes()).isEmpty();
   }
@@ -71,7 +72,8 @@ class LostVolumesTest {
     assertThat(host.changes())
         .containsExactly(restored(ON_SSD, 22), restored(PHOTOS, 21) + " 192.168.7.12=day21");
     assertThat(said())
-        .contains("home/photos is restored as it was on 21 November", " ago, from 192.168.7.11")
+        .contains(
+            "home/photos " + Phrases.IS_RESTORED_AS_ON + " 21 November", " ago, from 192.168.7.11")
         .contains("volume restore home/photos --from 2026-11-22");
   }
 
