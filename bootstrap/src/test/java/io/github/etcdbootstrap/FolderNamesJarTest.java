@@ -2,7 +2,7 @@ package io.github.etcdbootstrap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.etcdbootstrap.core.text.ShellWord;
+import io.github.etcdbootstrap.core.text.Shell;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
@@ -17,7 +17,7 @@ class FolderNamesJarTest {
   private static final String INIT = " seed init --cluster home --member a=192.168.7.11";
   private static final String JAR = "java -jar \"$ETCD_BOOTSTRAP_JAR\"";
   private static final String LAUNCHER =
-      "sh " + ShellWord.of(Path.of("../packaging/etcd-bootstrap").toAbsolutePath().toString());
+      "sh " + Shell.quote(Path.of("../packaging/etcd-bootstrap").toAbsolutePath().toString());
   private static final String ACCENT = "\"$(printf 'M\\303\\272sica')\"";
 
   @TempDir private Path folder;

@@ -23,7 +23,7 @@ abstract class Address {
 
   private final String names;
   private final String peerUrl;
-  private final Path ca = Folder.temporary("ca");
+  private final Path ca = TestFolder.temporary("ca");
   @AutoClose private final TestCluster cluster;
 
   /**

@@ -16,7 +16,7 @@ class AddressOfOneHostsTest {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void theOnlyMemberMovesWithItsHost(boolean restartedBefore) {
-    Path ca = Folder.temporary("ca");
+    Path ca = TestFolder.temporary("ca");
     try (TestCluster cluster =
         TestCluster.ofTable(getClass(), 1, NAMES, "--ca-dir", ca.toString())) {
       cluster.form();

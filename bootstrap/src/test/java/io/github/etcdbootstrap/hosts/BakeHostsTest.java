@@ -60,7 +60,7 @@ class BakeHostsTest {
       }
       """;
 
-  private final Path authority = Folder.temporary("authority");
+  private final Path authority = TestFolder.temporary("authority");
   private TestCluster cluster;
 
   @BeforeAll
@@ -81,7 +81,7 @@ class BakeHostsTest {
     if (cluster != null) {
       cluster.close();
     }
-    Folder.remove(authority);
+    TestFolder.remove(authority);
   }
 
   @BeforeEach

@@ -60,7 +60,7 @@ class BakeJarTest {
   @BeforeEach
   void makeRoot() throws IOException {
     seed.forget();
-    place = Folder.temporary("bake");
+    place = TestFolder.temporary("bake");
     root = AlpineRoot.in(place.resolve("root"), shared);
   }
 

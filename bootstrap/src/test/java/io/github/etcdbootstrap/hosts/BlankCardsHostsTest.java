@@ -3,7 +3,7 @@ package io.github.etcdbootstrap.hosts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.etcdbootstrap.Phrases;
-import io.github.etcdbootstrap.core.text.ShellWord;
+import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.owner.card.TestMirror;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -117,7 +117,7 @@ class BlankCardsHostsTest {
         echo yes | script -qec %s /dev/null
         """
             .formatted(
-                home, MIRROR, MIRROR.replace(':', '/'), ShellWord.of(onLaptop(trust + command))));
+                home, MIRROR, MIRROR.replace(':', '/'), Shell.quote(onLaptop(trust + command))));
     shell(
         """
         rm -f card.img
@@ -134,7 +134,7 @@ class BlankCardsHostsTest {
   private String onLaptop(String line) {
     String ssh = laptop.key().resolveSibling("bin").toString();
     return "cd %1$s && env -i HOME=%1$s PATH=%1$s/.local/bin:%2$s:%1$s/macos:%3$s/bin sh -c %4$s"
-        .formatted(home, ssh, System.getProperty("java.home"), ShellWord.of(line));
+        .formatted(home, ssh, System.getProperty("java.home"), Shell.quote(line));
   }
 
   private Result shell(String lines) {

@@ -120,7 +120,7 @@ class ChangedTableTest {
       known.add(test.getSimpleName());
       TestClasses.tags(test).forEach(tag -> known.add(test.getSimpleName() + "@" + tag));
     }
-    for (Job job : Jobs.all()) {
+    for (JobRow job : Jobs.all()) {
       Stream.of(BadDay.values())
           .filter(day -> !job.senseless.containsKey(day))
           .forEach(day -> known.add(job.name + "." + day));

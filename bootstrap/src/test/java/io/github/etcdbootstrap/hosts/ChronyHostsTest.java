@@ -3,7 +3,7 @@ package io.github.etcdbootstrap.hosts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.etcdbootstrap.Phrases;
-import io.github.etcdbootstrap.core.text.ShellWord;
+import io.github.etcdbootstrap.core.text.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -70,7 +70,7 @@ class ChronyHostsTest {
   }
 
   private static String quoted(String file) throws IOException {
-    return ShellWord.of(Files.readString(ALPINES.resolve(file)));
+    return Shell.quote(Files.readString(ALPINES.resolve(file)));
   }
 
   /** Gives a host the part of the Internet that K3s' installer needs. */

@@ -31,7 +31,7 @@ final class DownloadPlaces implements AutoCloseable {
   private static final Path TRUST_STORE =
       Path.of(System.getProperty("java.home"), "lib", "security", "cacerts");
 
-  private final Path folder = Folder.temporary("places");
+  private final Path folder = TestFolder.temporary("places");
   private Optional<ProcessHandle> server = Optional.empty();
 
   DownloadPlaces() throws IOException, GeneralSecurityException {
@@ -114,6 +114,6 @@ final class DownloadPlaces implements AutoCloseable {
   @Override
   public void close() {
     stop();
-    Folder.remove(folder);
+    TestFolder.remove(folder);
   }
 }

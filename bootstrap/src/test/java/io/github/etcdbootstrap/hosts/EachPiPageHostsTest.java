@@ -24,7 +24,7 @@ class EachPiPageHostsTest {
   private static final String STICK = "/media/stick";
   private static final List<Integer> ALL = List.of(1, 2, 3);
 
-  private final Path stick = Folder.temporary("stick");
+  private final Path stick = TestFolder.temporary("stick");
   @AutoClose private TestHosts hosts;
   @AutoClose private DownloadPlaces places;
   @AutoClose private OwnersShell owner;

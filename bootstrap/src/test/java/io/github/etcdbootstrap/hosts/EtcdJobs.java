@@ -1,13 +1,13 @@
 package io.github.etcdbootstrap.hosts;
 
-import static io.github.etcdbootstrap.hosts.Job.Cost.FILES;
-import static io.github.etcdbootstrap.hosts.Job.Cost.MAJORITY;
-import static io.github.etcdbootstrap.hosts.Job.Cost.WRITES;
 import static io.github.etcdbootstrap.hosts.JobCluster.AGENT;
 import static io.github.etcdbootstrap.hosts.JobCluster.MEMBERS;
 import static io.github.etcdbootstrap.hosts.JobCluster.NEW;
 import static io.github.etcdbootstrap.hosts.JobCluster.NODES;
 import static io.github.etcdbootstrap.hosts.JobCluster.THIRD;
+import static io.github.etcdbootstrap.hosts.JobRow.Cost.FILES;
+import static io.github.etcdbootstrap.hosts.JobRow.Cost.MAJORITY;
+import static io.github.etcdbootstrap.hosts.JobRow.Cost.WRITES;
 
 import io.github.etcdbootstrap.Phrases;
 import java.io.IOException;
@@ -39,36 +39,36 @@ final class EtcdJobs {
 
   private EtcdJobs() {}
 
-  static List<Job> all() {
+  static List<JobRow> all() {
     return List.of(
-        new Job("remove-member", "--remove x-k3s-m-3 --yes")
+        new JobRow("remove-member", "--remove x-k3s-m-3 --yes")
             .removing(THIRD)
             .without(BadDay.HOST_TYPED, "it names its host anyway")
             .warning("home/photos", FILES)
             .middle(Phrases.LEAVES_THE_CLUSTER)
             .done(cluster -> !isVoter(cluster, THIRD) && isClean(cluster, THIRD)),
-        new Job("restore-survivor", "--restore --yes")
+        new JobRow("restore-survivor", "--restore --yes")
             .after(EtcdJobs::loseTwoCards)
             .middle(Phrases.COPYING_DATA_TO_RESTORE + "|" + Phrases.STARTING_CLUSTER_FROM)
             .doneOn(MEMBERS, IS_HEALTHY),
-        new Job("restore-backup", "--restore backup.db")
+        new JobRow("restore-backup", "--restore backup.db")
             .after(EtcdJobs::saveBackup)
             .answering("k3s")
             .warning(Phrases.THIS_RESTORES, MAJORITY, WRITES)
             .middle(Phrases.STOPPING_ETCD)
             .doneOn(MEMBERS, OWN + "etcdctl get state | grep -x saved"),
-        new Job("stolen-pi", "--stolen x-k3s-m-3 --yes")
+        new JobRow("stolen-pi", "--stolen x-k3s-m-3 --yes")
             .after(EtcdJobs::stealThird)
             .removing(THIRD)
             .warning(Phrases.IT_IS_INTERRUPTED, MAJORITY)
             .warning("x-k3s-m-3 " + Phrases.IS_REMOVED, FILES)
             .middle(Phrases.NEW_CA_STEP + " 2")
             .done(cluster -> !isVoter(cluster, THIRD) && haveNewCa(cluster, List.of(1, 2))),
-        new Job("stolen-laptop", "--stolen --yes")
+        new JobRow("stolen-laptop", "--stolen --yes")
             .after(EtcdJobs::rememberCa)
             .middle(Phrases.NEW_CA_STEP + " 2")
             .done(cluster -> haveNewCa(cluster, MEMBERS)),
-        new Job("remove-cluster", "--remove")
+        new JobRow("remove-cluster", "--remove")
             .removing(AGENT)
             .answering("k3s")
             .without(BadDay.HOST_TYPED, "that is the job remove-member")
@@ -76,34 +76,34 @@ final class EtcdJobs {
             .endingK3s()
             .middle(Phrases.REMOVING_K3S_AND_ETCD)
             .done(cluster -> NODES.stream().allMatch(host -> isClean(cluster, host))),
-        new Job("add-member", Laptop.login(NEW))
+        new JobRow("add-member", Laptop.login(NEW))
             .after(cluster -> cluster.newCards(NEW))
             .changingCluster()
             .middle("7[.]15: .*" + Phrases.SETTING_UP_ETCD)
             .done(cluster -> isVoter(cluster, NEW)),
-        new Job("etcd-version", "--etcd " + NEXT_VERSION)
+        new JobRow("etcd-version", "--etcd " + NEXT_VERSION)
             .after(cluster -> cluster.laptop.want(NEXT_VERSION))
             .changingCluster()
             .middle(SETTING_UP)
             .doneOn(
                 MEMBERS, OWN + "etcdctl endpoint status | grep -F ', %s,'".formatted(NEXT_VERSION)),
-        new Job("new-ca", "--yes")
+        new JobRow("new-ca", "--yes")
             .after(EtcdJobs::rotateCa)
             // `up` asks about the test's writer, which is not a member.
             .answering("yes")
             .middle(Phrases.NEW_CA_STEP + " 2")
             .done(cluster -> haveNewCa(cluster, MEMBERS)),
-        new Job("defrag", "--defrag")
+        new JobRow("defrag", "--defrag")
             .after(cluster -> cluster.on(1, FILL))
             .changingCluster()
             .middle("MB → ")
             .doneOn(MEMBERS, "[ $(stat -c %s /var/lib/etcd/member/snap/db) -lt 30000000 ]"),
-        new Job("alert", "--alert-file address")
+        new JobRow("alert", "--alert-file address")
             .after(EtcdJobs::chooseAlertCommand)
             .changingCluster()
             .middle("7[.]1[123]: .*copying")
             .doneOn(MEMBERS, "grep -rqF /bin/cat /etc/etcd-bootstrap /etc/etcd"),
-        new Job("new-cluster", "--wait 5")
+        new JobRow("new-cluster", "--wait 5")
             .from(JobCluster.Stage.BARE)
             .middle(SETTING_UP)
             .doneOn(MEMBERS, IS_HEALTHY));

@@ -28,7 +28,7 @@ final class FatStick implements AutoCloseable {
    */
   static FatStick plug(Class<?> test) {
     try {
-      Path folder = Files.createDirectory(Folder.temporary("fat").resolve("stick"));
+      Path folder = Files.createDirectory(TestFolder.temporary("fat").resolve("stick"));
       Result result = script("plug", folder);
       if (result.exit() == THIS_MACHINE_CANNOT) {
         TestHosts.notHere(test, result.err().strip());

@@ -32,14 +32,14 @@ final class JobCell {
   private static final int MOST_REPAIRS = 3;
 
   private final JobCluster cluster;
-  private final Job job;
+  private final JobRow job;
   private final BadDay day;
   private final JobJudge judge;
   private final List<Result> runs = new ArrayList<>();
   private final List<String> transcript = new ArrayList<>();
   private final long start = System.nanoTime();
 
-  JobCell(JobCluster cluster, Job job, BadDay day) {
+  JobCell(JobCluster cluster, JobRow job, BadDay day) {
     this.cluster = cluster;
     this.job = job;
     this.day = day;

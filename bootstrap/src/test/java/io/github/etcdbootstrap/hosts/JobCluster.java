@@ -61,7 +61,7 @@ final class JobCluster implements AutoCloseable {
   final TestHosts hosts = laptop.hosts;
   final TestCluster etcd = TestCluster.of(laptop, MEMBERS.size());
 
-  private final Path saved = Folder.temporary("saved");
+  private final Path saved = TestFolder.temporary("saved");
   private final List<Integer> switchedOff = new ArrayList<>();
   private WritingPod volume;
   private boolean isChanged;
@@ -180,6 +180,6 @@ final class JobCluster implements AutoCloseable {
   @Override
   public void close() {
     laptop.close();
-    Folder.remove(saved);
+    TestFolder.remove(saved);
   }
 }

@@ -2,7 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static io.github.etcdbootstrap.hosts.JobCluster.THIRD;
 
-import io.github.etcdbootstrap.hosts.Job.Cost;
+import io.github.etcdbootstrap.hosts.JobRow.Cost;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,14 +47,14 @@ final class JobJudge implements AutoCloseable {
       "[ ! -e /etc/periodic/hourly/k3s-volumes ] || /usr/local/lib/etcd-bootstrap/k3s-volumes list 2>&1 >/dev/null || true";
 
   private final JobCluster cluster;
-  private final Job job;
+  private final JobRow job;
   private final List<String> findings = new ArrayList<>();
   private final StringBuilder said = new StringBuilder();
   private final String file = UUID.randomUUID().toString();
   private Optional<WriteLoad> load = Optional.empty();
   private boolean hadMajority;
 
-  JobJudge(JobCluster cluster, Job job) {
+  JobJudge(JobCluster cluster, JobRow job) {
     this.cluster = cluster;
     this.job = job;
   }

@@ -15,17 +15,17 @@ import java.util.stream.Stream;
 /** The results of the cells, which are saved in a folder after each one. */
 final class JobTable {
   private final Path folder;
-  private final List<Job> jobs;
+  private final List<JobRow> jobs;
   private final Map<String, String> cells = new HashMap<>();
   private final List<String> faults = new ArrayList<>();
 
-  JobTable(Path folder, List<Job> jobs) {
+  JobTable(Path folder, List<JobRow> jobs) {
     this.folder = folder;
     this.jobs = jobs;
   }
 
   /** Runs a cell, and saves its result and its transcript. */
-  void fill(JobCluster cluster, Job job, BadDay day) {
+  void fill(JobCluster cluster, JobRow job, BadDay day) {
     JobCell cell = new JobCell(cluster, job, day);
     List<String> findings = cell.run();
     String finding = findings.isEmpty() ? "ok" : "**" + String.join("; ", findings) + "**";
@@ -44,7 +44,7 @@ final class JobTable {
     return List.copyOf(faults);
   }
 
-  private static String name(Job job, BadDay day) {
+  private static String name(JobRow job, BadDay day) {
     return job.name + "." + day;
   }
 
@@ -66,7 +66,7 @@ final class JobTable {
             .collect(Collectors.joining());
   }
 
-  private String cell(Job job, BadDay day) {
+  private String cell(JobRow job, BadDay day) {
     return job.senseless.containsKey(day)
         ? "n/a: " + job.senseless.get(day)
         : cells.getOrDefault(name(job, day), "not run");

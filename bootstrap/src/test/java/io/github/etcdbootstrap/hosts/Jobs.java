@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 final class Jobs {
   private Jobs() {}
 
-  static List<Job> all() {
+  static List<JobRow> all() {
     return Stream.of(MachineJobs.all(), EtcdJobs.all(), K3sJobs.all())
         .flatMap(List::stream)
         .toList();

@@ -24,13 +24,13 @@ class JobsHostsTest {
   private static final int CLUSTERS =
       Integer.getInteger("jobs.clusters", Runtime.getRuntime().availableProcessors() * 3);
 
-  private record Cell(Job job, BadDay day) {
+  private record Cell(JobRow job, BadDay day) {
     boolean fits(String pattern) {
       return job.name.matches(pattern) || (job.name + "." + day).matches(pattern);
     }
   }
 
-  private final List<Job> jobs = Jobs.all();
+  private final List<JobRow> jobs = Jobs.all();
   private final JobTable table = new JobTable(Path.of("target", "jobs"), jobs);
 
   @Test

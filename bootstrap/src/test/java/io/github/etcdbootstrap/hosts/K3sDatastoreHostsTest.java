@@ -24,7 +24,7 @@ class K3sDatastoreHostsTest {
   /** Longer than the 40 s after which etcd's client gives up a silent connection. */
   private static final Duration AWAY = Duration.ofSeconds(45);
 
-  private final Path ca = Folder.temporary("ca");
+  private final Path ca = TestFolder.temporary("ca");
 
   @AutoClose
   private final TestCluster cluster =

@@ -17,37 +17,37 @@ final class K3sJobs {
 
   private K3sJobs() {}
 
-  static List<Job> all() {
+  static List<JobRow> all() {
     return List.of(
-        new Job("k3s", "--k3s --yes")
+        new JobRow("k3s", "--k3s --yes")
             .from(JobCluster.Stage.ETCD)
             .middle(Phrases.ITS_NODE_IS_READY)
             .doneOn(MEMBERS, "k3s kubectl get nodes | grep \"^$(hostname) Ready\""),
-        new Job("k3s-upgrade", "--k3s --yes --k3s-version " + NEXT_VERSION)
+        new JobRow("k3s-upgrade", "--k3s --yes --k3s-version " + NEXT_VERSION)
             .changingCluster()
             .middle(Phrases.UPGRADING_K3S)
             .doneOn(NODES, "k3s --version | grep -F " + NEXT_VERSION),
-        new Job("add-agent", "--agent " + Laptop.login(NEW))
+        new JobRow("add-agent", "--agent " + Laptop.login(NEW))
             .after(cluster -> cluster.newCards(NEW))
             .changingCluster()
             .middle("7[.]15: .*K3s")
             .done(cluster -> isNode(cluster, NEW)),
-        new Job("remove-agent", "--remove x-k3s-m-4 --yes")
+        new JobRow("remove-agent", "--remove x-k3s-m-4 --yes")
             .removing(AGENT)
             .without(BadDay.HOST_TYPED, "it names its host anyway")
             .middle(Phrases.REMOVING_K3S)
             .done(cluster -> !isNode(cluster, AGENT)),
-        new Job("k3s-address", "--k3s-address " + ADDRESS)
+        new JobRow("k3s-address", "--k3s-address " + ADDRESS)
             .after(K3sJobs::offerKeepalived)
             .changingCluster()
             .middle(Phrases.SETTING_UP_K3S_ADDRESS)
             .doneOn(MEMBERS, "pidof keepalived && ping -c 1 -w 30 " + ADDRESS),
-        new Job("volume-copies", "--volume-copies on")
+        new JobRow("volume-copies", "--volume-copies on")
             .after(cluster -> cluster.laptop.up("--volume-copies", "off").expect(0))
             .changingCluster()
             .middle("7[.]14: " + Phrases.ITS_NODE_IS_READY)
             .doneOn(NODES, "grep '^store ' /etc/etcd-bootstrap/volumes/settings"),
-        new Job("restore-volume", "--restore-volume home/photos --yes")
+        new JobRow("restore-volume", "--restore-volume home/photos --yes")
             .after(cluster -> cluster.on(THIRD, "echo spoiled tree >$(ls %s)".formatted(PHOTO)))
             .changingCluster()
             .middle("home/photos")

@@ -26,7 +26,7 @@ final class K3sOnLaptop {
    * Returns a folder with these files. If the installer cannot be downloaded, the test is skipped.
    */
   static Path files(Class<?> test) {
-    Path folder = Folder.temporary("k3s");
+    Path folder = TestFolder.temporary("k3s");
     into(folder, test);
     return folder;
   }

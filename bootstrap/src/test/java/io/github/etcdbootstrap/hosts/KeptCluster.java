@@ -20,7 +20,7 @@ final class KeptCluster {
   /** The saved clusters by version and size. */
   private static final Map<String, KeptCluster> FORMED = new ConcurrentHashMap<>();
 
-  private final Path kept = Folder.temporary("cluster");
+  private final Path kept = TestFolder.temporary("cluster");
 
   /** Saves a cluster, and leaves its hosts switched off. */
   KeptCluster(TestCluster cluster) {

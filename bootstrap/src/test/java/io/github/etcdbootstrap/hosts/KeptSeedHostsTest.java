@@ -118,7 +118,7 @@ class KeptSeedHostsTest {
     cluster.run(HOST).expect(0);
 
     assertThat(cluster.seed.text("birth.yml")).isEqualTo(birth);
-    assertThat(Folder.list(cluster.seed.file("members"))).isNotEmpty();
+    assertThat(TestFolder.list(cluster.seed.file("members"))).isNotEmpty();
     cluster.hosts.unplug(HOST);
   }
 

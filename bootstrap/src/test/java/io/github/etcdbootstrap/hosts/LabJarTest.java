@@ -35,7 +35,7 @@ class LabJarTest {
     assertThat(lab.pid(3)).isNotEqualTo(killed);
     assertThat(lab.printed()).doesNotContain("lab-3: " + Phrases.REMOVE_MEMBER);
 
-    Folder.remove(lab.member(2).resolve("var/lib/etcd/member"));
+    TestFolder.remove(lab.member(2).resolve("var/lib/etcd/member"));
     RunningLab.signal("KILL", lab.pid(2));
     lab.await("lab-2 is back", () -> lab.count(2, "down") > 0 && isReplaced(2, 1));
     assertThat(lab.printed()).contains("lab-2: " + Phrases.REMOVE_MEMBER, Phrases.ITS_DATA_IS_LOST);

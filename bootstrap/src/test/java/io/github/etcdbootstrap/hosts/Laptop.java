@@ -37,7 +37,7 @@ final class Laptop implements AutoCloseable {
   private String archiveOption = "";
 
   private Laptop(TestHosts hosts, Path ssh) {
-    this(hosts, ssh, Folder.temporary("laptop"));
+    this(hosts, ssh, TestFolder.temporary("laptop"));
   }
 
   private Laptop(TestHosts hosts, Path ssh, Path home) {
@@ -50,9 +50,9 @@ final class Laptop implements AutoCloseable {
   /** Starts bare hosts without a stick, and a laptop that can log in to them. */
   static Laptop withHosts(Class<?> test, int count) {
     Assumptions.assumeTrue(Files.isExecutable(Path.of("/usr/sbin/sshd")), "no openssh-server here");
-    Path ssh = Folder.temporary("ssh");
+    Path ssh = TestFolder.temporary("ssh");
     LocalCommand.run(Map.of(), UP, List.of(SERVER, ssh.toString())).expect(0);
-    Path empty = Folder.temporary("stick");
+    Path empty = TestFolder.temporary("stick");
     String java = ClassArchive.OF_INSTALLED.flags(test);
     TestHosts hosts =
         TestHosts.up(test, count, java, empty, ssh + ":/opt/ssh:ro", TestCluster.TARGET);
@@ -84,7 +84,7 @@ final class Laptop implements AutoCloseable {
    * host key of the card is used.
    */
   void newPreparedCard(int host) throws IOException {
-    Folder.remove(home.resolve("medium"));
+    TestFolder.remove(home.resolve("medium"));
     Path medium = TestMedium.make(home.resolve("medium"));
     run("card", TestHosts.name(host), "--to", "medium", "--key", ssh + "/key.pub").expect(0);
     String unpack = "tar -xzOf %s/%s.apkovl.tar.gz etc/ssh/ssh_host_ed25519_key >%s/card-key";
@@ -95,7 +95,7 @@ final class Laptop implements AutoCloseable {
   }
 
   void forgetHostKeys() {
-    Folder.remove(ssh.resolve("known_hosts"));
+    TestFolder.remove(ssh.resolve("known_hosts"));
   }
 
   /** Returns a folder on this machine that all hosts see as /opt/ssh/{@code name}. */
@@ -109,8 +109,8 @@ final class Laptop implements AutoCloseable {
 
   /** Deletes the seed and the CA, as on a new laptop. */
   void forget() {
-    Folder.remove(home.resolve("seed"));
-    Folder.remove(home.resolve("seed-ca"));
+    TestFolder.remove(home.resolve("seed"));
+    TestFolder.remove(home.resolve("seed-ca"));
   }
 
   /**
@@ -209,7 +209,7 @@ final class Laptop implements AutoCloseable {
   /** Runs it on a terminal until it prints a text, and then presses Ctrl-C. */
   void cutAt(String said, String typed, String... arguments) {
     Path log = home.resolve("log");
-    Folder.remove(log);
+    TestFolder.remove(log);
     Background<Result> run = Background.begin(() -> onTerminal(typed, arguments));
     Wait.until("it says " + said, UP, () -> run.hasEnded() || text(log).contains(said));
     assertThat(text(log)).as("the output of a run that has to reach this step").contains(said);
@@ -250,7 +250,7 @@ final class Laptop implements AutoCloseable {
   /** Does the same when `up` prints a text that fits this pattern. */
   void upUntilItHasSaid(String said, String... arguments) {
     Path log = home.resolve("log");
-    Folder.remove(log);
+    TestFolder.remove(log);
     String[] logged =
         Stream.concat(Stream.of(arguments), Stream.of(">log", "2>&1")).toArray(String[]::new);
     upUntil("grep -qs '%s' %s".formatted(said, log), logged);
@@ -270,7 +270,7 @@ final class Laptop implements AutoCloseable {
   /** Runs `up`, and triggers an event once it prints a text. */
   Result upUntilItSays(String said, Runnable event, String... arguments) {
     Path log = home.resolve("log");
-    Folder.remove(log);
+    TestFolder.remove(log);
     String[] logged =
         Stream.concat(Stream.of(arguments), Stream.of(">log", "2>&1")).toArray(String[]::new);
     Background<Result> run = Background.begin(() -> up(logged));
@@ -309,7 +309,7 @@ final class Laptop implements AutoCloseable {
   @Override
   public void close() {
     hosts.close();
-    Folder.remove(ssh);
-    Folder.remove(home);
+    TestFolder.remove(ssh);
+    TestFolder.remove(home);
   }
 }

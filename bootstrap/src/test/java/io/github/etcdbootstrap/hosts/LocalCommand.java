@@ -24,7 +24,7 @@ final class LocalCommand {
       try {
         return run(environment, timeout, command, folder.resolve("out"), folder.resolve("err"));
       } finally {
-        Folder.remove(folder);
+        TestFolder.remove(folder);
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);

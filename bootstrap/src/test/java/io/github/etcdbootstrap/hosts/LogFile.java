@@ -29,7 +29,10 @@ record LogFile(String path, List<Entry> entries) {
   static LogFile of(TestCluster cluster, int host) {
     Path folder = cluster.hosts.disk(host).resolve(FOLDER.substring(1));
     Path file =
-        Folder.list(folder).stream().filter(f -> f.toString().endsWith(".wal")).findFirst().get();
+        TestFolder.list(folder).stream()
+            .filter(f -> f.toString().endsWith(".wal"))
+            .findFirst()
+            .get();
     try {
       return new LogFile(FOLDER + "/" + file.getFileName(), entries(Files.readAllBytes(file)));
     } catch (IOException e) {

@@ -55,12 +55,12 @@ abstract class Loss {
     cluster.hosts.shell(host, "set -e\n" + commands).expect(0);
   }
 
-  ListedMembers members() {
-    return ListedMembers.by(cluster, 1);
+  EtcdMemberList members() {
+    return EtcdMemberList.by(cluster, 1);
   }
 
-  ListedMembers membersAsSeenBesides(int host) {
-    return ListedMembers.by(cluster, someOther(host));
+  EtcdMemberList membersAsSeenBesides(int host) {
+    return EtcdMemberList.by(cluster, someOther(host));
   }
 
   int someOther(int host) {
@@ -78,7 +78,7 @@ abstract class Loss {
   }
 
   private void isBroughtBack(String name, int host, Runnable loss, boolean replaced) {
-    ListedMembers before = membersAsSeenBesides(host);
+    EtcdMemberList before = membersAsSeenBesides(host);
     try (WriteLoad load = WriteLoad.begin(cluster)) {
       loss.run();
       load.awaitMore();
@@ -110,8 +110,8 @@ abstract class Loss {
     Agreement.isReachedIn(cluster);
   }
 
-  private void wholeAgain(ListedMembers before, int host, boolean replaced, Result run) {
-    ListedMembers after = membersAsSeenBesides(host);
+  private void wholeAgain(EtcdMemberList before, int host, boolean replaced, Result run) {
+    EtcdMemberList after = membersAsSeenBesides(host);
     String id = before.idsByName().get(TestHosts.name(host));
     if (replaced) {
       assertThat(after.idsByName().values()).as("%s", run).doesNotContain(id);

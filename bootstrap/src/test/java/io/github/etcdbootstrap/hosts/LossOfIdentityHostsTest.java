@@ -77,7 +77,7 @@ class LossOfIdentityHostsTest extends Loss {
   @Test
   void startsFromClonedCardsIfTheOwnerConfirmsThem() {
     cluster.etcdctl(1, "put before cloning").expect(0);
-    ListedMembers before = members();
+    EtcdMemberList before = members();
     cluster.hosts.powerCut(cluster.all());
     for (int host : cluster.all()) {
       cluster.hosts.serial(host, "new-card-" + host);
@@ -106,7 +106,7 @@ class LossOfIdentityHostsTest extends Loss {
   /** The data comes from before the cluster was started over. */
   @Test
   void replacesAMemberWithDataOfAnEarlierCluster() {
-    ListedMembers earlier = members();
+    EtcdMemberList earlier = members();
     cluster.onEach("rc-service etcd stop", cluster.all());
     byHand(1, "cp -a " + DATA + "/member /root/earlier");
     startOver();

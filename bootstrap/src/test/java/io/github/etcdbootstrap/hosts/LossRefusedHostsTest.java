@@ -174,7 +174,7 @@ class LossRefusedHostsTest extends RefusedRun {
   void refusesWhileThereIsAnUnknownLearner() {
     String id = addGhost();
     loseData();
-    ListedMembers before = membersAsSeenBesides(HOST);
+    EtcdMemberList before = membersAsSeenBesides(HOST);
     isRefused(List.of(id, "etcdctl member remove " + id));
     assertThat(membersAsSeenBesides(HOST).idsByName()).isEqualTo(before.idsByName());
     cluster.etcdctl(2, "member remove " + id).expect(0);

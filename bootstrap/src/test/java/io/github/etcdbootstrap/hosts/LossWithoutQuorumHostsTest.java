@@ -64,7 +64,7 @@ class LossWithoutQuorumHostsTest extends RefusedRun {
       copy(stranger, foreign, "ca.pem", "x-k3s-m-2.pem", "x-k3s-m-2-key.pem");
       assertRefusesWithPeer(
           "/media/usb/foreign", "x-k3s-m-2 (192.168.7.12) answers, but not as expected: TLS: ");
-      Folder.remove(foreign);
+      TestFolder.remove(foreign);
     }
   }
 

@@ -40,43 +40,43 @@ final class MachineJobs {
 
   private MachineJobs() {}
 
-  static List<Job> all() {
+  static List<JobRow> all() {
     return List.of(
-        new Job("reboot-one", "--reboot x-k3s-m-3 --yes")
+        new JobRow("reboot-one", "--reboot x-k3s-m-3 --yes")
             .after(MachineJobs::markBoots)
             .middle(DRAINING)
             .done(cluster -> cluster.holds(THIRD, HAS_RESTARTED)),
-        new Job("switch-off", "--reboot x-k3s-m-3 --off --yes")
+        new JobRow("switch-off", "--reboot x-k3s-m-3 --off --yes")
             .after(MachineJobs::markBoots)
             .middle(cluster -> !cluster.isOn(THIRD))
             .meanwhile(MachineJobs::switchThirdOn)
             .then(MachineJobs::switchThirdOn)
             .done(cluster -> cluster.holds(THIRD, HAS_RESTARTED)),
-        new Job("update", "--update --yes")
+        new JobRow("update", "--update --yes")
             .after(MachineJobs::offerNewKernel)
             .changingCluster()
             .middle("7[.]1[123]: " + Phrases.UPDATING_ITS_PACKAGES)
             .doneOn(NODES, "[ $(uname -r) = 6.2-rpi ]"),
-        new Job("replace", "--replace x-k3s-m-3 --yes")
+        new JobRow("replace", "--replace x-k3s-m-3 --yes")
             .after(cluster -> cluster.on(THIRD, "touch /root/old-card"))
             .middle(DRAINING)
             .then(MachineJobs::replaceCardIfOff)
             .done(MachineJobs::isOldCardOutOfUse),
-        new Job("reboot-all", "--reboot --yes")
+        new JobRow("reboot-all", "--reboot --yes")
             .after(MachineJobs::markBoots)
             .changingCluster()
             .middle(DRAINING)
             .doneOn(NODES, HAS_RESTARTED),
-        new Job("new-card", "")
+        new JobRow("new-card", "")
             .after(MachineJobs::loseThirdCard)
             .middle("7[.]13: .*" + Phrases.SETTING_UP_ETCD)
             .doneOn(List.of(THIRD), RUNS_K3S),
-        new Job("spare", "--spare x-k3s-m-3 --wait 120")
+        new JobRow("spare", "--spare x-k3s-m-3 --wait 120")
             .after(MachineJobs::insertSpareCard)
             .changingCluster()
             .middle(Phrases.ERASING_THE_CARD)
             .done(cluster -> cluster.holds(BLANK, RUNS_K3S)),
-        new Job("install", "--install --wait 120 " + Laptop.login(BLANK))
+        new JobRow("install", "--install --wait 120 " + Laptop.login(BLANK))
             .after(MachineJobs::insertUnknownCard)
             .changingCluster()
             .answering(TestHosts.name(BLANK))
@@ -141,7 +141,7 @@ final class MachineJobs {
   /** Inserts a card that this laptop does not know, and so does not erase without `--install`. */
   private static void insertUnknownCard(JobCluster cluster) {
     prepareCard(cluster, TestHosts.name(BLANK) + "=" + TestHosts.address(BLANK));
-    Folder.remove(cluster.laptop.seed("cards.yml"));
+    TestFolder.remove(cluster.laptop.seed("cards.yml"));
     cluster.hosts.boot(BLANK);
   }
 

@@ -15,7 +15,7 @@ final class Messages implements AutoCloseable {
   private static final String ADDRESS = "192.168.7.1";
   private static final String PORT = "8099";
 
-  private final Path folder = Folder.temporary("messages");
+  private final Path folder = TestFolder.temporary("messages");
   private final TestHosts hosts;
 
   private Messages(TestHosts hosts) {
@@ -64,9 +64,9 @@ final class Messages implements AutoCloseable {
 
   /** Returns the accepted messages since the last call, without their sender and time. */
   List<String> news() {
-    List<Path> came = Folder.list(folder).stream().filter(Messages::isTaken).sorted().toList();
+    List<Path> came = TestFolder.list(folder).stream().filter(Messages::isTaken).sorted().toList();
     List<String> texts = came.stream().map(Messages::text).toList();
-    came.forEach(Folder::remove);
+    came.forEach(TestFolder::remove);
     return texts;
   }
 
@@ -96,6 +96,6 @@ final class Messages implements AutoCloseable {
 
   @Override
   public void close() {
-    Folder.remove(folder);
+    TestFolder.remove(folder);
   }
 }

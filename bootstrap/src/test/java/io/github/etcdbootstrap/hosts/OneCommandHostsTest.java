@@ -87,7 +87,7 @@ class OneCommandHostsTest {
    */
   @Test
   void theStepsOfSeedInitWork() throws IOException {
-    Path work = Folder.temporary("work");
+    Path work = TestFolder.temporary("work");
     try {
       List<String> told = seedInit(work.resolve("edge seed"));
       plugStick(told.get(0));
@@ -100,7 +100,7 @@ class OneCommandHostsTest {
       hosts.shell(1, "cp -r /media/usb/* /root/").expect(0);
       assertHealthy(hosts.exec(1, RUN, "sh", "-c", told.get(3)));
     } finally {
-      Folder.remove(work);
+      TestFolder.remove(work);
     }
   }
 
@@ -122,7 +122,7 @@ class OneCommandHostsTest {
     init.addAll(List.of("seed", "init", "--from", "" + other.file("cluster.yml")));
     init.addAll(List.of("--dir", folder.toString()));
     String said = LocalCommand.run(Map.of(), RUN, init).expect(0).out();
-    for (Path file : Folder.list(other.folder())) {
+    for (Path file : TestFolder.list(other.folder())) {
       if (file.toString().endsWith(".tar.gz")) {
         Files.copy(file, folder.resolve(file.getFileName()));
       }

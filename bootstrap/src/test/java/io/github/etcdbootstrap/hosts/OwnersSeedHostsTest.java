@@ -97,7 +97,7 @@ class OwnersSeedHostsTest {
   }
 
   private static List<String> names(Path folder) {
-    return Folder.list(folder).stream().map(file -> file.getFileName().toString()).toList();
+    return TestFolder.list(folder).stream().map(file -> file.getFileName().toString()).toList();
   }
 
   private void assertConfYmlCannotStartANewMember(int host) {

@@ -1,6 +1,6 @@
 package io.github.etcdbootstrap.hosts;
 
-import io.github.etcdbootstrap.core.text.ShellWord;
+import io.github.etcdbootstrap.core.text.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,7 +14,7 @@ import java.util.List;
 final class OwnersShell implements AutoCloseable {
   static final Duration TIMEOUT = Duration.ofMinutes(20);
 
-  final Path home = Folder.temporary("home");
+  final Path home = TestFolder.temporary("home");
 
   /** The folder that comes first on the PATH. */
   final Path bin = Files.createDirectory(home.resolve(".bin"));
@@ -41,7 +41,7 @@ final class OwnersShell implements AutoCloseable {
         """;
     return places.clientLines()
         + "echo yes | env -i HOME=%s SHELL=/bin/bash TERM=dumb PATH=%s:%s/bin:/usr/bin:/bin script -qec %s /dev/null\n"
-            .formatted(home, bin, System.getProperty("java.home"), ShellWord.of(session + line));
+            .formatted(home, bin, System.getProperty("java.home"), Shell.quote(session + line));
   }
 
   /** Types README's first two steps, with a repository on this machine for its URL. */
@@ -67,6 +67,6 @@ final class OwnersShell implements AutoCloseable {
 
   @Override
   public void close() {
-    Folder.remove(home);
+    TestFolder.remove(home);
   }
 }

@@ -23,7 +23,7 @@ final class PrivateSeeds {
   static PrivateSeeds plugIn(TestCluster cluster) {
     PrivateSeeds seeds = new PrivateSeeds();
     for (int host : cluster.all()) {
-      Path copy = Folder.temporary("copy");
+      Path copy = TestFolder.temporary("copy");
       List<String> command = List.of("cp", "-a", cluster.seed.folder() + "/.", copy.toString());
       LocalCommand.run(Map.of(), TIMEOUT, command).expect(0);
       cluster.hosts.unplug(host);

@@ -31,7 +31,7 @@ class RenewHostsTest {
 
   @Test
   void renewsCertificatesWithoutARestart() throws IOException {
-    Path authority = Folder.temporary("authority");
+    Path authority = TestFolder.temporary("authority");
     try (TestCluster cluster = TestCluster.ofBareHosts(RenewHostsTest.class, 3, "--manage-hosts")) {
       makeCertificates(cluster, authority);
       cluster.form();
@@ -74,7 +74,7 @@ class RenewHostsTest {
       }
       assertNoKeyWasPrinted(cluster.seed.folder(), authority);
     } finally {
-      Folder.remove(authority);
+      TestFolder.remove(authority);
     }
   }
 
@@ -84,10 +84,10 @@ class RenewHostsTest {
    */
   @Test
   void replacesTheCa() throws IOException {
-    Path old = Folder.temporary("authority");
-    Path other = Folder.temporary("authority");
-    Path made = Folder.temporary("made");
-    Path before = Folder.temporary("before");
+    Path old = TestFolder.temporary("authority");
+    Path other = TestFolder.temporary("authority");
+    Path made = TestFolder.temporary("made");
+    Path before = TestFolder.temporary("before");
     try (TestCluster cluster = TestCluster.ofBareHosts(RenewHostsTest.class, 3, "--manage-hosts")) {
       makeCertificates(cluster, old);
       cluster.form();
@@ -119,12 +119,12 @@ class RenewHostsTest {
       }
       Agreement.isReachedIn(cluster);
     } finally {
-      Stream.of(old, other, made, before).forEach(Folder::remove);
+      Stream.of(old, other, made, before).forEach(TestFolder::remove);
     }
   }
 
   private static void certificates(Path from, Path to) throws IOException {
-    for (Path file : Folder.list(from)) {
+    for (Path file : TestFolder.list(from)) {
       if (file.toString().endsWith(".pem")) {
         Files.copy(file, to.resolve(file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
       }
@@ -140,7 +140,7 @@ class RenewHostsTest {
 
   /** Replaces the certificates that cfssl has issued. */
   private void makeCertificates(TestCluster cluster, Path authority) throws IOException {
-    for (Path file : Folder.list(cluster.seed.folder())) {
+    for (Path file : TestFolder.list(cluster.seed.folder())) {
       if (file.getFileName().toString().endsWith(".pem")) {
         Files.delete(file);
       }
@@ -223,7 +223,7 @@ class RenewHostsTest {
 
   private void assertNoKeyWasPrinted(Path... folders) throws IOException {
     for (Path folder : folders) {
-      for (Path file : Folder.list(folder)) {
+      for (Path file : TestFolder.list(folder)) {
         if (file.getFileName().toString().endsWith("-key.pem")) {
           Stream<String> lines = Files.readString(file).lines();
           lines

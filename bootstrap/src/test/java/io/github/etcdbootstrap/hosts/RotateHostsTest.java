@@ -35,13 +35,13 @@ class RotateHostsTest {
     String[] all = {Laptop.login(1), Laptop.login(2), Laptop.login(3)};
     laptop.up(all).expect(0);
     laptop.up("--k3s", "--yes", "--k3s-airgap", files.toString()).expect(0);
-    Folder.remove(files);
+    TestFolder.remove(files);
   }
 
   @Test
   @Order(1)
   void replacesTheCaWhileClientsWrite() throws IOException {
-    Path stolen = Folder.temporary("stolen");
+    Path stolen = TestFolder.temporary("stolen");
     copy(laptop.seed(""), stolen, "cluster.yml");
     certificates(laptop.seed(""), stolen);
     laptop.run("status", "--seed", stolen.toString()).expect(0);
@@ -57,7 +57,7 @@ class RotateHostsTest {
       System.out.printf("1 of 3 took %.1f s; %s%n", first.seconds(), load.endAndFindAll());
     }
 
-    Path client = Folder.temporary("client");
+    Path client = TestFolder.temporary("client");
     copy(laptop.seed(""), client, "ca.pem");
     copy(laptop.seed("next"), client, "client.pem", "client-key.pem");
     try (WriteLoad load = WriteLoad.begin(TestCluster.of(laptop, 3, client))) {
@@ -86,7 +86,7 @@ class RotateHostsTest {
   @Test
   @Order(2)
   void theNextUpContinuesAfterAnyInterruption() throws IOException {
-    Path own = Folder.temporary("own");
+    Path own = TestFolder.temporary("own");
     TestSeed.at(own).make("--manage-hosts");
     certificates(own, Files.createDirectories(laptop.seed("next")));
     laptop.run("certs", "rotate", "--seed", "seed").expect(0);
@@ -116,7 +116,7 @@ class RotateHostsTest {
   }
 
   private static void certificates(Path from, Path to) throws IOException {
-    for (Path file : Folder.list(from)) {
+    for (Path file : TestFolder.list(from)) {
       if (file.toString().endsWith(".pem")) {
         copy(from, to, file.getFileName().toString());
       }

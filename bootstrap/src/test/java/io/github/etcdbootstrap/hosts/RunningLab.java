@@ -96,7 +96,7 @@ final class RunningLab implements AutoCloseable {
 
   /** Returns the IDs with which a member has started, according to the marks on its card. */
   List<String> ids(int number) {
-    return Folder.list(member(number).resolve("var/lib/etcd-bootstrap/marks")).stream()
+    return TestFolder.list(member(number).resolve("var/lib/etcd-bootstrap/marks")).stream()
         .map(mark -> mark.getFileName().toString())
         .filter(name -> name.endsWith(".started"))
         .sorted()
@@ -190,6 +190,6 @@ final class RunningLab implements AutoCloseable {
           .forEach(ProcessHandle::destroyForcibly);
     }
     Wait.until("the lab's processes have ended", TIMEOUT, () -> processes().isEmpty());
-    Folder.remove(home);
+    TestFolder.remove(home);
   }
 }

@@ -26,7 +26,7 @@ final class RunningUp {
     this.pid = cluster.home().resolve("pid");
     boolean isJob = !arguments.isEmpty() && arguments.get(0).matches("host|cluster");
     this.command = isJob ? arguments : Stream.concat(Stream.of("up"), arguments.stream()).toList();
-    Folder.remove(log);
+    TestFolder.remove(log);
     String[] words = command.toArray(String[]::new);
     Laptop laptop = cluster.laptop;
     this.run =

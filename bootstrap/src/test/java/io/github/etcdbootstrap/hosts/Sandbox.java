@@ -47,7 +47,7 @@ final class Sandbox {
    * @param own the folders that are the real ones
    */
   static Result run(List<Path> own, List<String> command) {
-    Path sandbox = Folder.temporary("sandbox");
+    Path sandbox = TestFolder.temporary("sandbox");
     try {
       // As a slave, it does not keep the cards of other test hosts busy.
       List<String> line = new ArrayList<>(List.of("unshare", "--mount", "--propagation", "slave"));

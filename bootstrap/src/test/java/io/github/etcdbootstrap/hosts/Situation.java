@@ -148,7 +148,7 @@ record Situation(String name, Writes writes, Prepare prepare, Work work) {
       if (!seed.text(CA).contains(authority)) {
         Files.writeString(seed.file(CA), seed.text(CA) + authority);
       } else if (Files.mismatch(seed.file("client.pem"), next.resolve("client.pem")) >= 0) {
-        for (Path file : Folder.list(next)) {
+        for (Path file : TestFolder.list(next)) {
           String name = file.getFileName().toString();
           if (name.endsWith(".pem") && !name.equals(CA)) {
             Files.copy(file, seed.file(name), StandardCopyOption.REPLACE_EXISTING);
@@ -156,7 +156,7 @@ record Situation(String name, Writes writes, Prepare prepare, Work work) {
         }
       } else {
         Files.writeString(seed.file(CA), authority);
-        Folder.remove(next);
+        TestFolder.remove(next);
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -60,7 +60,7 @@ class StatusHostsTest {
   @Order(2)
   void showsAFailureAndItsRepairWhileItStaysOpen() {
     Path log = laptop.seed("../log");
-    Folder.remove(log);
+    TestFolder.remove(log);
     DiskSnapshot before = DiskSnapshot.ofAllButLogsAndData(laptop.hosts.disk(1));
     Background<Result> watch =
         Background.begin(() -> laptop.onTerminal("", "status", "--watch", "--color", "never"));

@@ -270,7 +270,7 @@ class StolenHostsTest {
   /** Copies the present keys, so that the hosts see them as /opt/ssh/{@code name}. */
   private Path keysOfToday(String name) throws IOException {
     Path folder = laptop.shared(name);
-    for (Path file : Folder.list(laptop.seed(""))) {
+    for (Path file : TestFolder.list(laptop.seed(""))) {
       if (file.toString().endsWith(".pem") || K3S_KEYS.contains(file.getFileName().toString())) {
         Files.copy(file, folder.resolve(file.getFileName()));
       }

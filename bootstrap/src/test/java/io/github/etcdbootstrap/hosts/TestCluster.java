@@ -237,13 +237,13 @@ final class TestCluster implements AutoCloseable {
    * modes or start programs.
    */
   List<String> tracedRun(int host, String... arguments) throws IOException {
-    Path trace = Folder.temporary("trace").resolve("calls");
+    Path trace = TestFolder.temporary("trace").resolve("calls");
     String run = "umask 0; exec java -jar " + JAR + " " + String.join(" ", arguments);
     hosts.traced(host, trace, RUN, "sh", "-c", run).expect(0);
     try {
       return Files.readAllLines(trace, StandardCharsets.ISO_8859_1);
     } finally {
-      Folder.remove(trace.getParent());
+      TestFolder.remove(trace.getParent());
     }
   }
 
@@ -304,7 +304,7 @@ final class TestCluster implements AutoCloseable {
   void lead(int host) {
     int leader = leader();
     if (leader != host) {
-      moveLeader(leader, ListedMembers.by(this, leader).idsByName().get(TestHosts.name(host)));
+      moveLeader(leader, EtcdMemberList.by(this, leader).idsByName().get(TestHosts.name(host)));
     }
   }
 

@@ -292,7 +292,7 @@ final class TestHosts implements AutoCloseable {
 
   /** Returns a copy of the card of a host that is off. */
   Path imageOfCard(int host) {
-    Path image = Folder.temporary("image");
+    Path image = TestFolder.temporary("image");
     copy(disk(host), image);
     return image;
   }
@@ -301,7 +301,7 @@ final class TestHosts implements AutoCloseable {
   void writeImage(int host, Path image) {
     powerCut(host);
     Path disk = disk(host);
-    Folder.list(disk).forEach(Folder::remove);
+    TestFolder.list(disk).forEach(TestFolder::remove);
     copy(image, disk);
   }
 

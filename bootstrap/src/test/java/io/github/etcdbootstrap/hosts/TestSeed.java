@@ -32,7 +32,7 @@ final class TestSeed implements AutoCloseable {
 
   /** Returns a stick whose top folder becomes the seed. */
   static TestSeed onStick() {
-    Path stick = Folder.temporary("stick");
+    Path stick = TestFolder.temporary("stick");
     return new TestSeed(stick, stick, () -> {});
   }
 
@@ -48,7 +48,7 @@ final class TestSeed implements AutoCloseable {
 
   /** Returns a stick whose folder `seed` becomes the seed. */
   static TestSeed inFolderOfStick() {
-    Path stick = Folder.temporary("stick");
+    Path stick = TestFolder.temporary("stick");
     return new TestSeed(stick, stick.resolve("seed"), () -> {});
   }
 
@@ -156,10 +156,10 @@ final class TestSeed implements AutoCloseable {
   /** Deletes the records of the cluster: its birth and its marks. */
   void forget() {
     try {
-      for (Path file : Folder.list(folder)) {
+      for (Path file : TestFolder.list(folder)) {
         String name = file.getFileName().toString();
         if (name.equals("members")) {
-          Folder.remove(file);
+          TestFolder.remove(file);
         } else if (name.startsWith("birth") || name.startsWith(".")) {
           Files.delete(file);
         }
@@ -172,6 +172,6 @@ final class TestSeed implements AutoCloseable {
   @Override
   public void close() {
     pull.run();
-    Folder.remove(stick);
+    TestFolder.remove(stick);
   }
 }

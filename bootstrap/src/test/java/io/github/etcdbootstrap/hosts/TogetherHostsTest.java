@@ -118,14 +118,14 @@ class TogetherHostsTest {
       Result other = cluster.run(2).expect(before.equals("add-learner") ? 0 : REFUSED);
       System.out.printf("took the lock of one that stood still: %.1f s%n", other.seconds());
       assertThat(other.out()).contains(Phrases.REMOVE_MEMBER);
-      ListedMembers members = ListedMembers.by(cluster, 3);
+      EtcdMemberList members = EtcdMemberList.by(cluster, 3);
       cluster.hosts.shell(1, "kill -CONT $(pidof java)").expect(0);
       Result woken = frozen.end();
       System.out.printf("woken before %s: exit %d%n", before, woken.exit());
 
       assertThat(woken.exit()).as(woken.toString()).isIn(FAILED, REFUSED);
       assertThat(woken.err()).contains(Phrases.UNTIL_ITS_LOCK_IN_CLUSTER_EXPIRED);
-      assertThat(ListedMembers.by(cluster, 3)).isEqualTo(members);
+      assertThat(EtcdMemberList.by(cluster, 3)).isEqualTo(members);
       cluster.run(1).expect(0);
       cluster.run(2).expect(0);
       System.out.println("holder of the lock stopped: " + load.endAndFindAll());

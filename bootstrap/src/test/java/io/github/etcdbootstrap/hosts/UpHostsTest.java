@@ -214,7 +214,7 @@ class UpHostsTest {
     assertK3sStartedInOrder();
     assertThat(laptop.up().expect(0).out()).doesNotContain("--k3s");
     System.out.printf("up --k3s: %.1f s%n", first.seconds());
-    Folder.remove(files);
+    TestFolder.remove(files);
   }
 
   @Test

@@ -114,7 +114,7 @@ class UpInstallHostsTest {
                 + ": updating and opening http")
         .contains("ssh " + Laptop.login(3) + " apk update");
 
-    Folder.remove(host(3).resolve("no-mirror"));
+    TestFolder.remove(host(3).resolve("no-mirror"));
     write(host(3).resolve("programs/packages"), PACKAGES_WITHOUT_JAVA);
     assertThat(laptop.up(ALL).expect(WRONG_INPUT).err())
         .contains(
@@ -297,7 +297,7 @@ class UpInstallHostsTest {
         "a failure",
         Duration.ofMinutes(1),
         () -> laptop.up(ALL[0]).err().contains(Phrases.DO_NOT_SWITCH_IT_OFF));
-    Folder.remove(host(1).resolve("no-mirror"));
+    TestFolder.remove(host(1).resolve("no-mirror"));
     String counted = "/sys/block/ubda/diskseq";
     laptop.ssh(1, "echo 10 >/run/other; mount -o bind /run/other " + counted).expect(0);
     assertThat(laptop.up("--install", ALL[0]).expect(WRONG_INPUT).err())

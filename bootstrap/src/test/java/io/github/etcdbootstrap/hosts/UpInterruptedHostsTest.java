@@ -55,7 +55,7 @@ class UpInterruptedHostsTest {
   void startsTheClusterOnlyIfNoHostWouldRefuse() throws IOException {
     laptop.run("seed", "init", "--dir", "seed").expect(0);
     Files.delete(laptop.seed("birth.yml"));
-    Folder.remove(laptop.seed("../seed-ca"));
+    TestFolder.remove(laptop.seed("../seed-ca"));
     laptop
         .hosts
         .shell(1, "(nc -l -p 2379 >/dev/null 2>&1 </dev/null & echo $! >/run/nc)")

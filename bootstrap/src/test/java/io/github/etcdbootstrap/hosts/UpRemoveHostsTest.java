@@ -46,7 +46,7 @@ class UpRemoveHostsTest {
     laptop.up(Laptop.login(1), Laptop.login(2), Laptop.login(3)).expect(0);
     Path files = K3sOnLaptop.files(UpRemoveHostsTest.class);
     laptop.up("--k3s", "--yes", "--k3s-airgap", files.toString()).expect(0);
-    Folder.remove(files);
+    TestFolder.remove(files);
     laptop.hosts.shell(3, "mkdir -p " + VOLUME).expect(0);
     refusesAMemberThatTheOthersNeed();
 

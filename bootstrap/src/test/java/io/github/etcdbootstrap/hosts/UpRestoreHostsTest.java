@@ -215,7 +215,7 @@ class UpRestoreHostsTest {
   @Test
   @Tag("up")
   void startsANewClusterIfNothingIsLeft() throws IOException {
-    Folder.remove(laptop.seed("snapshots"));
+    TestFolder.remove(laptop.seed("snapshots"));
     laptop.newCards(1, 2, 3);
     for (String[] arguments : new String[][] {{"--restore"}, {}}) {
       String said = laptop.up(arguments).expect(REFUSED).out();
@@ -271,7 +271,7 @@ class UpRestoreHostsTest {
 
   /** Deletes all snapshots, as in a cluster that is less than an hour old. */
   private void deleteSnapshots() {
-    Folder.remove(laptop.seed("snapshots"));
+    TestFolder.remove(laptop.seed("snapshots"));
     laptop.hosts.shell(1, "rm -rf /var/lib/etcd-bootstrap/snapshots").expect(0);
   }
 

@@ -28,7 +28,7 @@ final class WriteLoad implements AutoCloseable {
   private static final Duration PAUSE = Duration.ofMillis(100);
 
   private final TestCluster cluster;
-  private final Path folder = Folder.temporary("load");
+  private final Path folder = TestFolder.temporary("load");
   private final Path notes = folder.resolve("acknowledged");
 
   /** The prefix of all keys of this load. The value of a key is the rest of its name. */
@@ -188,6 +188,6 @@ final class WriteLoad implements AutoCloseable {
 
   @Override
   public void close() {
-    Folder.remove(folder);
+    TestFolder.remove(folder);
   }
 }

@@ -1,7 +1,7 @@
 package io.github.etcdbootstrap.core.command;
 
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
-import io.github.etcdbootstrap.core.text.ShellWord;
+import io.github.etcdbootstrap.core.text.Shell;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
@@ -49,7 +49,7 @@ public final class CommonOptions {
    */
   public String seedArgument() {
     return seed.filter(place -> !place.equals(OWNERS_FOLDER))
-        .map(place -> " --seed " + ShellWord.of(place))
+        .map(place -> " --seed " + Shell.quote(place))
         .orElse("");
   }
 

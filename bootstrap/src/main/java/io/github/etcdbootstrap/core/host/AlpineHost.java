@@ -164,7 +164,7 @@ final class AlpineHost extends LiveHost {
         .orFail(Remedy.here("see `", "rc-update show " + runlevel).then("`, then run again"));
     Path folder = root.follow(Runlevels.FOLDER.child(runlevel));
     try {
-      Folders.sync(folder);
+      HostFolders.sync(folder);
     } catch (IOException e) {
       throw FileErrors.of("writing", folder, e);
     }

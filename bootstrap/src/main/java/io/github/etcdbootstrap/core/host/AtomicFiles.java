@@ -25,7 +25,7 @@ import java.util.Set;
  * Changes files atomically: at any time, either the complete old file or the complete new one
  * exists.
  */
-class AtomicFiles extends Folders {
+class AtomicFiles extends HostFolders {
   static final FileAttribute<Set<PosixFilePermission>> OWNER_ONLY =
       PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
 

@@ -3,7 +3,7 @@ package io.github.etcdbootstrap.core.host;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.core.text.SafeText;
-import io.github.etcdbootstrap.core.text.ShellWord;
+import io.github.etcdbootstrap.core.text.Shell;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -231,7 +231,7 @@ final class BackupFile {
         OTHER_FORMATS.stream().filter(o -> o.signature.matches(header)).findFirst().orElseThrow();
     return new Problem(
         SafeText.text(name) + " " + (header.isEmpty() ? "is empty" : other.is),
-        other.remedy.formatted(ShellWord.of(name)));
+        other.remedy.formatted(Shell.quote(name)));
   }
 
   static String printable(Path path) {

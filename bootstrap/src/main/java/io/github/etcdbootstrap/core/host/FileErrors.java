@@ -3,7 +3,7 @@ package io.github.etcdbootstrap.core.host;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.SafeText;
-import io.github.etcdbootstrap.core.text.ShellWord;
+import io.github.etcdbootstrap.core.text.Shell;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.AtomicMoveNotSupportedException;
@@ -98,7 +98,7 @@ public final class FileErrors {
   }
 
   private static String word(Path path) {
-    return ShellWord.of(path.toString());
+    return Shell.quote(path.toString());
   }
 
   private static boolean isDiskError(String reason) {

@@ -38,7 +38,7 @@ public record ImportedDatabase(
 
   private static List<String> namesIn(String folder) {
     try {
-      return Folders.names(Path.of(folder));
+      return HostFolders.names(Path.of(folder));
     } catch (IOException e) {
       return List.of();
     }

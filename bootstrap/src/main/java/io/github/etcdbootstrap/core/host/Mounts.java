@@ -108,7 +108,7 @@ final class Mounts {
   private boolean addSlaves(Path disk, int depth) {
     Path folder = disk.resolve("slaves");
     List<Path> slaves =
-        FileErrors.reading(folder, folder, Folders::names).stream()
+        FileErrors.reading(folder, folder, HostFolders::names).stream()
             .flatMap(name -> realPath(folder.resolve(name)).stream())
             .toList();
     slaves.forEach(slave -> addDisk(slave, firstLine(slave.resolve("dev")), depth + 1));

@@ -76,7 +76,7 @@ public record Processes(Path proc) {
   }
 
   private Stream<Running> all(Predicate<Running> wanted) {
-    return FileErrors.reading(proc, proc, Folders::names).stream()
+    return FileErrors.reading(proc, proc, HostFolders::names).stream()
         .filter(name -> Character.isDigit(name.charAt(0)))
         .flatMap(pid -> find(Long.parseLong(pid)).stream())
         .filter(wanted);
@@ -184,7 +184,7 @@ public record Processes(Path proc) {
   private Stream<String> openFiles(long pid) {
     Path descriptors = folder(pid).resolve("fd");
     try {
-      return Folders.names(descriptors).stream().map(name -> target(descriptors.resolve(name)));
+      return HostFolders.names(descriptors).stream().map(name -> target(descriptors.resolve(name)));
     } catch (IOException e) {
       return Stream.empty();
     }

@@ -60,15 +60,15 @@ record RestoredDatabase(HostOnDisk host) {
     Path folder = host.root.at(staged);
     try {
       // A folder that was restored earlier but never used.
-      Folders.removeTree(target);
+      HostFolders.removeTree(target);
       run(host.root.follow(database), birth, folder);
       prepare(folder.resolve("member/snap/db"));
       host.changeOwner(staged, Layout.ACCOUNT, Layout.ACCOUNT);
-      for (Path path : Folders.tree(folder)) {
-        Folders.sync(path);
+      for (Path path : HostFolders.tree(folder)) {
+        HostFolders.sync(path);
       }
       Files.move(folder.resolve("member"), target, StandardCopyOption.ATOMIC_MOVE);
-      Folders.sync(target.getParent());
+      HostFolders.sync(target.getParent());
     } catch (IOException e) {
       throw FileErrors.of("writing", member, target, e);
     } finally {
@@ -143,7 +143,7 @@ record RestoredDatabase(HostOnDisk host) {
    */
   private static void removeQuietly(Path folder) {
     try {
-      Folders.removeTree(folder);
+      HostFolders.removeTree(folder);
     } catch (IOException e) {
       return;
     }

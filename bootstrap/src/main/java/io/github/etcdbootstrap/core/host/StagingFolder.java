@@ -32,7 +32,7 @@ final class StagingFolder implements Staging {
   private final HostPath path;
   private final Path target;
   private final Path folder;
-  private final Folders folders;
+  private final HostFolders folders;
   private final Sha256sum sha256sum = new Sha256sum();
 
   /** Set if the parent folder is new. It is removed again if the installation fails. */
@@ -43,7 +43,7 @@ final class StagingFolder implements Staging {
 
   private boolean committed;
 
-  StagingFolder(HostPath path, Folders folders) {
+  StagingFolder(HostPath path, HostFolders folders) {
     this.path = path;
     this.folders = folders;
     this.isNewParent = !Files.isDirectory(folders.root.follow(path.parent()));
@@ -51,8 +51,8 @@ final class StagingFolder implements Staging {
     this.target = folders.root.at(path);
     this.folder = target.resolveSibling(PREFIX + RandomBytes.hex(4));
     try {
-      Folders.removeLeftovers(target.getParent(), PREFIX);
-      Files.createDirectory(folder, Folders.OWNER_ONLY);
+      HostFolders.removeLeftovers(target.getParent(), PREFIX);
+      Files.createDirectory(folder, HostFolders.OWNER_ONLY);
     } catch (IOException e) {
       throw FileErrors.of("making the folder", path, folder, e);
     }
@@ -114,16 +114,16 @@ final class StagingFolder implements Staging {
     try {
       for (Map.Entry<String, Integer> file : modes.entrySet()) {
         setMode(file(file.getKey()), file.getValue());
-        Folders.sync(file(file.getKey()));
+        HostFolders.sync(file(file.getKey()));
       }
-      Folders.sync(folder);
+      HostFolders.sync(folder);
       setMode(folder, EXECUTABLE);
       if (FileStatus.of(target).isPresent()) {
         Files.move(target, old, StandardCopyOption.ATOMIC_MOVE);
       }
       Files.move(folder, target, StandardCopyOption.ATOMIC_MOVE);
-      Folders.sync(target.getParent());
-      Folders.removeTree(old);
+      HostFolders.sync(target.getParent());
+      HostFolders.removeTree(old);
       folders.setTime(target);
       committed = true;
     } catch (IOException e) {
@@ -139,7 +139,7 @@ final class StagingFolder implements Staging {
   public void close() {
     try {
       if (!committed && Files.exists(folder)) {
-        Folders.removeTree(folder);
+        HostFolders.removeTree(folder);
         if (isNewParent) {
           Files.delete(target.getParent());
         }

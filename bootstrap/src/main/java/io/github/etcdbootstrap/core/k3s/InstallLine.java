@@ -5,8 +5,7 @@ import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.NearestWord;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.core.text.SavedText;
-import io.github.etcdbootstrap.core.text.ShellWord;
-import io.github.etcdbootstrap.core.text.ShellWords;
+import io.github.etcdbootstrap.core.text.Shell;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -114,10 +113,9 @@ public record InstallLine(String release, List<String> arguments, boolean isTher
    */
   private static List<String> words(String arguments) {
     List<String> words =
-        ShellWords.of(arguments).stream()
+        Shell.split(arguments).stream()
             .flatMap(
-                word ->
-                    (word.matches("-[^=]*\\s.*") ? ShellWords.of(word) : List.of(word)).stream())
+                word -> (word.matches("-[^=]*\\s.*") ? Shell.split(word) : List.of(word)).stream())
             .toList();
     return !words.isEmpty() && words.get(0).equals("server")
         ? words.subList(1, words.size())
@@ -232,7 +230,7 @@ public record InstallLine(String release, List<String> arguments, boolean isTher
 
   private String line(String role) {
     String more =
-        arguments.stream().map(word -> " " + ShellWord.of(word)).collect(Collectors.joining());
+        arguments.stream().map(word -> " " + Shell.quote(word)).collect(Collectors.joining());
     return isThere
         ? "%sINSTALL_K3S_SKIP_DOWNLOAD=true sh %s %s%s"
             .formatted(release.startsWith(RESTART) ? RESTART : "", INSTALLER, role, more)

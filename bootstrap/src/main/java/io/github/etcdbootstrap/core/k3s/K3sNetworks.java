@@ -2,7 +2,7 @@ package io.github.etcdbootstrap.core.k3s;
 
 import io.github.etcdbootstrap.core.model.IpAddress;
 import io.github.etcdbootstrap.core.model.Ipv4Network;
-import io.github.etcdbootstrap.core.text.ShellWord;
+import io.github.etcdbootstrap.core.text.Shell;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -98,10 +98,10 @@ public record K3sNetworks(List<Ipv4Network> pods, List<Ipv4Network> services) {
         typed.stream().filter(option -> OPTIONS.stream().noneMatch(o -> isFor(option, o)));
     String all =
         Stream.concat(others.map(SecretOptions::hide), optionsWithout(taken).stream())
-            .map(ShellWord::of)
+            .map(Shell::quote)
             .collect(Collectors.joining(" "));
     return "give K3s other networks: --k3s-extra-args %s; or, without `up`, write these options into /etc/rancher/k3s/config.yaml on each server"
-        .formatted(ShellWord.of(all));
+        .formatted(Shell.quote(all));
   }
 
   private static boolean isFor(String option, String name) {

@@ -1,6 +1,6 @@
 package io.github.etcdbootstrap.core.k3s;
 
-import io.github.etcdbootstrap.core.text.ShellWords;
+import io.github.etcdbootstrap.core.text.Shell;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -21,7 +21,7 @@ public record PlannedOptions(List<String> typed, ServerSettings settings, List<K
   public static PlannedOptions of(String install, ServerSettings settings, List<K3sNode> nodes) {
     String arguments = install.replaceFirst("(?s)^.* server(?= |$)", "");
     return new PlannedOptions(
-        ServerOptions.joined(ShellWords.of(arguments)),
+        ServerOptions.joined(Shell.split(arguments)),
         settings,
         nodes.stream().filter(K3sNode::isServer).toList());
   }

@@ -3,7 +3,7 @@ package io.github.etcdbootstrap.core.k3s;
 import io.github.etcdbootstrap.core.text.NearestWord;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.core.text.SafeText;
-import io.github.etcdbootstrap.core.text.ShellWord;
+import io.github.etcdbootstrap.core.text.Shell;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -136,7 +136,7 @@ record ServerOptions(String source, List<Problem> problems) {
           Stream.concat(value.stream(), more.stream())
               .flatMap(text -> Stream.of(text.split(",")))
               .filter(text -> !text.isEmpty())
-              .map(text -> SafeText.text(ShellWord.of(text)))
+              .map(text -> SafeText.text(Shell.quote(text)))
               .toList();
       return values.stream().anyMatch(text -> text.contains("="))
           ? values.stream().map(text -> flag + sign + text).collect(Collectors.joining(" "))

@@ -4,7 +4,7 @@ import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.port.Host;
 import io.github.etcdbootstrap.core.text.BadInput;
-import io.github.etcdbootstrap.core.text.ShellWords;
+import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.core.text.Yaml;
 import io.github.etcdbootstrap.core.text.YamlFields;
 import io.github.etcdbootstrap.core.text.YamlReader;
@@ -252,7 +252,7 @@ public final class ServerSettings {
           .flatMap(text -> ASSIGNMENT.matcher(text).results())
           .forEach(found -> read.variables.put(found.group(1), read.value(found)));
       String line = read.variables.getOrDefault("command_args", "").replaceFirst("(?s)>>.*", "");
-      return ShellWords.of(line);
+      return Shell.split(line);
     }
 
     private String value(MatchResult found) {

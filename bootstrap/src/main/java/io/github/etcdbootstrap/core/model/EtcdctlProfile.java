@@ -1,6 +1,6 @@
 package io.github.etcdbootstrap.core.model;
 
-import io.github.etcdbootstrap.core.text.ShellWord;
+import io.github.etcdbootstrap.core.text.Shell;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -67,12 +67,12 @@ public final class EtcdctlProfile {
             .formatted(
                 remark,
                 api,
-                ShellWord.of(endpoints),
-                ShellWord.of(place.apply(CertificateFiles.CA)),
-                ShellWord.of(place.apply(CertificateFiles.CLIENT)),
-                ShellWord.of(place.apply(key)),
+                Shell.quote(endpoints),
+                Shell.quote(place.apply(CertificateFiles.CA)),
+                Shell.quote(place.apply(CertificateFiles.CLIENT)),
+                Shell.quote(place.apply(key)),
                 addresses,
-                ShellWord.of(endpoint(one)),
+                Shell.quote(endpoint(one)),
                 addresses));
   }
 

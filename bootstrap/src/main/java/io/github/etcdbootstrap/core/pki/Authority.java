@@ -94,7 +94,9 @@ record Authority(PemFile file, X509Certificate certificate, PrivateKey key) {
    * @throws BadInput if its certificate is not valid at this time
    */
   Authority validAt(Instant now) {
-    BadInput.throwIfAny(Finding.problems(Finding.errors(Finding.ofTime(link(), now))));
+    BadInput.throwIfAny(
+        CertificateFinding.problems(
+            CertificateFinding.errors(CertificateFinding.ofTime(link(), now))));
     return this;
   }
 
@@ -112,7 +114,7 @@ record Authority(PemFile file, X509Certificate certificate, PrivateKey key) {
     List<Chain.Link> issued = Chain.Link.of("", new PemFile("", trial).certificates());
     return Chain.of(issued, List.of(link()), options).findings().stream()
         .filter(finding -> finding.isFaultOf(file.name()))
-        .map(Finding::problem)
+        .map(CertificateFinding::problem)
         .toList();
   }
 
@@ -122,7 +124,7 @@ record Authority(PemFile file, X509Certificate certificate, PrivateKey key) {
    * @throws BadInput if one of them is required
    */
   Profile permitted(Profile profile) {
-    Optional<NameLimits> limits = NameLimits.of(certificate);
+    Optional<CaNameConstraints> limits = CaNameConstraints.of(certificate);
     List<String> hosts =
         profile.hosts().stream()
             .filter(host -> limits.stream().allMatch(limit -> limit.permits(host)))

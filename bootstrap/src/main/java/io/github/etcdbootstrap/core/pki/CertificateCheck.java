@@ -52,7 +52,7 @@ public record CertificateCheck(SmallFiles seed, Clock clock) implements Certific
    * if the certificate cannot be read.
    */
   private Chain.Path path(HostCertificates config, VerifyOptions options) {
-    List<Finding> findings = new ArrayList<>();
+    List<CertificateFinding> findings = new ArrayList<>();
     String name = config.file(options.role());
     List<X509Certificate> authorities = read(config, CA, PemFile::authorities, findings);
     List<PrivateKey> key =
@@ -71,7 +71,7 @@ public record CertificateCheck(SmallFiles seed, Clock clock) implements Certific
     X509Certificate leaf = certificates.get(0);
     if (!key.stream().allMatch(k -> PrivateKeys.match(k, leaf.getPublicKey()))) {
       findings.add(
-          Finding.fault(
+          CertificateFinding.fault(
               seed.nameOf(keyOf(name)),
               "is not the key of " + file,
               "copy the certificate and its own key again; or move both away and create new ones:"
@@ -95,7 +95,7 @@ public record CertificateCheck(SmallFiles seed, Clock clock) implements Certific
       HostCertificates config,
       String name,
       Function<PemFile, List<T>> reader,
-      List<Finding> findings) {
+      List<CertificateFinding> findings) {
     try {
       if (PemFile.of(seed, name).isEmpty()) {
         BadInput.throwIfAny(
@@ -105,28 +105,32 @@ public record CertificateCheck(SmallFiles seed, Clock clock) implements Certific
       return reader.apply(PemFile.in(seed, name));
     } catch (BadInput e) {
       e.problems()
-          .forEach(p -> findings.add(new Finding(Finding.Kind.FAULT, seed.nameOf(name), p)));
+          .forEach(
+              p ->
+                  findings.add(
+                      new CertificateFinding(CertificateFinding.Kind.FAULT, seed.nameOf(name), p)));
       return List.of();
     }
   }
 
-  private static Finding missingService(String file, String service) {
+  private static CertificateFinding missingService(String file, String service) {
     String what =
         "does not cover the service name %s, so clients that use that name cannot connect. "
                 .formatted(service)
             + "Issue it again: etcd-bootstrap seed init on the machine with the CA key, or cfssl"
             + " with that name in `hosts`";
-    return Finding.of(Finding.Kind.WARNING, file, what, "");
+    return CertificateFinding.of(CertificateFinding.Kind.WARNING, file, what, "");
   }
 
-  private static Finding missingHost(String file, SubjectNames names, String host, String why) {
+  private static CertificateFinding missingHost(
+      String file, SubjectNames names, String host, String why) {
     return names.dns().contains(host)
-        ? Finding.fault(
+        ? CertificateFinding.fault(
             file,
             "has " + host + " as a DNS name, but clients look for it as an IP address",
             "issue it again with IP:%1$s in place of DNS:%1$s: ".formatted(host)
                 + "etcd-bootstrap seed init on the machine with the CA key, or openssl")
-        : Finding.fault(
+        : CertificateFinding.fault(
             file,
             "does not cover " + host + " (" + names.summary() + "): " + why,
             "issue it again: etcd-bootstrap seed init on the machine with the CA key, or "
@@ -134,12 +138,13 @@ public record CertificateCheck(SmallFiles seed, Clock clock) implements Certific
   }
 
   Verdict verdict(List<Chain.Path> paths) {
-    List<Finding> all = findings(paths);
+    List<CertificateFinding> all = findings(paths);
     return new Verdict(
-        Finding.problems(errors(paths)),
-        Finding.problems(Finding.ofKind(all, Finding.Kind.NOT_YET_VALID)),
-        Finding.causes(all, Finding.Kind.WARNING),
-        Finding.causes(all, Finding.Kind.EXPIRES_SOON),
+        CertificateFinding.problems(errors(paths)),
+        CertificateFinding.problems(
+            CertificateFinding.ofKind(all, CertificateFinding.Kind.NOT_YET_VALID)),
+        CertificateFinding.causes(all, CertificateFinding.Kind.WARNING),
+        CertificateFinding.causes(all, CertificateFinding.Kind.EXPIRES_SOON),
         paths.stream()
             .flatMap(path -> path.links().stream())
             .map(link -> link.certificate().getNotBefore().toInstant())
@@ -148,15 +153,15 @@ public record CertificateCheck(SmallFiles seed, Clock clock) implements Certific
   }
 
   /** Returns the findings for which etcd or its clients would refuse these certificates. */
-  List<Finding> errors(List<Chain.Path> paths) {
-    List<Finding> all = findings(paths);
-    List<Finding> errors = new ArrayList<>(Finding.errors(all));
-    errors.addAll(untrusted(Finding.ofKind(all, Finding.Kind.UNTRUSTED)));
+  List<CertificateFinding> errors(List<Chain.Path> paths) {
+    List<CertificateFinding> all = findings(paths);
+    List<CertificateFinding> errors = new ArrayList<>(CertificateFinding.errors(all));
+    errors.addAll(untrusted(CertificateFinding.ofKind(all, CertificateFinding.Kind.UNTRUSTED)));
     return errors;
   }
 
   /** Returns each finding once: several certificates may share one, such as an expired CA. */
-  private static List<Finding> findings(List<Chain.Path> paths) {
+  private static List<CertificateFinding> findings(List<Chain.Path> paths) {
     return paths.stream().flatMap(path -> path.findings().stream()).distinct().toList();
   }
 
@@ -164,12 +169,12 @@ public record CertificateCheck(SmallFiles seed, Clock clock) implements Certific
    * Returns the findings about certificates of an authority that is not trusted. If no certificate
    * is trusted, ca.pem is the wrong file, and there is one finding about it.
    */
-  private List<Finding> untrusted(List<Finding> untrusted) {
+  private List<CertificateFinding> untrusted(List<CertificateFinding> untrusted) {
     return untrusted.size() < Role.values().length
         ? untrusted
         : List.of(
-            Finding.of(
-                Finding.Kind.UNTRUSTED,
+            CertificateFinding.of(
+                CertificateFinding.Kind.UNTRUSTED,
                 seed.nameOf(CA),
                 "has issued none of this host's certificates (%s)"
                     .formatted(untrusted.get(0).problem().cause()),
@@ -180,7 +185,7 @@ public record CertificateCheck(SmallFiles seed, Clock clock) implements Certific
    * Returns findings about other members' certificates in the seed that the new version of etcd
    * here would refuse, which would cut those members off from this one.
    */
-  private List<Finding> ofOtherMembers(HostCertificates config) {
+  private List<CertificateFinding> ofOtherMembers(HostCertificates config) {
     return seed.names().stream()
         .filter(name -> name.endsWith(".pem") && !name.endsWith("-key.pem"))
         .filter(name -> !config.certificates().all().contains(name))
@@ -189,7 +194,8 @@ public record CertificateCheck(SmallFiles seed, Clock clock) implements Certific
   }
 
   /** Skips a certificate that cannot be read: that is reported on the host that uses it. */
-  private Stream<Finding> ofOtherMember(HostCertificates config, String name, Content pem) {
+  private Stream<CertificateFinding> ofOtherMember(
+      HostCertificates config, String name, Content pem) {
     return PemFile.leaf(pem).stream()
         .filter(
             leaf ->
@@ -198,7 +204,7 @@ public record CertificateCheck(SmallFiles seed, Clock clock) implements Certific
         .flatMap(leaf -> Flaw.newIn(leaf, config.spec().version()).stream())
         .map(
             what ->
-                Finding.fault(
+                CertificateFinding.fault(
                     seed.nameOf(name),
                     what,
                     "issue it again (etcd-bootstrap seed init on the machine with the CA key), then"

@@ -41,7 +41,7 @@ public final class CertificateList {
    */
   private final Map<String, Instant> expiries = new HashMap<>();
 
-  private final Set<Finding> errors = new LinkedHashSet<>();
+  private final Set<CertificateFinding> errors = new LinkedHashSet<>();
   private final Set<String> warnings = new LinkedHashSet<>();
 
   public CertificateList(SmallFiles seed, Clock clock) {
@@ -119,8 +119,9 @@ public final class CertificateList {
     Optional<Details> details =
         seed.read(file).flatMap(PemFile::leaf).map(leaf -> details(file, leaf));
     List<String> files = List.of(seed.nameOf(file), seed.nameOf(keyOf(file)));
-    List<Finding> own = errors.stream().filter(error -> files.contains(error.file())).toList();
-    return new Row(file, use, details, Finding.problems(own));
+    List<CertificateFinding> own =
+        errors.stream().filter(error -> files.contains(error.file())).toList();
+    return new Row(file, use, details, CertificateFinding.problems(own));
   }
 
   private Details details(String file, X509Certificate leaf) {

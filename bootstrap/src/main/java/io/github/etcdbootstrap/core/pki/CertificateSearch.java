@@ -11,7 +11,7 @@ import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.InputProblems;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.core.text.SafeText;
-import io.github.etcdbootstrap.core.text.ShellWord;
+import io.github.etcdbootstrap.core.text.Shell;
 import java.security.cert.X509Certificate;
 import java.util.Comparator;
 import java.util.List;
@@ -163,11 +163,11 @@ public record CertificateSearch(SmallFiles files) {
   private Problem problem(String missing, Candidate found, String what) {
     String from = files.nameOf(found.name);
     String to = files.nameOf(missing);
-    String words = " %s %s".formatted(ShellWord.of(from), ShellWord.of(to));
+    String words = " %s %s".formatted(Shell.quote(from), Shell.quote(to));
     String copy =
         !found.pem.content().text().contains("-----BEGIN ")
             ? "openssl x509 -inform DER -in %s -out %s"
-                .formatted(ShellWord.of(from), ShellWord.of(to))
+                .formatted(Shell.quote(from), Shell.quote(to))
             : missing.endsWith("-key.pem") ? "install -m 600" + words : "cp -p" + words;
     return new Problem(
         "%s is missing, but %s has %s%s"

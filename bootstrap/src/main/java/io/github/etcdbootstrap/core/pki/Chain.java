@@ -45,7 +45,7 @@ final class Chain {
    * A path that begins with the certificate and leads up as far as possible, with the findings
    * about it.
    */
-  record Path(List<Link> links, List<Finding> findings) {}
+  record Path(List<Link> links, List<CertificateFinding> findings) {}
 
   /**
    * Returns the best path.
@@ -61,19 +61,19 @@ final class Chain {
     boolean trusted = authorities.stream().anyMatch(a -> a.certificate().equals(certificate));
     return (trusted ? Stream.of(leaf) : chain.paths(leaf))
         .map(links -> new Path(links, chain.verify(links)))
-        .min(Comparator.comparing(path -> Finding.errors(path.findings()).size()))
+        .min(Comparator.comparing(path -> CertificateFinding.errors(path.findings()).size()))
         .orElseGet(() -> chain.incomplete(leaf));
   }
 
   private Path incomplete(List<Link> leaf) {
-    List<Finding> findings = new ArrayList<>(verify(leaf));
+    List<CertificateFinding> findings = new ArrayList<>(verify(leaf));
     if (options.isFull() && !authorities.isEmpty()) {
       findings.add(noIssuer());
     }
     return new Path(longest, findings);
   }
 
-  private List<Finding> verify(List<Link> path) {
+  private List<CertificateFinding> verify(List<Link> path) {
     List<Link> read = Stream.concat(own.stream(), authorities.stream()).toList();
     return Verification.of(path, read, options);
   }
@@ -122,11 +122,11 @@ final class Chain {
     }
   }
 
-  private Finding noIssuer() {
+  private CertificateFinding noIssuer() {
     X509Certificate last = longest.get(longest.size() - 1).certificate();
     String caFile = authorities.get(0).file();
-    return Finding.of(
-        Finding.Kind.UNTRUSTED,
+    return CertificateFinding.of(
+        CertificateFinding.Kind.UNTRUSTED,
         own.get(0).file(),
         authorities.stream().anyMatch(link -> isNamedAsIssuer(link.certificate(), last))
             ? "is signed by a different key than that of "

@@ -4,7 +4,7 @@ import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.text.InputProblems;
 import io.github.etcdbootstrap.core.text.Parse;
 import io.github.etcdbootstrap.core.text.SafeText;
-import io.github.etcdbootstrap.core.text.ShellWord;
+import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.core.text.Yaml;
 import io.github.etcdbootstrap.core.text.YamlReader;
 import io.github.etcdbootstrap.core.text.YamlString;
@@ -82,9 +82,9 @@ record EmbeddedPem(String field, Content pem, boolean isJson, boolean isBase64) 
     return "(umask 077; %s -r %s %s%s >%s)"
         .formatted(
             isJson ? "jq" : "yq",
-            ShellWord.of(SafeText.text(field)),
-            ShellWord.of(from),
+            Shell.quote(SafeText.text(field)),
+            Shell.quote(from),
             isBase64 ? " | base64 -d" : "",
-            ShellWord.of(to));
+            Shell.quote(to));
   }
 }

@@ -119,6 +119,6 @@ record Flaw(String text, EtcdVersion since) {
     return KNOWN.contains(extension)
         || KNOWN_TO_GO_1_24.contains(extension) && version.compareTo(WITH_GO_1_24) >= 0
         || extension.equals(NAME_CONSTRAINTS)
-            && NameLimits.of(certificate).filter(NameLimits::isKnown).isPresent();
+            && CaNameConstraints.of(certificate).filter(CaNameConstraints::isKnown).isPresent();
   }
 }

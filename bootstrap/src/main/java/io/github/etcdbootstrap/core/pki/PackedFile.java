@@ -6,7 +6,7 @@ import static io.github.etcdbootstrap.core.model.CertificateFiles.keyOf;
 import io.github.etcdbootstrap.core.port.Folder;
 import io.github.etcdbootstrap.core.port.SmallFiles;
 import io.github.etcdbootstrap.core.text.Problem;
-import io.github.etcdbootstrap.core.text.ShellWord;
+import io.github.etcdbootstrap.core.text.Shell;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -46,7 +46,7 @@ public record PackedFile(SmallFiles folder, String name) {
                     "%s is missing, but %s exists".formatted(folder.nameOf(pem), file.name),
                     "convert it: cd %s; %s"
                         .formatted(
-                            ShellWord.of(folder.nameOf(pem).replaceFirst("/[^/]*$", "")),
+                            Shell.quote(folder.nameOf(pem).replaceFirst("/[^/]*$", "")),
                             file.toPem(pem))));
   }
 
@@ -80,12 +80,12 @@ public record PackedFile(SmallFiles folder, String name) {
             : target.endsWith(CA)
                 ? "openssl pkcs12 -nokeys -in %s -out %s"
                 : "openssl pkcs12 -nokeys -clcerts -in %s -out %s";
-    return command.formatted(ShellWord.of(source), ShellWord.of(target));
+    return command.formatted(Shell.quote(source), Shell.quote(target));
   }
 
   private static String key(String source, String target) {
     return "openssl pkcs12 -nocerts -nodes -in %s -out %s"
-        .formatted(ShellWord.of(source), ShellWord.of(target));
+        .formatted(Shell.quote(source), Shell.quote(target));
   }
 
   /**
@@ -100,7 +100,7 @@ public record PackedFile(SmallFiles folder, String name) {
     String keys =
         hasKey() && !authority.names().contains(keyOf(CA))
             ? "; mkdir -p -m 700 %s; %s"
-                .formatted(ShellWord.of(authority.place()), key(path, authority.nameOf(keyOf(CA))))
+                .formatted(Shell.quote(authority.place()), key(path, authority.nameOf(keyOf(CA))))
             : "";
     return new Problem(
         path + " may hold your certificate authority, and there is no ca.pem",

@@ -2,7 +2,7 @@ package io.github.etcdbootstrap.core.pki;
 
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.SavedText;
-import io.github.etcdbootstrap.core.text.ShellWord;
+import io.github.etcdbootstrap.core.text.Shell;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -125,19 +125,19 @@ final class PemBlocks {
           line,
           "has a byte order mark before -----BEGIN, and etcd skips such a block",
           "save it as UTF-8 without that mark, or: sed -i '1s/^[^-]*//' "
-              + ShellWord.of(file.name()));
+              + Shell.quote(file.name()));
     } else if (text.contains("\\n")) {
       return fault(
           line,
           "has \\n as two characters in place of a line break",
-          "put line breaks in: sed -i 's/\\\\n/\\n/g' " + ShellWord.of(file.name()));
+          "put line breaks in: sed -i 's/\\\\n/\\n/g' " + Shell.quote(file.name()));
     } else if (text.contains("-----END ")
         && text.lastIndexOf("-----BEGIN ") > text.indexOf("-----END ")) {
       return fault(
           line,
           "ends one block and begins the next, and etcd skips both",
           "put a line break between them: sed -i 's/-----END [^-]*-----/&\\n/' "
-              + ShellWord.of(file.name()));
+              + Shell.quote(file.name()));
     } else if (text.contains("-----BEGIN ") || text.contains("-----END ")) {
       return fault(
           line,

@@ -4,7 +4,7 @@ import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.port.SmallFiles;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.SafeText;
-import io.github.etcdbootstrap.core.text.ShellWord;
+import io.github.etcdbootstrap.core.text.Shell;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.security.PrivateKey;
@@ -171,11 +171,11 @@ public record PemFile(String name, Content content) {
    * @param command has a place for the source and one for the target
    */
   private String converted(String command) {
-    return keepOriginal() + command.formatted(ShellWord.of(name + ORIGINAL), ShellWord.of(name));
+    return keepOriginal() + command.formatted(Shell.quote(name + ORIGINAL), Shell.quote(name));
   }
 
   private String keepOriginal() {
-    return "mv -i %s %s && ".formatted(ShellWord.of(name), ShellWord.of(name + ORIGINAL));
+    return "mv -i %s %s && ".formatted(Shell.quote(name), Shell.quote(name + ORIGINAL));
   }
 
   private List<PemObject> blocks() {

@@ -73,15 +73,15 @@ record SeedPair(Profile profile, Optional<PublicKey> key, Optional<String> reaso
    * its authority.
    */
   private static List<String> faults(
-      Profile profile, Chain.Link leaf, List<Finding> findings, Instant now) {
+      Profile profile, Chain.Link leaf, List<CertificateFinding> findings, Instant now) {
     SubjectNames names = SubjectNames.of(leaf.certificate());
     List<String> missing = profile.required().stream().filter(host -> !names.covers(host)).toList();
     List<String> faults = new ArrayList<>();
     if (!missing.isEmpty()) {
       faults.add("did not cover " + String.join(", ", missing));
     }
-    for (Finding found : findings) {
-      if (found.kind() == Finding.Kind.UNTRUSTED) {
+    for (CertificateFinding found : findings) {
+      if (found.kind() == CertificateFinding.Kind.UNTRUSTED) {
         throw new BadInput(List.of(found.problem()));
       }
       if (found.isFaultOf(leaf.file())) {

@@ -13,7 +13,8 @@ import java.util.Set;
  *
  * @param links the path, from the certificate to the trusted authority
  */
-record Verification(VerifyOptions options, List<Chain.Link> links, Set<Finding> findings) {
+record Verification(
+    VerifyOptions options, List<Chain.Link> links, Set<CertificateFinding> findings) {
   private static final int DIGITAL_SIGNATURE = 0;
   private static final int KEY_CERT_SIGN = 5;
   private static final String SERVER_AUTH = "1.3.6.1.5.5.7.3.1";
@@ -41,9 +42,11 @@ record Verification(VerifyOptions options, List<Chain.Link> links, Set<Finding> 
    *
    * @param read all certificates in the files of this path, also those that are not part of it
    */
-  static List<Finding> of(List<Chain.Link> links, List<Chain.Link> read, VerifyOptions options) {
+  static List<CertificateFinding> of(
+      List<Chain.Link> links, List<Chain.Link> read, VerifyOptions options) {
     Verification verification = new Verification(options, links, new LinkedHashSet<>());
-    links.forEach(link -> verification.findings.addAll(Finding.ofTime(link, options.now())));
+    links.forEach(
+        link -> verification.findings.addAll(CertificateFinding.ofTime(link, options.now())));
     for (Chain.Link link : read) {
       Flaw.ofSerialNumber(link.certificate()).ifPresent(flaw -> verification.flaw(link, flaw));
     }
@@ -114,13 +117,14 @@ record Verification(VerifyOptions options, List<Chain.Link> links, Set<Finding> 
         link,
         "may not sign certificates (keyUsage without keyCertSign)",
         ANOTHER_AUTHORITY);
-    NameLimits.of(certificate)
+    CaNameConstraints.of(certificate)
         .ifPresent(limits -> below.forEach(lower -> checkNames(lower, limits, link)));
   }
 
   private void unusableKey(Chain.Link link, String text) {
     if (isLeaf(link)) {
-      findings.add(Finding.of(Finding.Kind.UNUSABLE_KEY, link.file(), text, NEW_KEY));
+      findings.add(
+          CertificateFinding.of(CertificateFinding.Kind.UNUSABLE_KEY, link.file(), text, NEW_KEY));
     } else {
       fault(link, text, ANOTHER_AUTHORITY);
     }
@@ -133,7 +137,7 @@ record Verification(VerifyOptions options, List<Chain.Link> links, Set<Finding> 
   }
 
   private void fault(Chain.Link link, String text, String remedy) {
-    findings.add(Finding.fault(link.file(), describe(link, text), remedy));
+    findings.add(CertificateFinding.fault(link.file(), describe(link, text), remedy));
   }
 
   /**
@@ -164,7 +168,7 @@ record Verification(VerifyOptions options, List<Chain.Link> links, Set<Finding> 
     if (options.version().compareTo(flaw.since()) < 0) {
       String remedy = "; before you upgrade etcd, " + issueAgain(link);
       String text = describe(link, flaw.text()) + remedy;
-      findings.add(Finding.of(Finding.Kind.WARNING, link.file(), text, ""));
+      findings.add(CertificateFinding.of(CertificateFinding.Kind.WARNING, link.file(), text, ""));
     } else if (options.isFull()) {
       fault(link, flaw.text(), issueAgain(link));
     }
@@ -200,7 +204,7 @@ record Verification(VerifyOptions options, List<Chain.Link> links, Set<Finding> 
     return uses == null || uses[use];
   }
 
-  private void checkNames(Chain.Link issued, NameLimits limits, Chain.Link issuer) {
+  private void checkNames(Chain.Link issued, CaNameConstraints limits, Chain.Link issuer) {
     limits
         .forbiddenName(issued.certificate())
         .map(name -> name.isEmpty() ? "an empty name" : SafeText.text(name))

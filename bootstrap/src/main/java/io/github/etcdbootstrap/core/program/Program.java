@@ -8,7 +8,7 @@ import io.github.etcdbootstrap.core.model.Ownership;
 import io.github.etcdbootstrap.core.model.ServiceFiles;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.text.BadInput;
-import io.github.etcdbootstrap.core.text.ShellWord;
+import io.github.etcdbootstrap.core.text.Shell;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -169,7 +169,7 @@ public final class Program {
     }
     // A host prints the full path, because its commands are also typed on other hosts.
     Path named = isOnHost() ? jar : seenFrom(Path.of("").toAbsolutePath(), jar);
-    return "java -jar " + ShellWord.of(named.toString());
+    return "java -jar " + Shell.quote(named.toString());
   }
 
   /**
@@ -189,7 +189,7 @@ public final class Program {
             .findFirst();
     try {
       boolean isOnPath = first.isPresent() && Files.isSameFile(first.get(), launcher);
-      return Optional.of(isOnPath ? name : ShellWord.of(launcher.toString()));
+      return Optional.of(isOnPath ? name : Shell.quote(launcher.toString()));
     } catch (IOException e) {
       return Optional.empty();
     }

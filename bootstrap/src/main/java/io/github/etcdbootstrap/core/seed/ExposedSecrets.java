@@ -6,7 +6,7 @@ import io.github.etcdbootstrap.core.port.FileState;
 import io.github.etcdbootstrap.core.port.Host;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.Seed;
-import io.github.etcdbootstrap.core.text.ShellWord;
+import io.github.etcdbootstrap.core.text.Shell;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -93,7 +93,7 @@ public record ExposedSecrets(Host host, List<HostPath> files) {
       return noModes + "move the folder to another disk, such as the one with your home folder";
     }
     return files.stream()
-        .map(file -> ShellWord.of(file.value()))
+        .map(file -> Shell.quote(file.value()))
         .collect(Collectors.joining(" ", "chmod go= ", ""));
   }
 

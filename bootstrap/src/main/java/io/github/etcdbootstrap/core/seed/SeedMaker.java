@@ -217,8 +217,8 @@ public record SeedMaker(
   }
 
   /** Returns the CA that is to replace the seed's, if there is one. */
-  public NextAuthority next() {
-    return new NextAuthority(folder, authority);
+  public CaRotation next() {
+    return new CaRotation(folder, authority);
   }
 
   /**
@@ -231,7 +231,7 @@ public record SeedMaker(
     ClusterSpec spec = existingSpec();
     FolderLock lock = folder.lock();
     try {
-      NextAuthority next = next();
+      CaRotation next = next();
       SeedMaker maker =
           new SeedMaker(next.waiting(), next.keyFolder(), passphrase, length, clock, log);
       maker.importedFiles().requireGood(spec);

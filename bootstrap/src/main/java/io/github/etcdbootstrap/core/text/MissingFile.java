@@ -53,7 +53,7 @@ public final class MissingFile {
       return Optional.of(
           new Problem(
               name + " is a path of Windows",
-              "in WSL write " + ShellWord.of(SafeText.text(mounted, 300))));
+              "in WSL write " + Shell.quote(SafeText.text(mounted, 300))));
     } else if (REMOTE.matcher(typed).matches()) {
       return Optional.of(
           new Problem(
@@ -71,7 +71,7 @@ public final class MissingFile {
             other ->
                 new Problem(
                     "%s does not exist, but %s does".formatted(name, SafeText.text(other)),
-                    "if you mean that, pass " + ShellWord.of(SafeText.text(folder + other, 300))));
+                    "if you mean that, pass " + Shell.quote(SafeText.text(folder + other, 300))));
   }
 
   /**

@@ -261,13 +261,14 @@ public sealed interface FileChange extends Change {
      * is still recognized as a copy, and afterwards this host does not miss the original's disk.
      */
     public static NoteDisk ofNone(String why) {
-      return new NoteDisk(new NodeFile(Layout.DATA_DISK, Content.of(""), Marks.OWNERSHIP), why);
+      return new NoteDisk(
+          new NodeFile(Layout.DATA_DISK, Content.of(""), MarkWriter.OWNERSHIP), why);
     }
 
     public static NoteDisk of(Facts facts, String why) {
       Host.Mount mount = facts.data().mount();
       Content content = Content.of(mount.serial() + "\n" + mount.serialFile() + "\n");
-      return new NoteDisk(new NodeFile(Layout.DATA_DISK, content, Marks.OWNERSHIP), why);
+      return new NoteDisk(new NodeFile(Layout.DATA_DISK, content, MarkWriter.OWNERSHIP), why);
     }
 
     @Override

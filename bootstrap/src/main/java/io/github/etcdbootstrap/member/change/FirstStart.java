@@ -13,7 +13,7 @@ import io.github.etcdbootstrap.core.port.World;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.member.facts.EtcdLog;
-import io.github.etcdbootstrap.member.quorum.Alarms;
+import io.github.etcdbootstrap.member.quorum.AlarmAdvice;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -58,7 +58,7 @@ final class FirstStart {
         return true;
       } else if (deadline.isOver()) {
         // While there is an alarm etcd accepts no write, not even the one that this waits for.
-        Alarms.refuse(world.cluster().statuses());
+        AlarmAdvice.refuse(world.cluster().statuses());
         return false;
       }
       world.report().waiting(describe(behind));

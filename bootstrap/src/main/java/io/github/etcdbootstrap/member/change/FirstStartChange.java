@@ -167,7 +167,7 @@ public sealed interface FirstStartChange extends Change {
       if (FirstStart.isRunning(world) || FirstStart.hasWal(world, member)) {
         return ChangeResult.LOOK_AGAIN;
       }
-      Marks.write(world, mark, shared);
+      MarkWriter.write(world, mark, shared);
       return ChangeResult.DONE;
     }
 
@@ -188,7 +188,8 @@ public sealed interface FirstStartChange extends Change {
     public Call call() {
       String member = "%s (%s)".formatted(mark.name(), mark.id().orElseThrow());
       return new Call(
-          describeMark(member, mark.state(), shared), world -> Marks.write(world, mark, shared));
+          describeMark(member, mark.state(), shared),
+          world -> MarkWriter.write(world, mark, shared));
     }
 
     @Override
@@ -202,7 +203,8 @@ public sealed interface FirstStartChange extends Change {
     @Override
     public Call call() {
       return new Call(
-          "copy the record " + mark.fileName() + " to the seed", world -> Marks.share(world, mark));
+          "copy the record " + mark.fileName() + " to the seed",
+          world -> MarkWriter.share(world, mark));
     }
 
     @Override
@@ -278,7 +280,7 @@ public sealed interface FirstStartChange extends Change {
       if (!FirstStart.isMember(world, self, mark)) {
         throw startedAsAnother(world);
       }
-      Marks.write(world, mark, shared);
+      MarkWriter.write(world, mark, shared);
       return ChangeResult.DONE;
     }
 

@@ -143,14 +143,14 @@ public final class FoundersMeeting {
     Optional<String> later = lookOnly ? Optional.empty() : meeting.joinedLater();
     if (later.isPresent()) {
       // The member that called may be off at the next run, so this is remembered.
-      Marks.write(world, ownMark.withState(Mark.State.STARTED), false);
+      MarkWriter.write(world, ownMark.withState(Mark.State.STARTED), false);
       throw new RefusedChange(hasGrown(later.get()));
     } else if (allSeen && !hasSaidMet) {
       if (meeting.listeningTime().compareTo(listeningTime) <= 0) {
         return State.LISTENING;
       }
       // The mark is on the card before the others may rely on it.
-      Marks.write(world, ownMark, false);
+      MarkWriter.write(world, ownMark, false);
       marked = true;
       meeting.sayMet();
       hasSaidMet = true;

@@ -6,7 +6,7 @@ import io.github.etcdbootstrap.core.port.Deadline;
 import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.port.RefusedChange;
 import io.github.etcdbootstrap.core.port.World;
-import io.github.etcdbootstrap.member.quorum.Alarms;
+import io.github.etcdbootstrap.member.quorum.AlarmAdvice;
 import java.time.Duration;
 
 /**
@@ -69,7 +69,7 @@ public final class LockGuard {
     if (kind != LockAnswer.Kind.HELD) {
       String why = "no majority of the members answered in time";
       if (kind == LockAnswer.Kind.ALARM) {
-        Alarms.refuse(world.cluster().statuses());
+        AlarmAdvice.refuse(world.cluster().statuses());
         why = "the cluster has an alarm and cannot be changed";
       }
       throw new RefusedChange(

@@ -133,7 +133,7 @@ public sealed interface MemberChange extends Change {
       Optional<ListedMember> added = world.cluster().members().flatMap(l -> added(l));
       added.ifPresent(
           member ->
-              Marks.write(
+              MarkWriter.write(
                   world,
                   Mark.of(holder.name().value(), member.id(), Mark.State.INTENDED, details),
                   shared));

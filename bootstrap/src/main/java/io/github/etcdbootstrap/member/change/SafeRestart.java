@@ -6,7 +6,7 @@ import io.github.etcdbootstrap.core.port.Deadline;
 import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.port.RefusedChange;
 import io.github.etcdbootstrap.core.port.World;
-import io.github.etcdbootstrap.member.quorum.Alarms;
+import io.github.etcdbootstrap.member.quorum.AlarmAdvice;
 import io.github.etcdbootstrap.member.quorum.QuorumCheck;
 import java.net.URI;
 import java.time.Duration;
@@ -36,7 +36,7 @@ record SafeRestart(
   void await(int members) {
     if (members > 1 || !isTheOnlyVoter()) {
       awaitTurn();
-    } else if (Alarms.refusal(world.cluster().statuses()).isPresent()) {
+    } else if (AlarmAdvice.refusal(world.cluster().statuses()).isPresent()) {
       refuseIfUnattended();
     }
   }

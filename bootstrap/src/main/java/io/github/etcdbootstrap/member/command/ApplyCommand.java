@@ -12,8 +12,8 @@ import io.github.etcdbootstrap.core.port.RunOptions;
 import io.github.etcdbootstrap.member.membership.DisasterRecovery;
 import io.github.etcdbootstrap.member.plan.DesiredState;
 import io.github.etcdbootstrap.member.plan.DiskLatency;
+import io.github.etcdbootstrap.member.plan.EtcHosts;
 import io.github.etcdbootstrap.member.plan.HealthCheck;
-import io.github.etcdbootstrap.member.plan.HostsFile;
 import io.github.etcdbootstrap.member.plan.Outage;
 import io.github.etcdbootstrap.member.plan.Plan;
 import io.github.etcdbootstrap.member.plan.Reconciler;
@@ -106,7 +106,7 @@ public final class ApplyCommand extends MemberCommand implements Callable<Intege
 
     /** Prints the warnings before the first change, each only once. */
     private Plan withWarnings(Plan plan) {
-      finalHint = finalHint.or(() -> HostsFile.hint(plan, session.facts(), config));
+      finalHint = finalHint.or(() -> EtcHosts.hint(plan, session.facts(), config));
       if (isFirstPlan && !plan.isEmpty()) {
         List<String> atTheEnd = console.verbose ? List.of() : session.versionNotes().warnings();
         session.warnings(plan).stream()

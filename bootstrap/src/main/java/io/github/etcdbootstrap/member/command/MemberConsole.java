@@ -17,7 +17,7 @@ import io.github.etcdbootstrap.member.plan.DiskTrouble;
 import io.github.etcdbootstrap.member.plan.HealthCheck;
 import io.github.etcdbootstrap.member.plan.Outage;
 import io.github.etcdbootstrap.member.plan.Session;
-import io.github.etcdbootstrap.member.quorum.Alarms;
+import io.github.etcdbootstrap.member.quorum.AlarmAdvice;
 import io.github.etcdbootstrap.member.wiring.RunLog;
 import java.util.List;
 import java.util.Optional;
@@ -96,7 +96,7 @@ public class MemberConsole extends Console {
   }
 
   boolean alarms(List<MemberStatus> statuses) {
-    Optional<Refusal> alarms = Alarms.refusal(statuses);
+    Optional<Refusal> alarms = AlarmAdvice.refusal(statuses);
     // An alarm can be the reason why a member is not healthy.
     alarms.ifPresent(this::warn);
     return alarms.isPresent();

@@ -15,9 +15,9 @@ import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.member.facts.SnapshotAge;
 import io.github.etcdbootstrap.member.membership.RestoreCheck;
+import io.github.etcdbootstrap.member.plan.ClusterRestore;
 import io.github.etcdbootstrap.member.plan.HealthCheck;
 import io.github.etcdbootstrap.member.plan.Reconciler;
-import io.github.etcdbootstrap.member.plan.Restoration;
 import io.github.etcdbootstrap.member.plan.Session;
 import io.github.etcdbootstrap.member.wiring.Sessions.RunRequest;
 import java.time.Instant;
@@ -76,9 +76,9 @@ public final class RestoreCommand extends MemberCommand implements Callable<Inte
   }
 
   private int run(MemberConsole console, Session session) {
-    Restoration restoration = new Restoration(session, lost(session.config()));
+    ClusterRestore restoration = new ClusterRestore(session, lost(session.config()));
     Optional<HostPath> named = Optional.ofNullable(file).map(Program::absolute).map(HostPath::of);
-    Optional<Restoration.Source> source = restoration.choose(named);
+    Optional<ClusterRestore.Source> source = restoration.choose(named);
     if (source.isPresent()) {
       console.result(offer(session, source.get()));
       if (!yes && !console.isYes("Continue?")) {
@@ -112,7 +112,7 @@ public final class RestoreCommand extends MemberCommand implements Callable<Inte
                     "name one of these: " + MemberConsole.names(config.others())));
   }
 
-  private static String offer(Session session, Restoration.Source source) {
+  private static String offer(Session session, ClusterRestore.Source source) {
     NodeConfig config = session.config();
     List<String> lines = new ArrayList<>();
     lines.add(
@@ -149,7 +149,7 @@ public final class RestoreCommand extends MemberCommand implements Callable<Inte
   /**
    * Describes how old the data is. The time of the file does not count, since copying changes it.
    */
-  private static String age(Session session, Restoration.Source source) {
+  private static String age(Session session, ClusterRestore.Source source) {
     Instant now = session.world().clock().now();
     if (source.when().isPresent()) {
       return "of " + SnapshotAge.words(source.when().get(), now);

@@ -6,7 +6,7 @@ import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.text.Remedy;
-import io.github.etcdbootstrap.core.text.ShellWord;
+import io.github.etcdbootstrap.core.text.Shell;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -154,7 +154,7 @@ public final class ClockCheck {
               "or, if this clock is right, correct only the line `when`: ",
               "sed -i 's/^when:.*/when: \"%s\"/' ".formatted(now)
                   + notes.stream()
-                      .map(n -> ShellWord.of(n.file))
+                      .map(n -> Shell.quote(n.file))
                       .distinct()
                       .collect(Collectors.joining(" "))));
     }

@@ -19,7 +19,7 @@ import io.github.etcdbootstrap.core.port.Lineage;
 import io.github.etcdbootstrap.core.port.RunOptions;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.core.text.Remedy;
-import io.github.etcdbootstrap.core.text.ShellWord;
+import io.github.etcdbootstrap.core.text.Shell;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -248,7 +248,7 @@ public record Facts(
                   .map(
                       old ->
                           Remedy.here(
-                              "if it is not needed: ", "rm -r " + ShellWord.of(old.value()))),
+                              "if it is not needed: ", "rm -r " + Shell.quote(old.value()))),
               Stream.of("free some space on %s, then run again".formatted(mount.point())))
           .toList();
     }

@@ -10,7 +10,7 @@ import io.github.etcdbootstrap.core.port.Host;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Problem;
-import io.github.etcdbootstrap.core.text.ShellWord;
+import io.github.etcdbootstrap.core.text.Shell;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -65,7 +65,7 @@ record SeedObserver(Host host, Seed seed, NodeConfig config) {
         file + " belongs to a cluster that was given up: a birth-*.yml beside it is the same",
         ("if `restore` was interrupted, run it again; otherwise delete that file (rm %s), then run"
                 + " first on a healthy member, which writes the right one")
-            .formatted(ShellWord.of(file)));
+            .formatted(Shell.quote(file)));
   }
 
   private Map<String, Content> texts(Optional<Content> birth) {

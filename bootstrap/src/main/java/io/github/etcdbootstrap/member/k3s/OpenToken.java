@@ -5,7 +5,7 @@ import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.model.Ownership;
 import io.github.etcdbootstrap.core.port.Host;
 import io.github.etcdbootstrap.core.text.BadInput;
-import io.github.etcdbootstrap.core.text.ShellWord;
+import io.github.etcdbootstrap.core.text.Shell;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -44,7 +44,7 @@ public final class OpenToken {
     String open =
         Stream.concat(withToken, tokenFiles)
             .filter(file -> isOpen(host, file))
-            .map(file -> ShellWord.of(file.value()))
+            .map(file -> Shell.quote(file.value()))
             .distinct()
             .collect(Collectors.joining(" "));
     return Optional.of("K3s' token can be read by other users of this host: chmod go= " + open)

@@ -8,7 +8,7 @@ import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.PortConflicts;
 import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.text.Remedy;
-import io.github.etcdbootstrap.core.text.ShellWord;
+import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.member.facts.Facts;
 import io.github.etcdbootstrap.member.facts.Facts.Data;
 import java.util.List;
@@ -108,7 +108,7 @@ record DataLocation(Facts facts, NodeConfig config) implements Evidence {
         Remedy.here(
             "otherwise stop etcd, then: ",
             "mkdir -p %1$s && mv %2$s/member %1$s/ && rm -f %3$s"
-                .formatted(ShellWord.of(dir), ShellWord.of(folder.value()), Layout.DATA_DISK)),
+                .formatted(Shell.quote(dir), Shell.quote(folder.value()), Layout.DATA_DISK)),
         "then, before etcd is started again, replace the old folder with the new one in its"
             + " configuration");
   }

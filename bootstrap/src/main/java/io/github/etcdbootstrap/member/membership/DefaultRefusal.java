@@ -12,7 +12,7 @@ import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.text.Remedy;
-import io.github.etcdbootstrap.core.text.ShellWord;
+import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.member.facts.Facts;
 import io.github.etcdbootstrap.member.facts.Facts.Data;
 import io.github.etcdbootstrap.member.facts.Voters;
@@ -233,7 +233,7 @@ record DefaultRefusal(Facts facts, NodeConfig config) implements Evidence {
     if (facts.peers().flatMap(Facts.Peers::list).isPresent()) {
       return List.of("if it is not, run with the right one: etcd-bootstrap apply --seed FOLDER");
     }
-    String place = ShellWord.of(seed().place());
+    String place = Shell.quote(seed().place());
     String stamp = facts.draws().stamp();
     String forget = "cp %s %s/birth-%s.yml".formatted(file, place, stamp);
     String marks = forgetMarks(place + "/" + Seed.MARKS, stamp, kept);
@@ -276,7 +276,7 @@ record DefaultRefusal(Facts facts, NodeConfig config) implements Evidence {
    * an empty mark means that the member has run, so that none starts empty.
    */
   private String putBack(Birth birth, String file) {
-    String place = ShellWord.of(seed().place());
+    String place = Shell.quote(seed().place());
     String members = place + "/" + Seed.MARKS;
     Stream<String> marks =
         birth.founders().stream()

@@ -6,7 +6,7 @@ import io.github.etcdbootstrap.core.port.Cluster.ListedMember;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.text.Remedy;
-import io.github.etcdbootstrap.core.text.ShellWord;
+import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.member.facts.Facts;
 import java.util.ArrayList;
 import java.util.List;
@@ -76,7 +76,7 @@ public record DisasterRecovery(Facts facts, NodeConfig config) implements Eviden
 
   /** Returns the same command for a disk that is not mounted yet, and may be empty. */
   String giveUpWhatIsThere() {
-    String dir = ShellWord.of(config.dataDir().value());
+    String dir = Shell.quote(config.dataDir().value());
     return "if [ -e %s/member ]; then %s; fi && rm -f %s"
         .formatted(dir, moveAside(), Layout.DATA_DISK);
   }
@@ -86,13 +86,13 @@ public record DisasterRecovery(Facts facts, NodeConfig config) implements Eviden
    * one. It goes after {@link #IN_EACH_SEED}.
    */
   String putBirthAside() {
-    String seed = ShellWord.of(seed().place());
+    String seed = Shell.quote(seed().place());
     return "mv %s/birth.yml %s/birth-%s.yml".formatted(seed, seed, facts.draws().stamp());
   }
 
   /** The time in the name keeps the data from replacing what was moved aside earlier. */
   private String moveAside() {
-    String dir = ShellWord.of(config.dataDir().value());
+    String dir = Shell.quote(config.dataDir().value());
     return "mkdir -p %s/aside && mv %s/member %s/aside/member-%s"
         .formatted(dir, dir, dir, facts.draws().stamp());
   }

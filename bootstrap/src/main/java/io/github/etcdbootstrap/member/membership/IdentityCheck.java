@@ -11,7 +11,7 @@ import io.github.etcdbootstrap.core.port.Cluster.PeerPage;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.text.Remedy;
-import io.github.etcdbootstrap.core.text.ShellWord;
+import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.member.facts.Facts;
 import io.github.etcdbootstrap.member.facts.Facts.Data;
 import java.util.ArrayList;
@@ -194,7 +194,7 @@ record IdentityCheck(Facts facts, NodeConfig config) implements Evidence {
       commands.add(
           "if this is a new stick for these hosts, or an old copy of their seed, put the right"
               + " birth.yml back, which is kept on this card: rm %s && etcd-bootstrap apply"
-                  .formatted(ShellWord.of(seed().place() + "/" + Birth.FILE)));
+                  .formatted(Shell.quote(seed().place() + "/" + Birth.FILE)));
     }
     commands.add("is this the right seed for these hosts? If not, run again with the right one");
     String takeOn =

@@ -3,7 +3,7 @@ package io.github.etcdbootstrap.member.plan;
 import io.github.etcdbootstrap.core.port.Clock;
 import io.github.etcdbootstrap.core.port.Cluster;
 import io.github.etcdbootstrap.core.port.DataHash;
-import io.github.etcdbootstrap.member.quorum.Alarms;
+import io.github.etcdbootstrap.member.quorum.AlarmAdvice;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -110,7 +110,7 @@ public record DataComparison(
             .toList();
     String disarm =
         "if there is an alarm by now (etcdctl alarm list): %s   # on another host"
-            .formatted(Alarms.DISARM);
+            .formatted(AlarmAdvice.DISARM);
     return new DataComparison(
         Verdict.DIFFERENT,
         "data: %s %s from %s"
@@ -120,7 +120,7 @@ public record DataComparison(
                 String.join(", ", most.get())),
         odd,
         hashes(all),
-        odd.stream().flatMap(m -> Alarms.replaceDamaged("on " + m, disarm).stream()).toList());
+        odd.stream().flatMap(m -> AlarmAdvice.replaceDamaged("on " + m, disarm).stream()).toList());
   }
 
   private static Map<DataHash.Value, List<String>> groups(List<DataHash> all) {

@@ -16,7 +16,7 @@ import io.github.etcdbootstrap.core.port.World;
 import io.github.etcdbootstrap.member.change.Change;
 import io.github.etcdbootstrap.member.change.FileChange;
 import io.github.etcdbootstrap.member.change.ServiceChange;
-import io.github.etcdbootstrap.member.quorum.Alarms;
+import io.github.etcdbootstrap.member.quorum.AlarmAdvice;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -108,7 +108,7 @@ public record Defragmentation(DatabaseSize before, long after, HealthCheck.Verdi
    * health again.
    */
   private static HealthCheck.Verdict clearAlarm(Session session, HealthCheck.Verdict health) {
-    return health.reason().contains(Alarms.NO_SPACE) && isAlarmCleared(session)
+    return health.reason().contains(AlarmAdvice.NO_SPACE) && isAlarmCleared(session)
         ? session.healthCheck().await()
         : health;
   }
@@ -136,7 +136,7 @@ public record Defragmentation(DatabaseSize before, long after, HealthCheck.Verdi
    * belongs to a member that no longer exists.
    */
   private static List<EtcdId> membersWithAlarm(MemberStatus own) {
-    List<EtcdId> full = Alarms.full(List.of(own));
+    List<EtcdId> full = AlarmAdvice.full(List.of(own));
     return full.isEmpty() ? List.of(own.member().id()) : full;
   }
 
@@ -146,6 +146,6 @@ public record Defragmentation(DatabaseSize before, long after, HealthCheck.Verdi
    */
   private static boolean mayClearAlarm(MemberStatus own, NodeConfig config) {
     return own.dbSize() < config.quota() / 10 * 9
-        && config.spec().version().compareTo(Alarms.SAFE_CALL) >= 0;
+        && config.spec().version().compareTo(AlarmAdvice.SAFE_CALL) >= 0;
   }
 }

@@ -214,7 +214,7 @@ public record DesiredState(
   private static void addHostsFile(NodeConfig config, Facts facts, List<NodeFile> files) {
     FileState there = facts.file(Layout.HOSTS);
     Content content = there.content().orElse(Content.of(""));
-    Content wanted = HostsFile.in(content, config.spec());
+    Content wanted = EtcHosts.in(content, config.spec());
     boolean isRead = there.content().isPresent() || there.is(FileState.Kind.ABSENT);
     if (isRead && !wanted.equals(content)) {
       files.add(new NodeFile(Layout.HOSTS, wanted, there.ownership().orElse(TEXT)));

@@ -7,7 +7,7 @@ import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.port.RefusedChange;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.core.text.Remedy;
-import io.github.etcdbootstrap.core.text.ShellWord;
+import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.member.change.Change;
 import io.github.etcdbootstrap.member.change.FileChange;
 import io.github.etcdbootstrap.member.change.ServiceChange;
@@ -107,7 +107,7 @@ record DiskSpace(Facts facts, Map<HostPath, RequiredSpace> needs) {
   private CharSequence makeRoom(Host.Mount mount) {
     List<String> asides =
         facts.data().mount().point().equals(mount.point())
-            ? facts.data().movedAside().stream().map(aside -> ShellWord.of(aside.value())).toList()
+            ? facts.data().movedAside().stream().map(aside -> Shell.quote(aside.value())).toList()
             : List.of();
     String remedy = "make room there, or mount a larger disk, then run again";
     return asides.isEmpty()

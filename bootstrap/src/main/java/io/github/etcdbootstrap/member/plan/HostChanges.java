@@ -14,7 +14,7 @@ import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.member.change.Change;
 import io.github.etcdbootstrap.member.change.FileChange;
-import io.github.etcdbootstrap.member.change.Marks;
+import io.github.etcdbootstrap.member.change.MarkWriter;
 import io.github.etcdbootstrap.member.change.ReleaseInstall;
 import io.github.etcdbootstrap.member.change.ServiceChange;
 import io.github.etcdbootstrap.member.facts.Facts;
@@ -182,7 +182,9 @@ public record HostChanges(
         .sorted(Map.Entry.comparingByKey())
         .forEach(
             tree ->
-                add(new FileChange.GiveToEtcd(tree.getKey(), tree.getValue()), Marks.OWNERSHIP));
+                add(
+                    new FileChange.GiveToEtcd(tree.getKey(), tree.getValue()),
+                    MarkWriter.OWNERSHIP));
   }
 
   /** Corrects the mode of the marks; {@link #addStrays} corrects their owner. */
@@ -190,10 +192,11 @@ public record HostChanges(
     facts.files().entrySet().stream()
         .filter(file -> file.getKey().parent().equals(Layout.MARKS))
         .filter(file -> file.getValue().is(FileState.Kind.FILE))
-        .filter(file -> file.getValue().ownership().orElseThrow().mode() != Marks.OWNERSHIP.mode())
+        .filter(
+            file -> file.getValue().ownership().orElseThrow().mode() != MarkWriter.OWNERSHIP.mode())
         .map(Map.Entry::getKey)
         .sorted()
-        .forEach(mark -> addOwnership(mark, Marks.OWNERSHIP));
+        .forEach(mark -> addOwnership(mark, MarkWriter.OWNERSHIP));
   }
 
   /**

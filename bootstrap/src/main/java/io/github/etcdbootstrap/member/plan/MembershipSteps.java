@@ -15,7 +15,7 @@ import io.github.etcdbootstrap.member.change.Change;
 import io.github.etcdbootstrap.member.change.FileChange;
 import io.github.etcdbootstrap.member.change.FirstStartChange;
 import io.github.etcdbootstrap.member.change.LockGuard;
-import io.github.etcdbootstrap.member.change.Marks;
+import io.github.etcdbootstrap.member.change.MarkWriter;
 import io.github.etcdbootstrap.member.change.MemberChange;
 import io.github.etcdbootstrap.member.change.ServiceChange;
 import io.github.etcdbootstrap.member.facts.Facts;
@@ -316,7 +316,7 @@ final class MembershipSteps {
 
   private void start(Content first, Mark intended, List<Member> peers, boolean joining) {
     EtcdId id = intended.id().orElseThrow();
-    NodeFile permit = new NodeFile(Layout.FIRST, first, Marks.OWNERSHIP);
+    NodeFile permit = new NodeFile(Layout.FIRST, first, MarkWriter.OWNERSHIP);
     changes.add(new FirstStartChange.PermitFirstStart(permit, member, id, peers, joining));
     changes.add(new ServiceChange.StartService(Layout.SERVICE));
     HostPath wrong = Layout.aside(config.dataDir()).child("wrong-" + facts.draws().stamp());

@@ -11,10 +11,10 @@ import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.member.change.Change;
 import io.github.etcdbootstrap.member.change.FileChange;
-import io.github.etcdbootstrap.member.change.Marks;
+import io.github.etcdbootstrap.member.change.MarkWriter;
 import io.github.etcdbootstrap.member.facts.Facts;
 import io.github.etcdbootstrap.member.facts.LastWriter;
-import io.github.etcdbootstrap.member.quorum.Alarms;
+import io.github.etcdbootstrap.member.quorum.AlarmAdvice;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -121,7 +121,7 @@ record MinorStepRule(Facts facts, NodeConfig config, Direction direction, EtcdVe
 
   private static Change note(EtcdVersion reader) {
     return new FileChange.WriteFile(
-        new NodeFile(Layout.DATA_VERSION, Content.of(reader + "\n"), Marks.OWNERSHIP),
+        new NodeFile(Layout.DATA_VERSION, Content.of(reader + "\n"), MarkWriter.OWNERSHIP),
         "note that etcd %s can read the data".formatted(reader));
   }
 
@@ -177,7 +177,7 @@ record MinorStepRule(Facts facts, NodeConfig config, Direction direction, EtcdVe
   }
 
   private Optional<Refusal> hasAlarm() {
-    return Alarms.refusal(statuses(facts).toList())
+    return AlarmAdvice.refusal(statuses(facts).toList())
         .map(
             alarm ->
                 Refusal.stands(

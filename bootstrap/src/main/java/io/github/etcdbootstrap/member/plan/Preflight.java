@@ -15,7 +15,7 @@ import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.SafeText;
-import io.github.etcdbootstrap.core.text.ShellWord;
+import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.member.facts.Facts;
 import java.util.ArrayList;
 import java.util.List;
@@ -154,7 +154,7 @@ public final class Preflight {
         .file(Layout.HOSTS)
         .content()
         .filter(any -> isLookedUp)
-        .map(hosts -> HostsFile.addressesOf(spec.fullName(member.name()), hosts))
+        .map(hosts -> EtcHosts.addressesOf(spec.fullName(member.name()), hosts))
         .map(addresses -> othersOf(member, config, addresses))
         .orElse(List.of());
   }
@@ -249,7 +249,7 @@ public final class Preflight {
      */
     private static Remedy inPlaceOf(HostPath link, String target) {
       String there = target.startsWith("/") ? target : link.parent() + "/" + target;
-      String line = ShellWord.of("%s %s none bind 0 0".formatted(there, link));
+      String line = Shell.quote("%s %s none bind 0 0".formatted(there, link));
       return Remedy.here(
           "only if all members have their data in such a folder, name that as `data-dir` in cluster.yml; otherwise mount it there: ",
           "rc-service etcd stop; rm %1$s && mkdir %1$s && echo %2$s >>/etc/fstab && mount %1$s && etcd-bootstrap apply"

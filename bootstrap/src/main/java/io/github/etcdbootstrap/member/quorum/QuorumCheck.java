@@ -41,7 +41,7 @@ public record QuorumCheck(
 
   /** Returns why the change is not safe now; empty if it is. */
   public Optional<Refusal> refusal(Purpose purpose) {
-    return Alarms.refusal(statuses)
+    return AlarmAdvice.refusal(statuses)
         .or(this::otherLearner)
         .or(() -> purpose == Purpose.JOIN ? unstarted() : Optional.empty())
         .or(() -> isSafe(purpose) ? Optional.empty() : Optional.of(tooFew(purpose)));

@@ -9,7 +9,7 @@ import io.github.etcdbootstrap.core.status.OwnersCommands;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.member.plan.Session;
-import io.github.etcdbootstrap.member.quorum.Alarms;
+import io.github.etcdbootstrap.member.quorum.AlarmAdvice;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -82,7 +82,7 @@ public record MemberStates(
   List<Finding> findings(OwnersCommands commands, Function<List<String>, String> ifOff) {
     List<Finding> findings = new ArrayList<>();
     conflict
-        .or(() -> Alarms.refusal(all))
+        .or(() -> AlarmAdvice.refusal(all))
         .ifPresent(
             refusal ->
                 findings.add(

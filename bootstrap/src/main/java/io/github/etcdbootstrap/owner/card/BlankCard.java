@@ -3,7 +3,7 @@ package io.github.etcdbootstrap.owner.card;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.github.etcdbootstrap.core.host.FileErrors;
-import io.github.etcdbootstrap.core.host.Folders;
+import io.github.etcdbootstrap.core.host.HostFolders;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Problem;
@@ -112,7 +112,7 @@ public final class BlankCard implements MountedCard {
 
   private List<String> ownersFiles() {
     Set<String> ours = begun();
-    return FileErrors.reading(folder, folder, Folders::names).stream()
+    return FileErrors.reading(folder, folder, HostFolders::names).stream()
         .filter(name -> !SYSTEM_FILE.matcher(name).matches() && !name.equals(MARKER))
         .filter(name -> !ours.contains(name))
         .sorted()

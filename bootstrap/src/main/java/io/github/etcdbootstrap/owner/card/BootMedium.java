@@ -1,7 +1,7 @@
 package io.github.etcdbootstrap.owner.card;
 
 import io.github.etcdbootstrap.core.host.FileErrors;
-import io.github.etcdbootstrap.core.host.Folders;
+import io.github.etcdbootstrap.core.host.HostFolders;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.text.BadInput;
 import java.io.IOException;
@@ -145,7 +145,7 @@ public record BootMedium(Path folder, String release) implements MountedCard {
    */
   private List<Path> named() {
     try {
-      return Folders.names(folder).stream()
+      return HostFolders.names(folder).stream()
           .filter(name -> name.toLowerCase(Locale.ROOT).contains(OVERLAY))
           .map(folder::resolve)
           .filter(file -> !Files.isDirectory(file))

@@ -1,7 +1,7 @@
 package io.github.etcdbootstrap.owner.card;
 
 import io.github.etcdbootstrap.core.host.Commands;
-import io.github.etcdbootstrap.core.host.Folders;
+import io.github.etcdbootstrap.core.host.HostFolders;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import java.io.IOException;
 import java.nio.file.FileStore;
@@ -147,7 +147,7 @@ record Drives(Commands commands, Path devices) {
       return 1;
     }
     String sibling = Pattern.quote(partition.group(1)) + "\\d+";
-    return (int) Folders.names(devices).stream().filter(name -> name.matches(sibling)).count();
+    return (int) HostFolders.names(devices).stream().filter(name -> name.matches(sibling)).count();
   }
 
   /** Asks Windows. The drive's letter is in the source of the mount, or is the folder's name. */

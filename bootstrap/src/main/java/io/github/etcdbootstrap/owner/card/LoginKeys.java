@@ -1,7 +1,7 @@
 package io.github.etcdbootstrap.owner.card;
 
 import io.github.etcdbootstrap.core.host.Commands;
-import io.github.etcdbootstrap.core.host.Folders;
+import io.github.etcdbootstrap.core.host.HostFolders;
 import io.github.etcdbootstrap.core.model.LoginKey;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.seed.CardSettings;
@@ -9,7 +9,7 @@ import io.github.etcdbootstrap.core.seed.OwnersFile;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.InputProblems;
 import io.github.etcdbootstrap.core.text.Problem;
-import io.github.etcdbootstrap.core.text.ShellWord;
+import io.github.etcdbootstrap.core.text.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -125,7 +125,7 @@ public record LoginKeys(List<LoginKey> keys, List<Problem> leftOut) {
   private static List<Problem> halves(Path folder) {
     List<Path> whole = pairs(folder);
     try {
-      return Folders.names(folder).stream()
+      return HostFolders.names(folder).stream()
           .filter(name -> !name.matches("(authorized_keys|known_hosts|config).*|.*-cert\\.pub"))
           .map(folder::resolve)
           .filter(
@@ -144,7 +144,7 @@ public record LoginKeys(List<LoginKey> keys, List<Problem> leftOut) {
 
   private static Optional<Problem> half(Path file) {
     String text = OwnersFile.at(file).text();
-    String word = ShellWord.of(file.toString());
+    String word = Shell.quote(file.toString());
     LoginKeyText found = new LoginKeyText(file.toString(), text);
     if (text.contains("PuTTY-User-Key-File")) {
       return Optional.of(
@@ -155,7 +155,7 @@ public record LoginKeys(List<LoginKey> keys, List<Problem> leftOut) {
       return Optional.of(
           new Problem(
               file + " is a private key without its .pub file",
-              "write that: ssh-keygen -y -f %s >%s".formatted(word, ShellWord.of(file + PUBLIC))));
+              "write that: ssh-keygen -y -f %s >%s".formatted(word, Shell.quote(file + PUBLIC))));
     }
     return found.keys().stream()
         .findFirst()
@@ -170,7 +170,7 @@ public record LoginKeys(List<LoginKey> keys, List<Problem> leftOut) {
 
   private static List<Path> pairs(Path folder) {
     try {
-      return Folders.names(folder).stream()
+      return HostFolders.names(folder).stream()
           .filter(name -> name.endsWith(PUBLIC))
           .filter(name -> Files.exists(folder.resolve(name.replaceFirst("\\.pub$", ""))))
           .map(folder::resolve)

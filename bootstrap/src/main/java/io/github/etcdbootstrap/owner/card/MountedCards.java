@@ -6,7 +6,7 @@ import io.github.etcdbootstrap.core.seed.OwnersFile;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.core.text.SafeText;
-import io.github.etcdbootstrap.core.text.ShellWord;
+import io.github.etcdbootstrap.core.text.Shell;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -163,7 +163,7 @@ public final class MountedCards {
         above
             .map(
                 drive ->
-                    "name the top folder of the card: --to " + ShellWord.of("" + drive.folder()))
+                    "name the top folder of the card: --to " + Shell.quote("" + drive.folder()))
             .orElse("plug the card in once more, and name the folder where it is mounted"));
   }
 }

@@ -7,7 +7,7 @@ import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.seed.SeedMaker;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.SafeText;
-import io.github.etcdbootstrap.core.text.ShellWord;
+import io.github.etcdbootstrap.core.text.Shell;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -49,7 +49,7 @@ final class AuthorityOptions {
 
   /** The option that a later command needs to find the same folder, or empty for the default. */
   String caArgument() {
-    return caDir == null ? "" : " --ca-dir " + ShellWord.of(caDir);
+    return caDir == null ? "" : " --ca-dir " + Shell.quote(caDir);
   }
 
   /**

@@ -19,13 +19,13 @@ import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.owner.card.AssignedNetwork;
 import io.github.etcdbootstrap.owner.card.BootMedium;
-import io.github.etcdbootstrap.owner.card.CardHost;
 import io.github.etcdbootstrap.owner.card.CardNetwork;
 import io.github.etcdbootstrap.owner.card.CardOverlay;
-import io.github.etcdbootstrap.owner.card.HostCard;
 import io.github.etcdbootstrap.owner.card.LocalNetworks;
 import io.github.etcdbootstrap.owner.card.LoginKeys;
 import io.github.etcdbootstrap.owner.card.MountedCard;
+import io.github.etcdbootstrap.owner.card.NewCard;
+import io.github.etcdbootstrap.owner.card.TypedHost;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -106,7 +106,7 @@ public final class CardCommand extends Subcommand implements Callable<Integer> {
     List<CardSettings.Card> earlierCards = settings.all();
     SeedKeys.warnings(seed).forEach(console::warning);
     SeedHosts known = SeedHosts.of(seed, spec, earlierCards);
-    CardHost typed = CardHost.of(host);
+    TypedHost typed = TypedHost.of(host);
     Member member = known.find(typed);
     PreparedCards cards = new PreparedCards(seed);
     // Reports a damaged list of cards before the card is changed.
@@ -128,8 +128,7 @@ public final class CardCommand extends Subcommand implements Callable<Integer> {
     List<String> replaced = mounted.numbers();
     cards.requireFreeAddress(member, replaced);
     BootMedium medium = alpineOptions.withAlpine(mounted, seed, console);
-    HostCard card =
-        HostCard.of(member, network, logins, key == null ? earlierKeys : logins.lines());
+    NewCard card = NewCard.of(member, network, logins, key == null ? earlierKeys : logins.lines());
     String before = write(card.overlay(medium.release()), medium, seed);
     card.recordIn(seed);
     local.warning(member.address()).ifPresent(console::warning);
@@ -175,7 +174,7 @@ public final class CardCommand extends Subcommand implements Callable<Integer> {
             console);
     BootMedium medium = alpineOptions.withAlpine(mediumOption.card(name, console), seed, console);
     SshHostKey hostKey = SshHostKey.generate();
-    String number = HostCard.newNumber();
+    String number = NewCard.newNumber();
     String before =
         write(
             new CardOverlay(name, network, medium.release(), logins, hostKey, number),

@@ -6,7 +6,7 @@ import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.model.MemberName;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.seed.PreparedCards;
-import io.github.etcdbootstrap.core.text.ShellWord;
+import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.owner.up.seed.MembershipHistory;
 import java.util.List;
 import java.util.Optional;
@@ -88,7 +88,7 @@ record CardNextStep(
 
   private String card(String host) {
     return Stream.concat(options.stream(), Stream.of(host))
-        .map(ShellWord::of)
+        .map(Shell::quote)
         .collect(Collectors.joining(" ", "etcd-bootstrap card ", ""));
   }
 

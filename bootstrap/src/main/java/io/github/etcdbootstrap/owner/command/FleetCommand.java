@@ -15,7 +15,7 @@ import io.github.etcdbootstrap.core.seed.SeedMaker;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.owner.up.UpOptions;
 import io.github.etcdbootstrap.owner.up.UpRun;
-import io.github.etcdbootstrap.owner.up.alpine.Installation;
+import io.github.etcdbootstrap.owner.up.alpine.AlpineInstallation;
 import io.github.etcdbootstrap.owner.up.host.Job;
 import io.github.etcdbootstrap.owner.up.host.Job.DestroyJob;
 import io.github.etcdbootstrap.owner.up.host.Job.LockoutJob;
@@ -179,7 +179,7 @@ public abstract class FleetCommand extends Subcommand implements Callable<Intege
       BootFiles program = Program.bootFiles(Program.runningJar());
       RemoteHosts remotes = planOnly ? ssh.readOnly() : ssh;
       UpContext all = new UpContext(seed, line, remotes, program, view, view.isTerminal());
-      UpRun run = new UpRun(all, Installation.of(all, erasesCards()));
+      UpRun run = new UpRun(all, AlpineInstallation.of(all, erasesCards()));
       return planOnly ? run.plan(work) : run.run(work);
     } finally {
       onSignal.disarm();

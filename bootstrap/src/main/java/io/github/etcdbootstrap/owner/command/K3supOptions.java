@@ -3,7 +3,7 @@ package io.github.etcdbootstrap.owner.command;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.InputProblems;
 import io.github.etcdbootstrap.core.text.SafeText;
-import io.github.etcdbootstrap.core.text.ShellWord;
+import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,8 +53,7 @@ public final class K3supOptions {
     String logins =
         logins(arguments).stream()
             .map(
-                login ->
-                    (isAgent ? "--agent " : "") + ShellWord.of(SafeText.text(login.toString())))
+                login -> (isAgent ? "--agent " : "") + Shell.quote(SafeText.text(login.toString())))
             .collect(Collectors.joining(" "));
     String command = "etcd-bootstrap up " + logins + (isK3sup && !isAgent ? " --k3s" : "");
     return Optional.of(

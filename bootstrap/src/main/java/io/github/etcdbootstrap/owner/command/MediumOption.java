@@ -4,7 +4,7 @@ import io.github.etcdbootstrap.core.command.Console;
 import io.github.etcdbootstrap.core.model.MemberName;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.SafeText;
-import io.github.etcdbootstrap.core.text.ShellWord;
+import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.owner.card.BlankCard;
 import io.github.etcdbootstrap.owner.card.BootMedium;
 import io.github.etcdbootstrap.owner.card.MountedCard;
@@ -123,7 +123,7 @@ final class MediumOption {
   private static BadInput unconfirmed(MountedCard card) {
     return new BadInput(
         card.describe() + " is empty, but may be a USB stick; nothing was written",
-        "if it is the card, name it: --to " + ShellWord.of(card.place()));
+        "if it is the card, name it: --to " + Shell.quote(card.place()));
   }
 
   private static BadInput several(List<MountedCard> all) {

@@ -5,7 +5,7 @@ import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.release.PinnedReleases;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
-import io.github.etcdbootstrap.core.text.ShellWord;
+import io.github.etcdbootstrap.core.text.Shell;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -77,7 +77,7 @@ record NextSteps(
     You named no etcd, so the seed uses %s. Better, before any host runs:
       etcd-bootstrap seed init --dir %s --etcd %s
     """
-        .formatted(spec.version(), ShellWord.of(seed.place()), PinnedReleases.load().recommended());
+        .formatted(spec.version(), Shell.quote(seed.place()), PinnedReleases.load().recommended());
   }
 
   /**
@@ -128,7 +128,7 @@ record NextSteps(
        they use, and run etcd-bootstrap on each, one after the other:
          cp %1$s/cluster.yml %1$s/*.pem %2$s
     """
-        .formatted(ShellWord.of(seed.place()), ShellWord.of(STICK + "/" + name() + "/"));
+        .formatted(Shell.quote(seed.place()), Shell.quote(STICK + "/" + name() + "/"));
   }
 
   private String run(String folder) {
@@ -143,6 +143,6 @@ record NextSteps(
   }
 
   private static String line(String... words) {
-    return Stream.of(words).map(ShellWord::of).collect(Collectors.joining(" ", "     ", "\n"));
+    return Stream.of(words).map(Shell::quote).collect(Collectors.joining(" ", "     ", "\n"));
   }
 }

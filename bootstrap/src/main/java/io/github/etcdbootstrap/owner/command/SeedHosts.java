@@ -5,8 +5,8 @@ import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.seed.CardSettings;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.text.BadInput;
-import io.github.etcdbootstrap.owner.card.CardHost;
 import io.github.etcdbootstrap.owner.card.ListedHost;
+import io.github.etcdbootstrap.owner.card.TypedHost;
 import io.github.etcdbootstrap.owner.up.seed.AgentList;
 import java.util.List;
 import java.util.Optional;
@@ -44,7 +44,7 @@ record SeedHosts(
    *
    * @throws BadInput if no address is known, or if the seed contradicts what was typed
    */
-  Member find(CardHost typed) {
+  Member find(TypedHost typed) {
     Stream<ListedHost> earlier = prepared.stream().map(host -> new ListedHost(host, place));
     return typed.in(
         place,

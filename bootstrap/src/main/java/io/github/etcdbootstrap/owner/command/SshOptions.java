@@ -2,7 +2,7 @@ package io.github.etcdbootstrap.owner.command;
 
 import io.github.etcdbootstrap.core.program.Program;
 import io.github.etcdbootstrap.core.text.BadInput;
-import io.github.etcdbootstrap.core.text.ShellWord;
+import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import java.util.List;
 import java.util.Optional;
@@ -37,7 +37,7 @@ public final class SshOptions {
             .map(Destination::host)
             .collect(Collectors.joining(" "));
     String lines =
-        settings.stream().map(line -> ShellWord.of("  " + line)).collect(Collectors.joining(" "));
+        settings.stream().map(line -> Shell.quote("  " + line)).collect(Collectors.joining(" "));
     // The settings must never apply to the owner's other hosts. The empty line ends the file's last
     // one.
     String remedy =
@@ -45,7 +45,7 @@ public final class SshOptions {
             ? "leave it out, and write into ~/.ssh/config, below a line `Host` with the addresses of the Pis: "
                 + String.join("; ", settings)
             : "leave it out, after: printf '%%s\\n' '' %s %s >>~/.ssh/config"
-                .formatted(ShellWord.of("Host " + hosts), lines);
+                .formatted(Shell.quote("Host " + hosts), lines);
     return Optional.of(
         new BadInput("`up` takes no option of ssh, which reads it from ~/.ssh/config", remedy));
   }
@@ -54,7 +54,7 @@ public final class SshOptions {
   static Optional<String> keyCommand(List<String> arguments) {
     return keys(arguments)
         .findFirst()
-        .map(file -> "ssh-add " + (file.matches("~[\\w/.-]*") ? file : ShellWord.of(file)));
+        .map(file -> "ssh-add " + (file.matches("~[\\w/.-]*") ? file : Shell.quote(file)));
   }
 
   /** ssh reads a relative path from the folder in which it is started. */

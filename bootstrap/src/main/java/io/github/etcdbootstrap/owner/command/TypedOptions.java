@@ -1,7 +1,7 @@
 package io.github.etcdbootstrap.owner.command;
 
 import io.github.etcdbootstrap.core.k3s.SecretOptions;
-import io.github.etcdbootstrap.core.text.ShellWord;
+import io.github.etcdbootstrap.core.text.Shell;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -48,6 +48,6 @@ final class TypedOptions {
   private static String text(OptionSpec option, String value) {
     return option.arity().max() == 0 || value.isEmpty()
         ? option.longestName()
-        : option.longestName() + " " + ShellWord.of(SecretOptions.hide(value));
+        : option.longestName() + " " + Shell.quote(SecretOptions.hide(value));
   }
 }

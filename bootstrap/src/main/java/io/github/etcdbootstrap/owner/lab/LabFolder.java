@@ -2,7 +2,7 @@ package io.github.etcdbootstrap.owner.lab;
 
 import io.github.etcdbootstrap.core.host.FetchedTarball;
 import io.github.etcdbootstrap.core.host.FileErrors;
-import io.github.etcdbootstrap.core.host.Folders;
+import io.github.etcdbootstrap.core.host.HostFolders;
 import io.github.etcdbootstrap.core.host.Processes;
 import io.github.etcdbootstrap.core.host.RunLock;
 import io.github.etcdbootstrap.core.host.UserCache;
@@ -129,7 +129,7 @@ public record LabFolder(Path folder, RunLock lock) implements AutoCloseable {
           "name a folder of your own with --dir");
     }
     // The order matters: a lab that is just starting creates its lock before anything else.
-    if (!Folders.names(folder).isEmpty() && !Files.exists(folder.resolve(LOCK))) {
+    if (!HostFolders.names(folder).isEmpty() && !Files.exists(folder.resolve(LOCK))) {
       throw new BadInput(
           folder + " contains something other than a lab", "name an empty folder with --dir");
     }
@@ -280,7 +280,7 @@ public record LabFolder(Path folder, RunLock lock) implements AutoCloseable {
 
   private boolean hasInstalled() {
     String releases = Layout.RELEASES.value().substring(1);
-    return FileErrors.reading(folder, folder, Folders::names).stream()
+    return FileErrors.reading(folder, folder, HostFolders::names).stream()
         .anyMatch(host -> Files.exists(folder.resolve(host).resolve(releases)));
   }
 

@@ -13,12 +13,12 @@ record FetchAfterRestarts(UpContext context, SystemRequest request, Clock clock)
     implements UnplannedStep {
 
   @Override
-  public Fleet run(Fleet now) {
-    if (now.exit() == ExitCode.OK
+  public Fleet run(Fleet fleet) {
+    if (fleet.exit() == ExitCode.OK
         && request.isWanted()
         && request.work() != SystemRequest.Work.REPLACE) {
-      new FetchSettings(context, clock).from(now.survey().plus(context.surveyAgents()).hosts());
+      new FetchSettings(context, clock).from(fleet.survey().plus(context.surveyAgents()).hosts());
     }
-    return now;
+    return fleet;
   }
 }

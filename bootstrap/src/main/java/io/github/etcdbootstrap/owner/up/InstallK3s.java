@@ -4,16 +4,16 @@ import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.port.Clock;
 import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.owner.up.agent.AgentRun;
-import io.github.etcdbootstrap.owner.up.alpine.Installation;
+import io.github.etcdbootstrap.owner.up.alpine.AlpineInstallation;
 import io.github.etcdbootstrap.owner.up.host.K3sNodes;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
-import io.github.etcdbootstrap.owner.up.k3s.K3sInstaller;
 import io.github.etcdbootstrap.owner.up.k3s.K3sRequest;
+import io.github.etcdbootstrap.owner.up.k3s.K3sSetup;
 import io.github.etcdbootstrap.owner.up.restore.RestoreFinisher;
 import io.github.etcdbootstrap.owner.up.ssh.NoAnswer;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
-import io.github.etcdbootstrap.owner.up.step.Plan;
-import io.github.etcdbootstrap.owner.up.step.Step;
+import io.github.etcdbootstrap.owner.up.step.FleetStep;
+import io.github.etcdbootstrap.owner.up.step.StepPlan;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 import io.github.etcdbootstrap.owner.up.stolen.Lockout;
 import java.util.List;
@@ -24,36 +24,36 @@ import java.util.List;
  *
  * @param alpine installs Alpine on agents, which are upgraded with the servers
  */
-record InstallK3s(UpContext context, K3sRequest request, Installation alpine, Clock clock)
-    implements Step {
+record InstallK3s(UpContext context, K3sRequest request, AlpineInstallation alpine, Clock clock)
+    implements FleetStep {
   @Override
-  public Plan plan(Fleet now) {
-    K3sNodes nodes = K3sNodes.ofAny(now.healthy());
+  public StepPlan plan(Fleet fleet) {
+    K3sNodes nodes = K3sNodes.ofAny(fleet.healthy());
     // K3s is not installed while a member has a problem.
-    boolean isHealthy = now.exit() == ExitCode.OK || now.exit() == ExitCode.CHANGES_PENDING;
-    return Plan.changes(
-        k3s(nodes, List.of()).plan(now.hosts(), request.isWanted() && isHealthy), now);
+    boolean isHealthy = fleet.exit() == ExitCode.OK || fleet.exit() == ExitCode.CHANGES_PENDING;
+    return StepPlan.changes(
+        k3s(nodes, List.of()).plan(fleet.hosts(), request.isWanted() && isHealthy), fleet);
   }
 
   @Override
-  public Fleet run(Fleet now) {
-    if (!now.isLastPass()) {
-      return now;
+  public Fleet run(Fleet fleet) {
+    if (!fleet.isLastPass()) {
+      return fleet;
     }
-    List<ReachedHost> members = now.usable();
+    List<ReachedHost> members = fleet.usable();
     K3sNodes nodes = K3sNodes.ofAny(members);
-    K3sInstaller k3s = k3s(nodes, members);
+    K3sSetup k3s = k3s(nodes, members);
     requireNoStoppedK3s(members);
     int exit =
         Lockout.admitsTokenRepair(context.seed(), members)
             ? k3s.repairAgentToken(members)
             : ExitCode.OK;
-    if (exit == ExitCode.OK && isNext(now, nodes)) {
-      exit = k3s.run(now.hosts(), clock.now());
+    if (exit == ExitCode.OK && isNext(fleet, nodes)) {
+      exit = k3s.run(fleet.hosts(), clock.now());
     } else if (exit == ExitCode.OK && !nodes.all().isEmpty()) {
       exit = k3s.repair(members);
     }
-    return now.withExit(exit);
+    return fleet.withExit(exit);
   }
 
   /** K3s must not start where a restore has stopped it before its volumes are back. */
@@ -71,15 +71,15 @@ record InstallK3s(UpContext context, K3sRequest request, Installation alpine, Cl
    * Returns whether K3s is to be installed now: because that was typed, or because it belongs to
    * the data that was restored.
    */
-  boolean isNext(Fleet now, K3sNodes nodes) {
-    boolean hasK3s = now.hosts().stream().anyMatch(host -> nodes.server(host).isPresent());
-    return context.outcome(now.survey(), now.results()).succeeded()
-        && now.hasLeader()
-        && (request.isWanted() || !hasK3s && RestoreFinisher.of(context).isForK3s(now.hosts()));
+  boolean isNext(Fleet fleet, K3sNodes nodes) {
+    boolean hasK3s = fleet.hosts().stream().anyMatch(host -> nodes.server(host).isPresent());
+    return context.outcome(fleet.survey(), fleet.results()).succeeded()
+        && fleet.hasLeader()
+        && (request.isWanted() || !hasK3s && RestoreFinisher.of(context).isForK3s(fleet.hosts()));
   }
 
-  private K3sInstaller k3s(K3sNodes nodes, List<ReachedHost> members) {
-    return new K3sInstaller(
+  private K3sSetup k3s(K3sNodes nodes, List<ReachedHost> members) {
+    return new K3sSetup(
         context.seed(),
         context.seed().spec().map(ClusterSpec::members).orElse(List.of()),
         request,

@@ -1,12 +1,12 @@
 package io.github.etcdbootstrap.owner.up;
 
 import io.github.etcdbootstrap.owner.up.agent.AgentRun;
-import io.github.etcdbootstrap.owner.up.alpine.Installation;
+import io.github.etcdbootstrap.owner.up.alpine.AlpineInstallation;
 import io.github.etcdbootstrap.owner.up.k3s.K3sRequest;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
-import io.github.etcdbootstrap.owner.up.step.Plan;
-import io.github.etcdbootstrap.owner.up.step.Step;
+import io.github.etcdbootstrap.owner.up.step.FleetStep;
+import io.github.etcdbootstrap.owner.up.step.StepPlan;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 import io.github.etcdbootstrap.owner.up.stolen.Lockout;
 import java.util.List;
@@ -18,18 +18,18 @@ import java.util.List;
  * @param typed the hosts that become agents
  */
 record SetUpAgents(
-    UpContext context, Installation alpine, K3sRequest request, List<Destination> typed)
-    implements Step {
+    UpContext context, AlpineInstallation alpine, K3sRequest request, List<Destination> typed)
+    implements FleetStep {
   @Override
-  public Plan plan(Fleet now) {
-    return agents().plan(typed, now);
+  public StepPlan plan(Fleet fleet) {
+    return agents().plan(typed, fleet);
   }
 
   @Override
-  public Fleet run(Fleet now) {
+  public Fleet run(Fleet fleet) {
     boolean isNeeded =
-        now.isLastPass() && !now.usable().isEmpty() && !Lockout.isRunning(context.seed());
-    return isNeeded ? now.withExit(agents().run(typed, now.usable())) : now;
+        fleet.isLastPass() && !fleet.usable().isEmpty() && !Lockout.isRunning(context.seed());
+    return isNeeded ? fleet.withExit(agents().run(typed, fleet.usable())) : fleet;
   }
 
   private AgentRun agents() {

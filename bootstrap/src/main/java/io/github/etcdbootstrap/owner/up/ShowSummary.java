@@ -5,8 +5,8 @@ import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.program.SystemClock;
 import io.github.etcdbootstrap.core.status.OwnersCommands;
+import io.github.etcdbootstrap.owner.up.host.FinalMemberStates;
 import io.github.etcdbootstrap.owner.up.host.K3sNodes;
-import io.github.etcdbootstrap.owner.up.host.MemberTable;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
@@ -28,22 +28,22 @@ import java.util.concurrent.CompletableFuture;
 record ShowSummary(UpContext context, SystemClock clock) implements UnplannedStep {
 
   @Override
-  public Fleet run(Fleet now) {
-    if (now.results().isEmpty() && now.exit() == ExitCode.REFUSED) {
-      return now;
+  public Fleet run(Fleet fleet) {
+    if (fleet.results().isEmpty() && fleet.exit() == ExitCode.REFUSED) {
+      return fleet;
     }
     Progress view = context.view();
     SuggestedCommand next = context.line().next();
     ClusterSpec spec = context.seed().spec().orElseThrow();
-    UpOutcome outcome = context.outcome(now.survey(), now.results());
+    UpOutcome outcome = context.outcome(fleet.survey(), fleet.results());
     CompletableFuture<List<String>> suggestions =
-        HostTasks.start(() -> now.exit() == ExitCode.OK ? suggestions(now) : List.of());
-    MemberTable members = MemberTable.read(spec, now.hosts());
+        HostTasks.start(() -> fleet.exit() == ExitCode.OK ? suggestions(fleet) : List.of());
+    FinalMemberStates members = FinalMemberStates.read(spec, fleet.hosts());
     view.end();
-    if (context.seed().hasBegun(now.hosts())) {
+    if (context.seed().hasBegun(fleet.hosts())) {
       view.say(members.text());
     }
-    if (outcome.succeeded() && now.hasLeader()) {
+    if (outcome.succeeded() && fleet.hasLeader()) {
       view.say(members.verdict(clock.sinceStart()));
     }
     members.findings(new OwnersCommands(next.seed(), false), clock.now()).forEach(view::say);
@@ -53,19 +53,19 @@ record ShowSummary(UpContext context, SystemClock clock) implements UnplannedSte
     Summary.list(restart, view.summary().deferred()).ifPresent(view::say);
     if (!outcome.succeeded()) {
       view.say(outcome.advice(next, context.cardAdvice()));
-    } else if (now.exit() != ExitCode.OK) {
+    } else if (fleet.exit() != ExitCode.OK) {
       view.say("Not all is done: see above.");
     } else if (members.areAllUp()) {
       Summary.list("Next:", suggestions.join()).ifPresent(view::say);
     }
-    return now;
+    return fleet;
   }
 
-  private List<String> suggestions(Fleet now) {
+  private List<String> suggestions(Fleet fleet) {
     SuggestedCommand next = context.line().next();
     List<String> suggestions = new ArrayList<>();
     try {
-      suggestions.addAll(suggestionsForK3s(now));
+      suggestions.addAll(suggestionsForK3s(fleet));
     } catch (HostFailure e) {
       // A later run makes them.
     }
@@ -79,14 +79,14 @@ record ShowSummary(UpContext context, SystemClock clock) implements UnplannedSte
     return suggestions;
   }
 
-  private List<String> suggestionsForK3s(Fleet now) {
+  private List<String> suggestionsForK3s(Fleet fleet) {
     SuggestedCommand next = context.line().next();
-    K3sNodes nodes = K3sNodes.ofAny(now.usable());
-    if (now.hosts().stream().allMatch(host -> nodes.server(host).isEmpty())) {
+    K3sNodes nodes = K3sNodes.ofAny(fleet.usable());
+    if (fleet.hosts().stream().allMatch(host -> nodes.server(host).isEmpty())) {
       return List.of("install K3s:                 " + next.with("--k3s"));
     }
     List<String> suggestions = new ArrayList<>();
-    if (now.hosts().stream().anyMatch(host -> isNew(host) && nodes.server(host).isEmpty())) {
+    if (fleet.hosts().stream().anyMatch(host -> isNew(host) && nodes.server(host).isEmpty())) {
       suggestions.add("install K3s there too:       " + next.with("--k3s"));
     }
     if (VolumeSettings.isOpen(

@@ -8,8 +8,8 @@ import io.github.etcdbootstrap.owner.up.agent.SetAgentsApart;
 import io.github.etcdbootstrap.owner.up.alert.SaveAlertAddress;
 import io.github.etcdbootstrap.owner.up.alert.SendFirstMessage;
 import io.github.etcdbootstrap.owner.up.alert.ShareTimeZone;
+import io.github.etcdbootstrap.owner.up.alpine.AlpineInstallation;
 import io.github.etcdbootstrap.owner.up.alpine.InstallAlpine;
-import io.github.etcdbootstrap.owner.up.alpine.Installation;
 import io.github.etcdbootstrap.owner.up.alpine.NoteAlpineRelease;
 import io.github.etcdbootstrap.owner.up.certs.NameExpiringCertificates;
 import io.github.etcdbootstrap.owner.up.certs.ReplaceAuthority;
@@ -64,16 +64,16 @@ import io.github.etcdbootstrap.owner.up.settings.FetchSettings;
 import io.github.etcdbootstrap.owner.up.settings.RestoreSettings;
 import io.github.etcdbootstrap.owner.up.spare.AdoptSpareCards;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
+import io.github.etcdbootstrap.owner.up.step.FleetStep;
 import io.github.etcdbootstrap.owner.up.step.SkipIfUnanswered;
-import io.github.etcdbootstrap.owner.up.step.Step;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 import io.github.etcdbootstrap.owner.up.stolen.AdmitReturnedHosts;
 import io.github.etcdbootstrap.owner.up.stolen.FinishLockout;
 import io.github.etcdbootstrap.owner.up.stolen.LockOutThief;
 import io.github.etcdbootstrap.owner.up.system.SystemRequest;
 import io.github.etcdbootstrap.owner.up.system.UpdateSystems;
-import io.github.etcdbootstrap.owner.up.volumes.CopyVolumes;
-import io.github.etcdbootstrap.owner.up.volumes.CopyVolumesNow;
+import io.github.etcdbootstrap.owner.up.volumes.BackUpVolumes;
+import io.github.etcdbootstrap.owner.up.volumes.EnableVolumeBackups;
 import io.github.etcdbootstrap.owner.up.volumes.ListVolumeCopies;
 import io.github.etcdbootstrap.owner.up.volumes.ReadOwnStore;
 import io.github.etcdbootstrap.owner.up.volumes.RestoreMissingVolumes;
@@ -89,9 +89,9 @@ import java.util.stream.Stream;
  * @param alpine installs Alpine on hosts that run it from memory
  * @param work the folder on this machine into which a backup is unpacked
  */
-record UpSteps(UpContext context, Installation alpine, OwnersFolder work, SystemClock clock) {
+record UpSteps(UpContext context, AlpineInstallation alpine, OwnersFolder work, SystemClock clock) {
   /** Returns the steps of one pass. Most runs have only one; each does nothing if not needed. */
-  List<Step> ofPass(UpOptions options) {
+  List<FleetStep> ofPass(UpOptions options) {
     RestoreDecision restore =
         new RestoreDecision(
             seed(), work, view(), next(), clock.now(), options.job(RestoreJob.class));
@@ -108,7 +108,7 @@ record UpSteps(UpContext context, Installation alpine, OwnersFolder work, System
         .toList();
   }
 
-  private List<Step> inspect(UpOptions options, RestoreDecision restore) {
+  private List<FleetStep> inspect(UpOptions options, RestoreDecision restore) {
     return List.of(
         new ReadBackup(restore),
         new LookAtHosts(context),
@@ -120,7 +120,7 @@ record UpSteps(UpContext context, Installation alpine, OwnersFolder work, System
   }
 
   /** Decides which hosts belong to the cluster, and with which system, etcd and CA. */
-  private List<Step> changeHosts(UpOptions options, RestoreDecision restore) {
+  private List<FleetStep> changeHosts(UpOptions options, RestoreDecision restore) {
     Optional<LockoutJob> lockout = options.job(LockoutJob.class);
     Optional<String> stolen = lockout.flatMap(LockoutJob::stolen);
     Optional<Destination> removed =
@@ -139,7 +139,7 @@ record UpSteps(UpContext context, Installation alpine, OwnersFolder work, System
   }
 
   /** Refuses, asks and takes a backup before etcd is touched. */
-  private List<Step> check(UpOptions options, RestoreDecision restore) {
+  private List<FleetStep> check(UpOptions options, RestoreDecision restore) {
     LostClusterAdvice advice = new LostClusterAdvice(seed(), next(), clock.now());
     return List.of(
         new CheckHosts(context),
@@ -151,7 +151,7 @@ record UpSteps(UpContext context, Installation alpine, OwnersFolder work, System
         new UnlessRestoring(restore, new RefuseNewCards(advice, view())));
   }
 
-  private List<Step> saveSeed(UpOptions options) {
+  private List<FleetStep> saveSeed(UpOptions options) {
     return List.of(
         new SaveAlertAddress(seed(), options.edits().alert()),
         new SaveK3sAddress(seed(), options.edits().k3sAddress()),
@@ -159,7 +159,7 @@ record UpSteps(UpContext context, Installation alpine, OwnersFolder work, System
         new UpdateSeed(context, clock));
   }
 
-  private List<Step> etcd(UpOptions options) {
+  private List<FleetStep> etcd(UpOptions options) {
     return List.of(
         new RestoreSettings(context, clock),
         new RestoreOnFirstHost(context, clock),
@@ -174,7 +174,7 @@ record UpSteps(UpContext context, Installation alpine, OwnersFolder work, System
         new SendFirstMessage(context));
   }
 
-  private List<Step> k3s(UpOptions options, InstallK3s installK3s) {
+  private List<FleetStep> k3s(UpOptions options, InstallK3s installK3s) {
     boolean mayTurnCopiesOn = options.k3s().isWanted() && options.edits().volumeCopies().isEmpty();
     return List.of(
         new MeetK3sNeeds(view()),
@@ -186,11 +186,12 @@ record UpSteps(UpContext context, Installation alpine, OwnersFolder work, System
             "checking K3s' agents",
             new SetUpAgents(context, alpine, options.k3s(), options.agents())),
         new ShareTimeZone(OwnersTimeZone.ofThisMachine()),
-        ifAnswered("setting up the copies of volumes", new CopyVolumes(context, mayTurnCopiesOn)),
+        ifAnswered(
+            "setting up the copies of volumes", new EnableVolumeBackups(context, mayTurnCopiesOn)),
         new RestoreVolume(context, options.job(VolumeRestoreJob.class), options.yes(), clock));
   }
 
-  private List<Step> finish(UpOptions options) {
+  private List<FleetStep> finish(UpOptions options) {
     SystemRequest system = options.job(SystemRequest.class).orElse(SystemRequest.NONE);
     return List.of(
         new ShareSeed(context, clock),
@@ -204,7 +205,7 @@ record UpSteps(UpContext context, Installation alpine, OwnersFolder work, System
   }
 
   /** Returns the steps after the last pass, also after one that refused to go on. */
-  List<Step> atEnd(UpOptions options) {
+  List<FleetStep> atEnd(UpOptions options) {
     AgentRun agents = new AgentRun(context, alpine, options.k3s());
     return List.of(
         new TellOfOldAuthority(seed().maker(), view()),
@@ -213,21 +214,21 @@ record UpSteps(UpContext context, Installation alpine, OwnersFolder work, System
   }
 
   /** Returns the steps of a job that runs in place of all others, and so repairs nothing. */
-  Optional<List<Step>> alone(Job job) {
-    Step look = new LookAtHosts(context);
+  Optional<List<FleetStep>> alone(Job job) {
+    FleetStep look = new LookAtHosts(context);
     if (job instanceof DestroyJob) {
-      Step takeSeed = new TakeNewerSeed(seed().sync(), view());
+      FleetStep takeSeed = new TakeNewerSeed(seed().sync(), view());
       return Optional.of(
           List.of(look, new LockHosts(view()), takeSeed, new RemoveCluster(context, clock)));
     } else if (job instanceof VolumeListJob list) {
       return Optional.of(List.of(look, new ListVolumeCopies(context, list.claim())));
     } else if (job instanceof VolumeCopyJob copy) {
-      return Optional.of(List.of(look, new CopyVolumesNow(context, copy.claim())));
+      return Optional.of(List.of(look, new BackUpVolumes(context, copy.claim())));
     }
     return Optional.empty();
   }
 
-  private Step ifAnswered(String task, Step... steps) {
+  private FleetStep ifAnswered(String task, FleetStep... steps) {
     return new SkipIfUnanswered(view(), task, List.of(steps));
   }
 

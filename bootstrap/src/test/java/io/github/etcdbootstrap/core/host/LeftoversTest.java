@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LeftoversTest {
   @TempDir Path top;
   TestRoot host;
-  Folders folders;
+  HostFolders folders;
 
   @BeforeEach
   void make() {

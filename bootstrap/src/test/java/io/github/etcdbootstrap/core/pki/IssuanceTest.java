@@ -142,7 +142,7 @@ class IssuanceTest {
 
     X509Certificate renewed = certificate("ca.pem");
     assertThat(renewed.getSerialNumber()).isPositive();
-    assertThat(NameLimits.of(renewed).orElseThrow().permits("localhost")).isFalse();
+    assertThat(CaNameConstraints.of(renewed).orElseThrow().permits("localhost")).isFalse();
     assertThat(authority.files().get("ca.pem")).isEqualTo(seed.files().get("ca.pem"));
     assertThat(problems()).isEmpty();
   }

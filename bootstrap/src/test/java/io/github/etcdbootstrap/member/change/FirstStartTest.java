@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class FirstStartTest {
   private static final HostPath MEMBER = Layout.member(ExampleCluster.DATA);
   private static final NodeFile PERMIT =
-      new NodeFile(Layout.FIRST, Content.of("# permit\n"), Marks.OWNERSHIP);
+      new NodeFile(Layout.FIRST, Content.of("# permit\n"), MarkWriter.OWNERSHIP);
 
   private final FakeWorld world = new FakeWorld(ExampleCluster.config());
   private final Mark intended = ExampleCluster.mark(BIRTH, Mark.State.INTENDED, INSTALL_ID);
@@ -180,7 +180,7 @@ class FirstStartTest {
     doThrow(new HostFailure("the stick was pulled", "put it back")).when(pulled).put(any(), any());
     FakeWorld without = new FakeWorld(ExampleCluster.config(), pulled);
 
-    assertThatThrownBy(() -> Marks.write(without.world(), intended, true))
+    assertThatThrownBy(() -> MarkWriter.write(without.world(), intended, true))
         .hasMessage("the stick was pulled");
     assertThat(without.host.list(Layout.MARKS)).isEmpty();
   }
@@ -189,10 +189,10 @@ class FirstStartTest {
   void aMarkIsNeverRewritten() {
     Content old = Content.of("written before\n");
     HostPath path = Layout.MARKS.child(intended.fileName());
-    world.host.write(new NodeFile(path, old, Marks.OWNERSHIP));
+    world.host.write(new NodeFile(path, old, MarkWriter.OWNERSHIP));
     world.seed.files.put("members/" + intended.fileName(), old);
 
-    Marks.write(world.world(), intended, true);
+    MarkWriter.write(world.world(), intended, true);
 
     assertThat(world.host.look(path).content()).contains(old);
     assertThat(world.seed.files).containsEntry("members/" + intended.fileName(), old);

@@ -359,7 +359,7 @@ class FoundersMeetingTest {
    */
   private ChangeResult meet(boolean known) {
     if (known) {
-      Marks.write(world.world(), MARK, false);
+      MarkWriter.write(world.world(), MARK, false);
     }
     return CHANGE.apply(world.world());
   }

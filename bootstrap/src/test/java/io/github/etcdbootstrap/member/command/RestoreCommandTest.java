@@ -9,10 +9,10 @@ import io.github.etcdbootstrap.core.port.LocalMember.OwnHealth;
 import io.github.etcdbootstrap.core.port.RunOptions;
 import io.github.etcdbootstrap.core.port.Step;
 import io.github.etcdbootstrap.member.command.FakeSessions.Ran;
+import io.github.etcdbootstrap.member.plan.ClusterRestore;
 import io.github.etcdbootstrap.member.plan.ExampleCluster;
 import io.github.etcdbootstrap.member.plan.FakeReport;
 import io.github.etcdbootstrap.member.plan.Reconciler;
-import io.github.etcdbootstrap.member.plan.Restoration;
 import io.github.etcdbootstrap.member.plan.Session;
 import java.time.Instant;
 import java.util.List;
@@ -174,8 +174,8 @@ class RestoreCommandTest extends RestoreFixture {
         new Session(
             world.world(dying), world.config, ExampleCluster.SERVICE_FILES, RunOptions.NONE);
     try {
-      Restoration restoration =
-          new Restoration(
+      ClusterRestore restoration =
+          new ClusterRestore(
               session, Set.of(ExampleCluster.member(2).name(), ExampleCluster.member(3).name()));
       restoration.choose(Optional.empty()).ifPresent(restoration::begin);
       new Reconciler(session, UnaryOperator.identity()).run();

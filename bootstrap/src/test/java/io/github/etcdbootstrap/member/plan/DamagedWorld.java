@@ -35,10 +35,10 @@ public final class DamagedWorld {
             "hosts",
             Damaged.MANY,
             file -> {
-              HostsFile.in(Content.of(file), ExampleCluster.named());
+              EtcHosts.in(Content.of(file), ExampleCluster.named());
               return List.of();
             },
-            HostsFile.in(Content.of("127.0.0.1 localhost\n"), ExampleCluster.named()).text()));
+            EtcHosts.in(Content.of("127.0.0.1 localhost\n"), ExampleCluster.named()).text()));
     all.addAll(of("bare", bare()));
     all.addAll(of("formed", formed(true)));
     all.addAll(of("stopped", formed(false)));

@@ -14,7 +14,7 @@ import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.RunOptions;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.member.change.KeptCopy;
-import io.github.etcdbootstrap.member.change.Marks;
+import io.github.etcdbootstrap.member.change.MarkWriter;
 import io.github.etcdbootstrap.member.facts.Facts;
 import io.github.etcdbootstrap.member.facts.LastWriter;
 import io.github.etcdbootstrap.member.facts.RunningConfig;
@@ -114,7 +114,7 @@ final class FactsText {
     wanted.put(Layout.release(config.release().version()).child(Layout.SUMS), DesiredState.TEXT);
     facts.files().keySet().stream()
         .filter(path -> path.parent().equals(Layout.MARKS))
-        .forEach(mark -> wanted.put(mark, Marks.OWNERSHIP));
+        .forEach(mark -> wanted.put(mark, MarkWriter.OWNERSHIP));
     return wanted;
   }
 

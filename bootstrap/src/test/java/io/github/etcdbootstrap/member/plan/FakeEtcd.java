@@ -11,7 +11,7 @@ import io.github.etcdbootstrap.core.port.Cluster;
 import io.github.etcdbootstrap.core.port.FileState;
 import io.github.etcdbootstrap.core.port.Host;
 import io.github.etcdbootstrap.core.port.Layout;
-import io.github.etcdbootstrap.member.change.Marks;
+import io.github.etcdbootstrap.member.change.MarkWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -67,7 +67,7 @@ public final class FakeEtcd {
   private static void noteDisk(FakeWorld world) {
     Host.Mount mount = world.host.mount(ExampleCluster.DATA);
     Content disk = Content.of(mount.serial() + "\n" + mount.serialFile() + "\n");
-    world.host.write(new NodeFile(Layout.DATA_DISK, disk, Marks.OWNERSHIP));
+    world.host.write(new NodeFile(Layout.DATA_DISK, disk, MarkWriter.OWNERSHIP));
   }
 
   private static boolean hasLog(FakeWorld world) {

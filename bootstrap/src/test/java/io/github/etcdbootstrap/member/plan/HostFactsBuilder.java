@@ -16,7 +16,7 @@ import io.github.etcdbootstrap.core.port.Host;
 import io.github.etcdbootstrap.core.port.HostServices.ServiceState.Status;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.RunOptions;
-import io.github.etcdbootstrap.member.change.Marks;
+import io.github.etcdbootstrap.member.change.MarkWriter;
 import io.github.etcdbootstrap.member.change.ReleaseInstall;
 import io.github.etcdbootstrap.member.facts.Facts;
 import io.github.etcdbootstrap.member.facts.HostEnvironment;
@@ -238,7 +238,7 @@ abstract class HostFactsBuilder extends DataFactsBuilder {
     put(
         new NodeFile(
             release.child(Layout.SUMS), ReleaseInstall.toContent(programs), Ownership.root(0644)));
-    put(new NodeFile(Layout.DATA_DISK, Content.of("SERIAL-1\nx\n"), Marks.OWNERSHIP));
+    put(new NodeFile(Layout.DATA_DISK, Content.of("SERIAL-1\nx\n"), MarkWriter.OWNERSHIP));
     hasEtcdAccount = true;
     runlevels = List.of("default");
     status = Status.STOPPED;

@@ -20,7 +20,7 @@ class HostsFileHintTest {
   }
 
   private static Optional<String> afterwards(FactsBuilder scenario) {
-    return HostsFile.hint(scenario.plan(), scenario.facts(), scenario.config);
+    return EtcHosts.hint(scenario.plan(), scenario.facts(), scenario.config);
   }
 
   private static NodeConfig fourth(ClusterSpec spec) {

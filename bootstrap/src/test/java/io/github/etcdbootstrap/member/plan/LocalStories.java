@@ -12,7 +12,7 @@ import io.github.etcdbootstrap.core.port.FileState;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.RunOptions;
 import io.github.etcdbootstrap.core.text.Problem;
-import io.github.etcdbootstrap.member.change.Marks;
+import io.github.etcdbootstrap.member.change.MarkWriter;
 import java.util.List;
 
 /** Repairs on the host itself, whatever happens in its cluster. */
@@ -24,7 +24,7 @@ final class LocalStories {
   private static FactsBuilder newer(ClusterSpec spec) {
     return aHealthyMember(ExampleCluster.config(spec, 1))
         .file(Layout.CURRENT, FileState.link("v3.5.16", Ownership.root(0777)))
-        .file(Layout.DATA_VERSION, FileState.file(Content.of("3.5.16\n"), Marks.OWNERSHIP))
+        .file(Layout.DATA_VERSION, FileState.file(Content.of("3.5.16\n"), MarkWriter.OWNERSHIP))
         .runningOtherProgram()
         .writer("3.5.16");
   }

@@ -13,7 +13,7 @@ import io.github.etcdbootstrap.core.port.Cluster;
 import io.github.etcdbootstrap.core.port.FileState;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.RunOptions;
-import io.github.etcdbootstrap.member.change.Marks;
+import io.github.etcdbootstrap.member.change.MarkWriter;
 import io.github.etcdbootstrap.member.facts.Facts.Data;
 import java.util.List;
 
@@ -112,7 +112,7 @@ final class VersionStories {
   private static FactsBuilder from(String writer, String wanted) {
     return aHealthyMember(wanting(wanted))
         .file(Layout.CURRENT, FileState.link("v" + writer, Ownership.root(0777)))
-        .file(Layout.DATA_VERSION, FileState.file(Content.of(writer + "\n"), Marks.OWNERSHIP))
+        .file(Layout.DATA_VERSION, FileState.file(Content.of(writer + "\n"), MarkWriter.OWNERSHIP))
         .runningOtherProgram()
         .writer(writer)
         .page(2, FORMED, 1, 2, 3)

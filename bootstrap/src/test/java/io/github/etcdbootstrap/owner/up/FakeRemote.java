@@ -14,7 +14,7 @@ import io.github.etcdbootstrap.owner.up.host.HostFiles;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
-import io.github.etcdbootstrap.owner.up.ssh.Question;
+import io.github.etcdbootstrap.owner.up.ssh.HostQuery;
 import io.github.etcdbootstrap.owner.up.ssh.RemoteHost;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -218,14 +218,14 @@ public final class FakeRemote implements RemoteHost {
     return onQuestion.apply(line, () -> run(limit, input, OutputListener.NONE, line));
   }
 
-  /** Runs a command line, and frames its output as a host does if it is a {@link Question}. */
+  /** Runs a command line, and frames its output as a host does if it is a {@link HostQuery}. */
   public static Commands.Outcome framed(String line, Function<String, Commands.Outcome> host) {
-    if (!line.startsWith(Question.FRAME)) {
+    if (!line.startsWith(HostQuery.FRAME)) {
       return host.apply(line);
     }
-    Commands.Outcome said = host.apply(line.substring(Question.FRAME.length()));
+    Commands.Outcome said = host.apply(line.substring(HostQuery.FRAME.length()));
     String out =
-        "Welcome!\n%s\n%s\n%s%d".formatted(Question.BEGIN, said.out(), Question.END, said.exit());
+        "Welcome!\n%s\n%s\n%s%d".formatted(HostQuery.BEGIN, said.out(), HostQuery.END, said.exit());
     return new Commands.Outcome(said.command(), 0, out, said.err());
   }
 

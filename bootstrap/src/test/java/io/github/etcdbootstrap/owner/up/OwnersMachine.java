@@ -4,8 +4,8 @@ import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.program.SystemClock;
+import io.github.etcdbootstrap.core.seed.CaRotation;
 import io.github.etcdbootstrap.core.seed.CardSettings;
-import io.github.etcdbootstrap.core.seed.NextAuthority;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.seed.SeedMaker;
 import io.github.etcdbootstrap.owner.up.host.HostFiles;
@@ -53,7 +53,7 @@ final class OwnersMachine {
         .add(new CardSettings.Card(host, "eth0", 24, Optional.empty(), List.of(), List.of("key")));
   }
 
-  Optional<NextAuthority.State> next() {
+  Optional<CaRotation.State> next() {
     return maker().next().state();
   }
 

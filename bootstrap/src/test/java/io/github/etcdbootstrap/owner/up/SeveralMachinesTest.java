@@ -7,8 +7,8 @@ import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.IpAddress;
 import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.model.MemberName;
+import io.github.etcdbootstrap.core.seed.CaRotation;
 import io.github.etcdbootstrap.core.seed.CardSettings;
-import io.github.etcdbootstrap.core.seed.NextAuthority;
 import io.github.etcdbootstrap.core.seed.PreparedCards;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.owner.up.seed.SeedSync;
@@ -294,7 +294,7 @@ class SeveralMachinesTest {
   void onlyOneMachineChangesTheAuthority(boolean always) {
     second.up(all());
     first.maker().makeNext();
-    List<NextAuthority.State> states = new ArrayList<>();
+    List<CaRotation.State> states = new ArrayList<>();
     for (var at = first.next(); at.isPresent(); at = first.next()) {
       states.add(at.get());
       first.up(all());
@@ -305,7 +305,7 @@ class SeveralMachinesTest {
       assertThat(first.next()).isEqualTo(at);
       first.maker().next().advance();
     }
-    assertThat(states).containsExactly(NextAuthority.State.values());
+    assertThat(states).containsExactly(CaRotation.State.values());
     second.up(all());
     assertThat(second.read("ca.pem")).isEqualTo(first.read("ca.pem")).containsOnlyOnce("BEGIN");
     assertThat(second.read("client.pem")).isEqualTo(first.read("client.pem"));

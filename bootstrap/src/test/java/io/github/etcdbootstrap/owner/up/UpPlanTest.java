@@ -17,7 +17,7 @@ import io.github.etcdbootstrap.core.seed.NewClusterFile;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.seed.SeedMaker;
 import io.github.etcdbootstrap.core.text.BadInput;
-import io.github.etcdbootstrap.owner.up.alpine.Installation;
+import io.github.etcdbootstrap.owner.up.alpine.AlpineInstallation;
 import io.github.etcdbootstrap.owner.up.etcd.LookAtHosts;
 import io.github.etcdbootstrap.owner.up.etcd.ShrinkDatabases;
 import io.github.etcdbootstrap.owner.up.etcd.UpdateSeed;
@@ -36,7 +36,7 @@ import io.github.etcdbootstrap.owner.up.seed.UpSeed;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import io.github.etcdbootstrap.owner.up.ssh.RemoteHosts;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
-import io.github.etcdbootstrap.owner.up.step.Step;
+import io.github.etcdbootstrap.owner.up.step.FleetStep;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 import io.github.etcdbootstrap.owner.up.system.SystemRequest;
 import io.github.etcdbootstrap.owner.up.system.SystemRequest.Work;
@@ -195,7 +195,7 @@ class UpPlanTest {
 
   private int plan(UpOptions options, List<FakeRemote> reached) {
     UpContext readOnly = readOnly(reached);
-    return new UpRun(readOnly, Installation.of(readOnly, false)).plan(options);
+    return new UpRun(readOnly, AlpineInstallation.of(readOnly, false)).plan(options);
   }
 
   @ParameterizedTest
@@ -296,19 +296,19 @@ class UpPlanTest {
   @Test
   void hostsAndSeedCannotBeChanged() {
     UpContext readOnly = readOnly(hosts);
-    Fleet now = new LookAtHosts(readOnly).plan(Fleet.unknown()).after().orElseThrow();
+    Fleet found = new LookAtHosts(readOnly).plan(Fleet.unknown()).after().orElseThrow();
     for (UnaryOperator<Fleet> change :
         List.<UnaryOperator<Fleet>>of(
             fleet -> run(new UpdateSeed(readOnly, new SystemClock()), fleet),
             fleet -> run(new ShrinkDatabases(true, view), fleet.with(succeeded(fleet))))) {
-      assertThatThrownBy(() -> change.apply(now))
+      assertThatThrownBy(() -> change.apply(found))
           .isInstanceOf(IllegalStateException.class)
           .hasMessageStartingWith("`up --plan` must not ");
     }
   }
 
-  private static Fleet run(Step step, Fleet now) {
-    return step.run(now);
+  private static Fleet run(FleetStep step, Fleet fleet) {
+    return step.run(fleet);
   }
 
   private static List<HostResult> succeeded(Fleet fleet) {

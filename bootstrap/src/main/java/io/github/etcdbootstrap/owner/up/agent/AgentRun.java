@@ -9,7 +9,7 @@ import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.program.SystemClock;
 import io.github.etcdbootstrap.core.seed.KubeconfigFile;
 import io.github.etcdbootstrap.core.text.Problem;
-import io.github.etcdbootstrap.owner.up.alpine.Installation;
+import io.github.etcdbootstrap.owner.up.alpine.AlpineInstallation;
 import io.github.etcdbootstrap.owner.up.host.HostResult;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.K3sNodes;
@@ -30,10 +30,10 @@ import io.github.etcdbootstrap.owner.up.settings.RestoreSettings;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import io.github.etcdbootstrap.owner.up.ssh.HostTasks;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
-import io.github.etcdbootstrap.owner.up.step.Plan;
+import io.github.etcdbootstrap.owner.up.step.StepPlan;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 import io.github.etcdbootstrap.owner.up.volumes.LostVolumes;
-import io.github.etcdbootstrap.owner.up.volumes.VolumeCopies;
+import io.github.etcdbootstrap.owner.up.volumes.VolumeBackupSetup;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -45,14 +45,14 @@ public final class AgentRun {
   private final UpSeed seed;
   private final Progress view;
   private final AgentList list;
-  private final Installation alpine;
+  private final AlpineInstallation alpine;
   private final K3sRequest k3sRequest;
 
   /**
    * @param alpine installs Alpine on agents that run it from memory
    * @param k3sRequest how K3s is installed
    */
-  public AgentRun(UpContext context, Installation alpine, K3sRequest k3sRequest) {
+  public AgentRun(UpContext context, AlpineInstallation alpine, K3sRequest k3sRequest) {
     this.context = context;
     this.seed = context.seed();
     this.view = context.view();
@@ -62,13 +62,14 @@ public final class AgentRun {
   }
 
   /** Says what {@link #run} would do. */
-  public Plan plan(List<Destination> added, Fleet now) {
-    List<ReachedHost> members = now.healthy();
+  public StepPlan plan(List<Destination> added, Fleet fleet) {
+    List<ReachedHost> members = fleet.healthy();
     List<Destination> agents = withListed(added);
     Optional<AgentSetup> setup =
         agents.isEmpty() || members.isEmpty() ? Optional.empty() : setup(members);
     if (setup.isEmpty() && !added.isEmpty() && !k3sRequest.isWanted()) {
-      return new Plan(List.of(MessageText.of(noServer())), ExitCode.WRONG_INPUT, Optional.of(now));
+      return new StepPlan(
+          List.of(MessageText.of(noServer())), ExitCode.WRONG_INPUT, Optional.of(fleet));
     }
     // Without a server, K3s is installed first, and then on those that were typed.
     HostSurvey survey =
@@ -78,12 +79,12 @@ public final class AgentRun {
     List<HostResult> planned =
         HostTasks.map(survey.hosts(), host -> pending(host, change(host, setup, members)));
     MissingAgents missing = new MissingAgents(context, survey.missing(), added);
-    Plan installed =
-        Plan.changes(alpine.plan(survey), now)
-            .and(new RestoreSettings(context, new SystemClock()).plan(survey.hosts(), now))
-            .and(new FetchSettings(context, new SystemClock()).plan(survey.hosts(), now));
+    StepPlan installed =
+        StepPlan.changes(alpine.plan(survey), fleet)
+            .and(new RestoreSettings(context, new SystemClock()).plan(survey.hosts(), fleet))
+            .and(new FetchSettings(context, new SystemClock()).plan(survey.hosts(), fleet));
     return installed.and(
-        Plan.of(new UpOutcome(missing.wanted(), List.of(), planned, seed.place()), now));
+        StepPlan.of(new UpOutcome(missing.wanted(), List.of(), planned, seed.place()), fleet));
   }
 
   /**
@@ -178,7 +179,7 @@ public final class AgentRun {
             .onAgents(survey.hosts(), setup::hasSettings, members);
     List<HostResult> results = HostTasks.map(survey.hosts(), setup::run);
     int copied =
-        new VolumeCopies(seed, allMembers(), view, context.line().next())
+        new VolumeBackupSetup(seed, allMembers(), view, context.line().next())
             .onNodes(
                 results.stream().filter(HostResult::succeeded).map(HostResult::host).toList(),
                 () -> K3sNodes.of(members.get(0)).all());

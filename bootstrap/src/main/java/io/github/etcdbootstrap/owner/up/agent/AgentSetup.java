@@ -14,15 +14,15 @@ import io.github.etcdbootstrap.core.model.NodeFile;
 import io.github.etcdbootstrap.core.model.Ownership;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.program.Program;
-import io.github.etcdbootstrap.core.text.ShellWord;
+import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.owner.up.host.HostFiles;
 import io.github.etcdbootstrap.owner.up.host.HostResult;
 import io.github.etcdbootstrap.owner.up.host.K3sNodes;
 import io.github.etcdbootstrap.owner.up.host.K3sService;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
-import io.github.etcdbootstrap.owner.up.k3s.FirstStart;
-import io.github.etcdbootstrap.owner.up.k3s.K3sInstallation;
+import io.github.etcdbootstrap.owner.up.k3s.K3sFirstStart;
+import io.github.etcdbootstrap.owner.up.k3s.K3sInstallScript;
 import io.github.etcdbootstrap.owner.up.k3s.K3sRequest;
 import io.github.etcdbootstrap.owner.up.k3s.K3sSettings;
 import io.github.etcdbootstrap.owner.up.k3s.MeetK3sNeeds;
@@ -93,7 +93,7 @@ record AgentSetup(
     boolean isInstalled = running.filter(wanted::equals).isPresent();
     String activity = isInstalled ? "restarting K3s with new settings" : "installing the K3s agent";
     HostResult result =
-        new K3sInstallation(view, activity, wanted.toString(), SERVICE)
+        new K3sInstallScript(view, activity, wanted.toString(), SERVICE)
             .runWhereNeeded(List.of(host), any -> prepare(host, isInstalled))
             .get(0);
     if (result.succeeded()) {
@@ -174,7 +174,7 @@ record AgentSetup(
   /** Returns false if an agent has to restart, because of another server, token or CA. */
   boolean hasSettings(ReachedHost host) {
     // An agent that has never joined knows no other server, so its own has to be one that answers.
-    List<String> usable = FirstStart.isPendingOn(host) ? servers.subList(0, 1) : servers;
+    List<String> usable = K3sFirstStart.isPendingOn(host) ? servers.subList(0, 1) : servers;
     return usable.stream().map(this::settings).anyMatch(host.read(SETTINGS)::equals)
         && trustsServers(host);
   }
@@ -195,7 +195,7 @@ record AgentSetup(
     String state =
         "PATH=$PATH:/usr/local/bin; if rc-service %s status; then k3s --version || :; fi";
     return K3sVersion.in(
-        host.ask("the version of its K3s", "sh -c " + ShellWord.of(state.formatted(SERVICE))));
+        host.ask("the version of its K3s", "sh -c " + Shell.quote(state.formatted(SERVICE))));
   }
 
   private void saveSettings(ReachedHost host) {
@@ -206,7 +206,7 @@ record AgentSetup(
                 SHORT,
                 stdin -> stdin.write(Content.of(settings(servers.get(0)) + "\n").bytes()),
                 OutputListener.NONE,
-                "sh -c " + ShellWord.of(save.formatted(SETTINGS.parent(), SETTINGS))),
+                "sh -c " + Shell.quote(save.formatted(SETTINGS.parent(), SETTINGS))),
         "the settings of K3s could not be saved there",
         "check whether its card is full or worn out, then run the same command again");
   }

@@ -3,8 +3,8 @@ package io.github.etcdbootstrap.owner.up.agent;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
-import io.github.etcdbootstrap.owner.up.step.Plan;
-import io.github.etcdbootstrap.owner.up.step.Step;
+import io.github.etcdbootstrap.owner.up.step.FleetStep;
+import io.github.etcdbootstrap.owner.up.step.StepPlan;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.util.List;
 
@@ -13,25 +13,25 @@ import java.util.List;
  *
  * @param typed the hosts that become agents
  */
-public record CheckNewAgents(UpContext context, List<Destination> typed) implements Step {
+public record CheckNewAgents(UpContext context, List<Destination> typed) implements FleetStep {
   @Override
-  public Plan plan(Fleet now) {
-    checked(now);
-    return Plan.nothing(now);
+  public StepPlan plan(Fleet fleet) {
+    checked(fleet);
+    return StepPlan.nothing(fleet);
   }
 
   @Override
-  public Fleet run(Fleet now) {
-    new AgentAdmission(context).saveLogins(checked(now));
-    return now;
+  public Fleet run(Fleet fleet) {
+    new AgentAdmission(context).saveLogins(checked(fleet));
+    return fleet;
   }
 
-  private HostSurvey checked(Fleet now) {
+  private HostSurvey checked(Fleet fleet) {
     if (typed.isEmpty()) {
       return new HostSurvey(List.of(), List.of());
     }
     HostSurvey agents = HostSurvey.of(context.ssh(), typed, context.terminal(), context.view());
-    new AgentAdmission(context).check(agents, now.survey());
+    new AgentAdmission(context).check(agents, fleet.survey());
     return agents;
   }
 }

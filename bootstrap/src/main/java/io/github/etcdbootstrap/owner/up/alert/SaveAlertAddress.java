@@ -3,8 +3,8 @@ package io.github.etcdbootstrap.owner.up.alert;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
-import io.github.etcdbootstrap.owner.up.step.Plan;
-import io.github.etcdbootstrap.owner.up.step.Step;
+import io.github.etcdbootstrap.owner.up.step.FleetStep;
+import io.github.etcdbootstrap.owner.up.step.StepPlan;
 import java.util.List;
 import java.util.Optional;
 
@@ -13,24 +13,25 @@ import java.util.Optional;
  *
  * @param typed the new address; empty to keep the current one
  */
-public record SaveAlertAddress(UpSeed seed, Optional<Content> typed) implements Step {
+public record SaveAlertAddress(UpSeed seed, Optional<Content> typed) implements FleetStep {
   @Override
-  public Plan plan(Fleet now) {
+  public StepPlan plan(Fleet fleet) {
     if (typed.isPresent()) {
-      return Plan.changes(List.of("save the address for messages, and send a first one"), now);
+      return StepPlan.changes(
+          List.of("save the address for messages, and send a first one"), fleet);
     }
     seed.alert();
-    return Plan.nothing(now);
+    return StepPlan.nothing(fleet);
   }
 
   @Override
-  public Fleet run(Fleet now) {
+  public Fleet run(Fleet fleet) {
     if (typed.isPresent()) {
       seed.saveAlert(typed.get());
       new FirstMessage(seed.folder()).request();
     } else {
       seed.alert();
     }
-    return now;
+    return fleet;
   }
 }

@@ -8,11 +8,11 @@ import io.github.etcdbootstrap.owner.up.step.UpContext;
 public record SendFirstMessage(UpContext context) implements UnplannedStep {
 
   @Override
-  public Fleet run(Fleet now) {
-    return now.withExit(
+  public Fleet run(Fleet fleet) {
+    return fleet.withExit(
         new FirstMessage(context.seed().folder())
             .send(
-                context.outcome(now.survey(), now.results()),
+                context.outcome(fleet.survey(), fleet.results()),
                 context.view(),
                 context.line().next()));
   }

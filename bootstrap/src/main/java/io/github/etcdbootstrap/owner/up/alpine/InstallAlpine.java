@@ -1,18 +1,18 @@
 package io.github.etcdbootstrap.owner.up.alpine;
 
 import io.github.etcdbootstrap.owner.up.step.Fleet;
-import io.github.etcdbootstrap.owner.up.step.Plan;
-import io.github.etcdbootstrap.owner.up.step.Step;
+import io.github.etcdbootstrap.owner.up.step.FleetStep;
+import io.github.etcdbootstrap.owner.up.step.StepPlan;
 
 /** Installs Alpine on hosts whose system runs in memory, and erases their cards for it. */
-public record InstallAlpine(Installation alpine) implements Step {
+public record InstallAlpine(AlpineInstallation alpine) implements FleetStep {
   @Override
-  public Plan plan(Fleet now) {
-    return Plan.changes(alpine.plan(now.survey()), now);
+  public StepPlan plan(Fleet fleet) {
+    return StepPlan.changes(alpine.plan(fleet.survey()), fleet);
   }
 
   @Override
-  public Fleet run(Fleet now) {
-    return now.with(alpine.on(now.survey()));
+  public Fleet run(Fleet fleet) {
+    return fleet.with(alpine.on(fleet.survey()));
   }
 }

@@ -14,9 +14,9 @@ public record NoteAlpineRelease(Folder seed) implements UnplannedStep {
   private static final Pattern RELEASE = Pattern.compile("Alpine Linux v(\\d{1,3})\\.(\\d{1,3})");
 
   @Override
-  public Fleet run(Fleet now) {
-    now.hosts().stream()
-        .filter(any -> !now.succeeded().isEmpty())
+  public Fleet run(Fleet fleet) {
+    fleet.hosts().stream()
+        .filter(any -> !fleet.succeeded().isEmpty())
         .flatMap(host -> host.report().value("system").stream())
         .map(RELEASE::matcher)
         .filter(Matcher::matches)
@@ -25,6 +25,6 @@ public record NoteAlpineRelease(Folder seed) implements UnplannedStep {
                 found ->
                     1000 * Integer.parseInt(found.group(1)) + Integer.parseInt(found.group(2))))
         .ifPresent(oldest -> new CardRelease(seed).write(oldest.group(1) + "." + oldest.group(2)));
-    return now;
+    return fleet;
   }
 }

@@ -4,27 +4,27 @@ import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
-import io.github.etcdbootstrap.owner.up.step.Plan;
-import io.github.etcdbootstrap.owner.up.step.Step;
+import io.github.etcdbootstrap.owner.up.step.FleetStep;
+import io.github.etcdbootstrap.owner.up.step.StepPlan;
 import java.util.List;
 import java.util.Optional;
 
 /** Names the certificates of etcd that end soon: only their owner can renew them. */
-public record NameExpiringCertificates(UpSeed seed, Progress view) implements Step {
+public record NameExpiringCertificates(UpSeed seed, Progress view) implements FleetStep {
   /** An earlier step may issue certificates that the seed lacks. */
   @Override
-  public Plan plan(Fleet now) {
-    return now.exit() == ExitCode.OK
-        ? new Plan(warnings(), ExitCode.OK, Optional.of(now))
-        : Plan.nothing(now);
+  public StepPlan plan(Fleet fleet) {
+    return fleet.exit() == ExitCode.OK
+        ? new StepPlan(warnings(), ExitCode.OK, Optional.of(fleet))
+        : StepPlan.nothing(fleet);
   }
 
   @Override
-  public Fleet run(Fleet now) {
-    if (now.isLastPass()) {
+  public Fleet run(Fleet fleet) {
+    if (fleet.isLastPass()) {
       warnings().forEach(view::say);
     }
-    return now;
+    return fleet;
   }
 
   private List<String> warnings() {

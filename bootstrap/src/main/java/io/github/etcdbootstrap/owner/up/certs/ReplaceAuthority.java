@@ -3,7 +3,7 @@ package io.github.etcdbootstrap.owner.up.certs;
 import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.port.Cluster.ListedMember;
 import io.github.etcdbootstrap.core.port.Seed;
-import io.github.etcdbootstrap.core.seed.NextAuthority.State;
+import io.github.etcdbootstrap.core.seed.CaRotation.State;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.Job.LockoutJob;
@@ -17,8 +17,8 @@ import io.github.etcdbootstrap.owner.up.seed.TrustUpdate;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
 import io.github.etcdbootstrap.owner.up.ssh.HostTasks;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
-import io.github.etcdbootstrap.owner.up.step.Plan;
-import io.github.etcdbootstrap.owner.up.step.Step;
+import io.github.etcdbootstrap.owner.up.step.FleetStep;
+import io.github.etcdbootstrap.owner.up.step.StepPlan;
 import io.github.etcdbootstrap.owner.up.stolen.Lockout;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -36,7 +36,7 @@ import java.util.stream.Stream;
  */
 public record ReplaceAuthority(
     UpSeed seed, Progress view, SuggestedCommand nextUp, RestoreDecision restore, boolean yes)
-    implements Step {
+    implements FleetStep {
   private static final String ALSO_STOLEN =
       "If somebody has the old keys, they may also have the token and kubeconfig of K3s, which give"
           + " full access to it. To replace these too: ";
@@ -45,18 +45,19 @@ public record ReplaceAuthority(
   private static final Set<State> BOTH = EnumSet.of(State.TRUSTED, State.IN_USE);
 
   @Override
-  public Plan plan(Fleet now) {
-    return Plan.changes(state().map(State::nextStep).stream().toList(), now);
+  public StepPlan plan(Fleet fleet) {
+    return StepPlan.changes(state().map(State::nextStep).stream().toList(), fleet);
   }
 
   @Override
-  public Fleet run(Fleet now) {
-    boolean isRestoring = restore.isWanted(now.hosts());
+  public Fleet run(Fleet fleet) {
+    boolean isRestoring = restore.isWanted(fleet.hosts());
     if (!isRestoring && state().filter(BOTH::contains).isPresent()) {
       seed.maker().makeNext();
     }
-    boolean goesOn = isRestoring || state().isEmpty() || goesOn(state().get(), now);
-    return now.withNext(now.next().or(() -> state().filter(any -> goesOn).map(State::nextStep)));
+    boolean goesOn = isRestoring || state().isEmpty() || goesOn(state().get(), fleet);
+    return fleet.withNext(
+        fleet.next().or(() -> state().filter(any -> goesOn).map(State::nextStep)));
   }
 
   private Optional<State> state() {
@@ -69,17 +70,17 @@ public record ReplaceAuthority(
    *
    * @return false if another pass would not get further
    */
-  private boolean goesOn(State state, Fleet now) {
+  private boolean goesOn(State state, Fleet fleet) {
     ClusterSpec spec = seed.spec().orElseThrow();
-    List<Problem> missing = membershipProblems(spec, now.survey());
+    List<Problem> missing = membershipProblems(spec, fleet.survey());
     List<TrustUpdate> members =
         missing.isEmpty()
-            ? HostTasks.map(now.hosts(), host -> TrustUpdate.of(host, now.isFirstPass()))
+            ? HostTasks.map(fleet.hosts(), host -> TrustUpdate.of(host, fleet.isFirstPass()))
             : List.of();
     members.forEach(host -> host.problem(seed).ifPresent(missing::add));
     if (!missing.isEmpty()) {
-      missing.stream().filter(any -> !now.isFirstPass()).forEach(view::say);
-      return now.isFirstPass();
+      missing.stream().filter(any -> !fleet.isFirstPass()).forEach(view::say);
+      return fleet.isFirstPass();
     } else if (state == State.TRUSTED && !trust().isReady(spec, members)) {
       return false;
     } else {

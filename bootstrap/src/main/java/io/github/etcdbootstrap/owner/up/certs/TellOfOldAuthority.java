@@ -10,13 +10,13 @@ import io.github.etcdbootstrap.owner.up.step.UnplannedStep;
 public record TellOfOldAuthority(SeedMaker seed, Progress view) implements UnplannedStep {
 
   @Override
-  public Fleet run(Fleet now) {
+  public Fleet run(Fleet fleet) {
     if (seed.next().state().isEmpty()) {
-      return now;
+      return fleet;
     }
     view.say(
         "The new CA takes over once that is fixed and `up` has run again. The old keys open the"
             + " cluster until then.");
-    return now.withExit(ExitCode.CHANGES_PENDING);
+    return fleet.withExit(ExitCode.CHANGES_PENDING);
   }
 }

@@ -12,25 +12,25 @@ import io.github.etcdbootstrap.owner.up.seed.MembershipHistory;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
 import io.github.etcdbootstrap.owner.up.ssh.HostTasks;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
-import io.github.etcdbootstrap.owner.up.step.Plan;
+import io.github.etcdbootstrap.owner.up.step.FleetStep;
 import io.github.etcdbootstrap.owner.up.step.Rollout;
-import io.github.etcdbootstrap.owner.up.step.Step;
+import io.github.etcdbootstrap.owner.up.step.StepPlan;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Gives each host its files, and runs this program there, which sets up or repairs its etcd. */
-public record ApplyOnHosts(UpContext context, Clock clock) implements Step {
+public record ApplyOnHosts(UpContext context, Clock clock) implements FleetStep {
   private static final String FIRST_RUN = "copy this program and its files there, then set up etcd";
   private static final String NEXT_RUN = "copy what has changed there, then update etcd";
 
   @Override
-  public Plan plan(Fleet now) {
+  public StepPlan plan(Fleet fleet) {
     // A host can only judge what it has: an earlier step may bring it other files.
-    boolean isChanged = now.exit() != ExitCode.OK;
+    boolean isChanged = fleet.exit() != ExitCode.OK;
     List<HostResult> planned =
-        HostTasks.map(now.hosts(), host -> isChanged ? withNewFiles(host) : plan(host));
-    return Plan.of(context.outcome(now.survey(), planned), now);
+        HostTasks.map(fleet.hosts(), host -> isChanged ? withNewFiles(host) : plan(host));
+    return StepPlan.of(context.outcome(fleet.survey(), planned), fleet);
   }
 
   /** Asks the program on the host for its plan, if the host has all files that this needs. */
@@ -48,28 +48,28 @@ public record ApplyOnHosts(UpContext context, Clock clock) implements Step {
   }
 
   @Override
-  public Fleet run(Fleet now) {
+  public Fleet run(Fleet fleet) {
     // After a restore that failed on the first host, the old cluster goes on if there is one.
-    List<HostResult> results = new ArrayList<>(now.results());
-    if (results.isEmpty() || now.hosts().stream().anyMatch(RestoreChoice::hasData)) {
-      Rollout rollout = rollout(now.hosts(), now);
+    List<HostResult> results = new ArrayList<>(fleet.results());
+    if (results.isEmpty() || fleet.hosts().stream().anyMatch(RestoreChoice::hasData)) {
+      Rollout rollout = rollout(fleet.hosts(), fleet);
       results.addAll(rollout.run(Restore.of(context, clock.now()).isToBeJoined()));
       if (rollout.hasApplied()) {
-        shareHistory(now, results);
+        shareHistory(fleet, results);
       }
     }
-    return now.with(results);
+    return fleet.with(results);
   }
 
-  private Rollout rollout(List<ReachedHost> to, Fleet now) {
-    return Rollout.to(to, context, now.changes().newBirth(), clock);
+  private Rollout rollout(List<ReachedHost> to, Fleet fleet) {
+    return Rollout.to(to, context, fleet.changes().newBirth(), clock);
   }
 
   /**
    * Saves which members have run, here and on all hosts: so no lost card can make the cluster
    * forget them.
    */
-  private void shareHistory(Fleet now, List<HostResult> results) {
+  private void shareHistory(Fleet fleet, List<HostResult> results) {
     UpSeed seed = context.seed();
     MembershipHistory history = seed.history();
     List<ReachedHost> current =
@@ -78,6 +78,6 @@ public record ApplyOnHosts(UpContext context, Clock clock) implements Step {
     seed.restoredBirth(current).ifPresent(history::adopt);
     history.collect(current, clock.now().toString());
     seed.sync().recordRevision();
-    rollout(current, now).copyFiles();
+    rollout(current, fleet).copyFiles();
   }
 }

@@ -18,8 +18,8 @@ import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import io.github.etcdbootstrap.owner.up.seed.UpgradePath;
 import io.github.etcdbootstrap.owner.up.ssh.NoAnswer;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
-import io.github.etcdbootstrap.owner.up.step.Plan;
-import io.github.etcdbootstrap.owner.up.step.Step;
+import io.github.etcdbootstrap.owner.up.step.FleetStep;
+import io.github.etcdbootstrap.owner.up.step.StepPlan;
 import io.github.etcdbootstrap.owner.up.step.StepRefused;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.time.Duration;
@@ -33,31 +33,31 @@ import java.util.Optional;
  * one minor version in each pass of `up`. The versions that its members run tell the next one, so
  * an interrupted upgrade continues where it stopped.
  */
-public record ChangeEtcdVersion(UpContext context, Clock clock) implements Step {
+public record ChangeEtcdVersion(UpContext context, Clock clock) implements FleetStep {
   private static final Duration PAUSE = Duration.ofSeconds(2);
   private static final Duration CONVERSION_TIMEOUT = Duration.ofMinutes(2);
 
   @Override
-  public Plan plan(Fleet now) {
-    UpgradePath path = path(now);
+  public StepPlan plan(Fleet fleet) {
+    UpgradePath path = path(fleet);
     if (path.steps().isEmpty()) {
-      return Plan.nothing(now);
+      return StepPlan.nothing(fleet);
     }
-    return refusal(path, now.survey())
-        .map(Plan::refused)
-        .orElseGet(() -> Plan.changes(List.of(path.description()), after(path, now)));
+    return refusal(path, fleet.survey())
+        .map(StepPlan::refused)
+        .orElseGet(() -> StepPlan.changes(List.of(path.description()), after(path, fleet)));
   }
 
   @Override
-  public Fleet run(Fleet now) {
-    UpgradePath path = path(now);
+  public Fleet run(Fleet fleet) {
+    UpgradePath path = path(fleet);
     if (!path.isDowngrade()) {
-      cancelDowngrade(now.survey());
+      cancelDowngrade(fleet.survey());
     }
     if (path.steps().isEmpty()) {
-      return after(path, now);
+      return after(path, fleet);
     }
-    HostSurvey survey = now.survey().settled(clock);
+    HostSurvey survey = fleet.survey().settled(clock);
     Progress view = context.view();
     Optional<Refusal> refusal = refusal(path, survey);
     if (refusal.isPresent()) {
@@ -66,7 +66,7 @@ public record ChangeEtcdVersion(UpContext context, Clock clock) implements Step 
       throw new StepRefused();
     }
     view.say(path.description() + ", one host at a time");
-    Fleet after = after(path, now.with(survey));
+    Fleet after = after(path, fleet.with(survey));
     if (after.isLastPass()) {
       view.say(
           "USB sticks and baked cards still have the old etcd: copy the seed and this program to a"
@@ -78,8 +78,8 @@ public record ChangeEtcdVersion(UpContext context, Clock clock) implements Step 
     return after;
   }
 
-  private UpgradePath path(Fleet now) {
-    return context.seed().etcd().path(now.hosts(), now.changes());
+  private UpgradePath path(Fleet fleet) {
+    return context.seed().etcd().path(fleet.hosts(), fleet.changes());
   }
 
   /**
@@ -116,8 +116,9 @@ public record ChangeEtcdVersion(UpContext context, Clock clock) implements Step 
   }
 
   /** Leaves the first version to this pass, and the second one to the next. */
-  private Fleet after(UpgradePath path, Fleet now) {
-    return now.with(context.seed().etcd().changesFor(path, now.changes()))
+  private Fleet after(UpgradePath path, Fleet fleet) {
+    return fleet
+        .with(context.seed().etcd().changesFor(path, fleet.changes()))
         .withNext(path.steps().stream().skip(1).findFirst().map(version -> "etcd " + version));
   }
 

@@ -11,12 +11,12 @@ import java.util.Optional;
 /** Ends `up` with a list of all problems that the hosts have, before the cluster is changed. */
 public record CheckHosts(UpContext hosts) implements Check {
   @Override
-  public void check(Fleet now) {
+  public void check(Fleet fleet) {
     hosts
-        .check(now.survey())
+        .check(fleet.survey())
         .warnings(hosts.seed())
         .forEach(warning -> hosts.view().say("warning: " + warning));
-    now.hosts().forEach(this::warnOfChrony);
+    fleet.hosts().forEach(this::warnOfChrony);
   }
 
   /** The program on a member warns too, but `up` does not show that. */

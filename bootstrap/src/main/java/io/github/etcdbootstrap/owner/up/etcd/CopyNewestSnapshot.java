@@ -5,8 +5,8 @@ import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.seed.SeedSnapshots;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
-import io.github.etcdbootstrap.owner.up.step.Plan;
-import io.github.etcdbootstrap.owner.up.step.Step;
+import io.github.etcdbootstrap.owner.up.step.FleetStep;
+import io.github.etcdbootstrap.owner.up.step.StepPlan;
 import java.util.List;
 import java.util.Optional;
 
@@ -16,21 +16,21 @@ import java.util.Optional;
  * @param isWanted false if the owner wants no copy, or restores another backup
  */
 public record CopyNewestSnapshot(SeedSnapshots here, boolean isWanted, Clock clock, Progress view)
-    implements Step {
+    implements FleetStep {
   /** A copy is routine, and no change of the cluster for which `--plan` would end with 3. */
   @Override
-  public Plan plan(Fleet now) {
-    return new Plan(
-        isWanted ? here.planFetch(now.hosts(), clock.now()) : List.of(),
+  public StepPlan plan(Fleet fleet) {
+    return new StepPlan(
+        isWanted ? here.planFetch(fleet.hosts(), clock.now()) : List.of(),
         ExitCode.OK,
-        Optional.of(now));
+        Optional.of(fleet));
   }
 
   @Override
-  public Fleet run(Fleet now) {
+  public Fleet run(Fleet fleet) {
     if (isWanted) {
-      here.fetchNewest(now.hosts(), clock.now(), view);
+      here.fetchNewest(fleet.hosts(), clock.now(), view);
     }
-    return now;
+    return fleet;
   }
 }

@@ -13,15 +13,18 @@ import java.util.Optional;
 public record FindLeader(UpContext context) implements UnplannedStep {
 
   @Override
-  public Fleet run(Fleet now) {
-    UpOutcome outcome = context.outcome(now.survey(), now.results());
-    Fleet after = now.withExit(outcome.exit());
+  public Fleet run(Fleet fleet) {
+    UpOutcome outcome = context.outcome(fleet.survey(), fleet.results());
+    Fleet after = fleet.withExit(outcome.exit());
     if (!outcome.succeeded()) {
       after = after.withNext(Optional.empty());
     }
     boolean isAsked =
-        after.isLastPass() && context.seed().hasBegun(now.hosts()) && !now.succeeded().isEmpty();
-    boolean hasLeader = !isAsked || new LeaderCheck(outcome.members(), now.succeeded()).succeeds();
+        after.isLastPass()
+            && context.seed().hasBegun(fleet.hosts())
+            && !fleet.succeeded().isEmpty();
+    boolean hasLeader =
+        !isAsked || new LeaderCheck(outcome.members(), fleet.succeeded()).succeeds();
     return hasLeader ? after : after.withoutLeader();
   }
 }

@@ -8,7 +8,7 @@ import io.github.etcdbootstrap.owner.up.step.UnplannedStep;
 public record LockHosts(Progress view) implements UnplannedStep {
 
   @Override
-  public Fleet run(Fleet now) {
-    return now.isFirstPass() ? now.with(now.survey().locked(view)) : now;
+  public Fleet run(Fleet fleet) {
+    return fleet.isFirstPass() ? fleet.with(fleet.survey().locked(view)) : fleet;
   }
 }

@@ -12,11 +12,12 @@ import java.util.List;
 public record ShareSeed(UpContext context, Clock clock) implements UnplannedStep {
 
   @Override
-  public Fleet run(Fleet now) {
+  public Fleet run(Fleet fleet) {
     if (context.seed().sync().recordRevision()) {
-      List<HostResult> healthy = now.results().stream().filter(HostResult::succeeded).toList();
-      Rollout.to(Rollout.lookAgain(healthy), context, now.changes().newBirth(), clock).copyFiles();
+      List<HostResult> healthy = fleet.results().stream().filter(HostResult::succeeded).toList();
+      Rollout.to(Rollout.lookAgain(healthy), context, fleet.changes().newBirth(), clock)
+          .copyFiles();
     }
-    return now;
+    return fleet;
   }
 }

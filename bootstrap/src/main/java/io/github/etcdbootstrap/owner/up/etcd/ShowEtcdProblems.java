@@ -14,20 +14,20 @@ import java.util.List;
 public record ShowEtcdProblems(UpContext context) implements UnplannedStep {
 
   @Override
-  public Fleet run(Fleet now) {
+  public Fleet run(Fleet fleet) {
     Progress view = context.view();
-    UpOutcome outcome = context.outcome(now.survey(), now.results());
+    UpOutcome outcome = context.outcome(fleet.survey(), fleet.results());
     view.end();
-    showHostsThatAreOff(now.survey().missing());
-    if (now.isLastPass() && outcome.succeeded() && !now.hasLeader()) {
+    showHostsThatAreOff(fleet.survey().missing());
+    if (fleet.isLastPass() && outcome.succeeded() && !fleet.hasLeader()) {
       view.say(
-          new LeaderCheck(outcome.members(), now.succeeded())
+          new LeaderCheck(outcome.members(), fleet.succeeded())
               .problem(context.line().next(), context.cardAdvice()));
-      return now.withExit(ExitCode.FAILED);
-    } else if (now.isLastPass()) {
+      return fleet.withExit(ExitCode.FAILED);
+    } else if (fleet.isLastPass()) {
       outcome.showProblems(view);
     }
-    return now;
+    return fleet;
   }
 
   /** Names the members that were not reached but are not needed for what was typed. */

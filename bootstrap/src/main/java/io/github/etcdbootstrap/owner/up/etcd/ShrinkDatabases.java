@@ -6,9 +6,9 @@ import io.github.etcdbootstrap.owner.up.host.HostResult;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
-import io.github.etcdbootstrap.owner.up.step.Plan;
+import io.github.etcdbootstrap.owner.up.step.FleetStep;
 import io.github.etcdbootstrap.owner.up.step.Rollout;
-import io.github.etcdbootstrap.owner.up.step.Step;
+import io.github.etcdbootstrap.owner.up.step.StepPlan;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -19,24 +19,24 @@ import java.util.stream.Stream;
  *
  * @param isWanted true if the owner has asked for it
  */
-public record ShrinkDatabases(boolean isWanted, Progress progress) implements Step {
+public record ShrinkDatabases(boolean isWanted, Progress progress) implements FleetStep {
   @Override
-  public Plan plan(Fleet now) {
-    return Plan.ofHosts(
+  public StepPlan plan(Fleet fleet) {
+    return StepPlan.ofHosts(
         host ->
             Optional.of("shrink its database: " + size(host))
                 .filter(any -> isWanted && host.report().database().isWorthShrinking()),
-        now);
+        fleet);
   }
 
   /** Runs if all members are healthy. Looks again, since the leader may have changed. */
   @Override
-  public Fleet run(Fleet now) {
-    if (!isWanted || now.succeeded().size() < now.results().size()) {
-      return now;
+  public Fleet run(Fleet fleet) {
+    if (!isWanted || fleet.succeeded().size() < fleet.results().size()) {
+      return fleet;
     }
-    List<HostResult> ended = shrink(Rollout.lookAgain(now.results()));
-    return now.with(Stream.concat(now.results().stream(), ended.stream()).toList());
+    List<HostResult> ended = shrink(Rollout.lookAgain(fleet.results()));
+    return fleet.with(Stream.concat(fleet.results().stream(), ended.stream()).toList());
   }
 
   /** The leader comes last, so that leadership moves only once. */

@@ -1,7 +1,7 @@
 package io.github.etcdbootstrap.owner.up.gate;
 
-import io.github.etcdbootstrap.owner.up.host.HostService;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.host.RemoteService;
 import io.github.etcdbootstrap.owner.up.ssh.SshException;
 import java.time.Duration;
 
@@ -24,7 +24,7 @@ public final class StopPermit {
   }
 
   public void stopEtcd() {
-    new HostService(host).run(HostService.command("etcd stop"), "etcd does not stop");
+    new RemoteService(host).run(RemoteService.command("etcd stop"), "etcd does not stop");
   }
 
   private void order(String command) {

@@ -1,6 +1,6 @@
 package io.github.etcdbootstrap.owner.up.host;
 
-import io.github.etcdbootstrap.core.text.ShellWord;
+import io.github.etcdbootstrap.core.text.Shell;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
@@ -33,7 +33,7 @@ public interface Job {
   }
 
   private static String word(Optional<String> value) {
-    return value.map(typed -> " " + ShellWord.of(typed)).orElse("");
+    return value.map(typed -> " " + Shell.quote(typed)).orElse("");
   }
 
   /**
@@ -52,7 +52,7 @@ public interface Job {
     @Override
     public String command() {
       return gone.stream()
-          .map(member -> " --gone " + ShellWord.of(member))
+          .map(member -> " --gone " + Shell.quote(member))
           .collect(Collectors.joining("", "cluster restore" + word(file), ""));
     }
   }
@@ -75,7 +75,7 @@ public interface Job {
   record RemovalJob(String host) implements Job {
     @Override
     public String command() {
-      return "host remove " + ShellWord.of(host);
+      return "host remove " + Shell.quote(host);
     }
   }
 
@@ -130,7 +130,7 @@ public interface Job {
   record VolumeRestoreJob(String claim, Optional<LocalDate> day) implements Job {
     @Override
     public String command() {
-      return "volume restore " + ShellWord.of(claim) + day.map(d -> " --from " + d).orElse("");
+      return "volume restore " + Shell.quote(claim) + day.map(d -> " --from " + d).orElse("");
     }
 
     @Override

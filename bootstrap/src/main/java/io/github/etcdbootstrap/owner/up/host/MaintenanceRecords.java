@@ -1,7 +1,7 @@
 package io.github.etcdbootstrap.owner.up.host;
 
 import io.github.etcdbootstrap.core.model.SystemNote;
-import io.github.etcdbootstrap.core.text.ShellWord;
+import io.github.etcdbootstrap.core.text.Shell;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -77,7 +77,7 @@ public record MaintenanceRecords(Map<String, SystemNote> all) {
       return this;
     }
     member.requireSuccess(
-        member.etcdctl("put %s \"%s\"".formatted(ShellWord.of(note.key()), note.value())),
+        member.etcdctl("put %s \"%s\"".formatted(Shell.quote(note.key()), note.value())),
         "the cluster takes no note about " + note.machine(),
         "run the same command again");
     Map<String, SystemNote> changed = new LinkedHashMap<>(all);

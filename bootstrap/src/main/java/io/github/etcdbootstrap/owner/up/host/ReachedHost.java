@@ -14,11 +14,11 @@ import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.text.Parse;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.core.text.Remedy;
-import io.github.etcdbootstrap.core.text.ShellWord;
+import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
+import io.github.etcdbootstrap.owner.up.ssh.HostQuery;
 import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import io.github.etcdbootstrap.owner.up.ssh.NoAnswer;
-import io.github.etcdbootstrap.owner.up.ssh.Question;
 import io.github.etcdbootstrap.owner.up.ssh.RemoteHost;
 import java.time.Duration;
 import java.time.Instant;
@@ -209,8 +209,8 @@ public record ReachedHost(Destination destination, RemoteHost remote, HostReport
   }
 
   /** Returns a question about this host, for an answer that is parsed or is an exit code. */
-  public Question question(String subject, String line) {
-    return new Question("%s: %s cannot be read".formatted(login(), subject), line);
+  public HostQuery question(String subject, String line) {
+    return new HostQuery("%s: %s cannot be read".formatted(login(), subject), line);
   }
 
   /** Reads the host's copy of the seed. */
@@ -231,7 +231,7 @@ public record ReachedHost(Destination destination, RemoteHost remote, HostReport
    * @throws NoAnswer if it exists, but cannot be read
    */
   public String read(HostPath file) {
-    return ask(file.value(), READ_FILE + ShellWord.of(file.value()));
+    return ask(file.value(), READ_FILE + Shell.quote(file.value()));
   }
 
   /** Returns the data folder of K3s as its settings name it now, also if K3s is not installed. */
@@ -274,7 +274,7 @@ public record ReachedHost(Destination destination, RemoteHost remote, HostReport
    * @throws NoAnswer if etcd gives no whole answer, or the parser returns nothing
    */
   public <T> T askEtcd(String arguments, Function<String, Optional<T>> parser) {
-    return new Question(
+    return new HostQuery(
             "%s: etcd gives no answer to `%s`".formatted(login(), arguments),
             etcdctlLine(arguments))
         .withRemedy("check that a majority of the members is on, then run the same command again")
@@ -283,7 +283,7 @@ public record ReachedHost(Destination destination, RemoteHost remote, HostReport
 
   private static String etcdctlLine(String arguments) {
     return "sh -c "
-        + ShellWord.of(
+        + Shell.quote(
             "PATH=$PATH:/usr/local/bin; . %s; etcdctl %s".formatted(Layout.PROFILE, arguments));
   }
 
@@ -304,7 +304,7 @@ public record ReachedHost(Destination destination, RemoteHost remote, HostReport
   public void removeTarballs(HostFiles files) {
     List<String> tarballs = files.tarballs();
     if (!tarballs.isEmpty()) {
-      String words = tarballs.stream().map(ShellWord::of).collect(Collectors.joining(" "));
+      String words = tarballs.stream().map(Shell::quote).collect(Collectors.joining(" "));
       remote.run(QUERY_TIMEOUT, "rm -f " + words);
     }
   }
@@ -326,7 +326,7 @@ public record ReachedHost(Destination destination, RemoteHost remote, HostReport
    */
   public void fetchSnapshot(String to) {
     requireSuccess(
-        remote.runInto(FETCH_TIMEOUT, to, "sh -c " + ShellWord.of(SNAPSHOT)),
+        remote.runInto(FETCH_TIMEOUT, to, "sh -c " + Shell.quote(SNAPSHOT)),
         "no snapshot could be copied to this machine",
         "check whether its card is full: ssh %s df -h /var".formatted(login()));
   }

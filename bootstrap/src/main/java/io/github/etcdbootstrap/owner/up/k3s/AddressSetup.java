@@ -227,7 +227,7 @@ public record AddressSetup(UpSeed seed, ClusterSpec spec, Progress view, String 
 
   private void restartK3s(ReachedHost host) {
     view.step(host.destination(), "restarting K3s");
-    new K3sInstallation(view, "restarting K3s")
+    new K3sInstallScript(view, "restarting K3s")
         .require(host, Optional.of(RESTART), "K3s was restarted, but is not ready");
     view.summary().done("restarting K3s", host);
     if (hasOtherCertificate(host, CHECK_AFTER_RESTART)) {

@@ -162,7 +162,7 @@ record AgentTokenRepair(UpSeed seed, K3sNodes nodes, Progress view) {
 
   private boolean restart(List<ReachedHost> servers) {
     return succeeded(
-        new K3sInstallation(view, "restarting K3s").run(servers, AgentToken::restartCommand));
+        new K3sInstallScript(view, "restarting K3s").run(servers, AgentToken::restartCommand));
   }
 
   private boolean succeeded(List<HostResult> ended) {

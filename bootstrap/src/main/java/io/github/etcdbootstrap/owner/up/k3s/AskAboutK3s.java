@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 
 /**
  * Asks the questions of `--k3s` before the long steps, so that the owner can walk away. {@link
- * K3sInstaller} uses the answer.
+ * K3sSetup} uses the answer.
  *
  * @param isBeforeAlpine true to ask only if Alpine is about to be installed; false to ask after the
  *     hosts were checked
@@ -21,31 +21,31 @@ public record AskAboutK3s(UpContext context, K3sRequest k3s, boolean isBeforeAlp
     implements UnplannedStep {
 
   @Override
-  public Fleet run(Fleet now) {
+  public Fleet run(Fleet fleet) {
     boolean isDue =
-        !isBeforeAlpine || now.hosts().stream().anyMatch(host -> host.report().isInMemory());
+        !isBeforeAlpine || fleet.hosts().stream().anyMatch(host -> host.report().isInMemory());
     List<ReachedHost> lacking =
-        now.hosts().stream().filter(host -> !host.report().runsK3s()).toList();
+        fleet.hosts().stream().filter(host -> !host.report().runsK3s()).toList();
     Progress view = context.view();
     if (isDue
         && k3s.isWanted()
         && !k3s.agreed()
         && context.terminal()
         && !lacking.isEmpty()
-        && !view.hasAsked(K3sInstaller.QUESTION)) {
+        && !view.hasAsked(K3sSetup.QUESTION)) {
       view.end();
       view.say(
           "Once etcd is up, this installs K3s on %s:\n  %s"
               .formatted(
                   lacking.stream().map(ReachedHost::name).collect(Collectors.joining(", ")),
                   SecretOptions.hide(k3s.line().toString())));
-      if (lacking.size() == now.hosts().size()
+      if (lacking.size() == fleet.hosts().size()
           && VolumeSettings.isOpen(context.seed().folder(), lacking.size())) {
-        view.say(K3sInstaller.COPIES);
+        view.say(K3sSetup.COPIES);
       }
-      view.confirmOnce(K3sInstaller.QUESTION);
-      view.resume(now.hosts());
+      view.confirmOnce(K3sSetup.QUESTION);
+      view.resume(fleet.hosts());
     }
-    return now;
+    return fleet;
   }
 }

@@ -11,7 +11,7 @@ import java.util.Optional;
  */
 public record CheckFilesForK3s(Optional<K3sFiles> files) implements Check {
   @Override
-  public void check(Fleet now) {
-    files.ifPresent(folder -> folder.check(now.hosts()));
+  public void check(Fleet fleet) {
+    files.ifPresent(folder -> folder.check(fleet.hosts()));
   }
 }

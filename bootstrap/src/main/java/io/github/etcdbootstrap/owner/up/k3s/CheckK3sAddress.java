@@ -17,7 +17,7 @@ import java.util.Optional;
  */
 public record CheckK3sAddress(UpContext context, Optional<Content> typed) implements Check {
   @Override
-  public void check(Fleet now) {
+  public void check(Fleet fleet) {
     UpSeed seed = context.seed();
     Optional<SharedAddress> before = seed.k3sAddress();
     Optional<SharedAddress> wanted = seed.k3sAddress(typed);
@@ -25,8 +25,8 @@ public record CheckK3sAddress(UpContext context, Optional<Content> typed) implem
       AddressCheck address =
           new AddressCheck(
               wanted.get(),
-              seed.plannedSpec(context.check(now.survey()), now.changes()),
-              now.hosts());
+              seed.plannedSpec(context.check(fleet.survey()), fleet.changes()),
+              fleet.hosts());
       address.requireNoMachine(new AgentList(seed.folder()).all().values());
       if (!wanted.equals(before)) {
         address.requireFree();

@@ -2,7 +2,7 @@ package io.github.etcdbootstrap.owner.up.k3s;
 
 import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.model.IpAddress;
-import io.github.etcdbootstrap.core.text.ShellWord;
+import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.owner.up.host.HostResult;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
@@ -83,7 +83,7 @@ public record K3sTrust(
   private boolean restart(List<ReachedHost> older) {
     view.resume(older);
     List<HostResult> ended =
-        new K3sInstallation(view, "restarting K3s").run(older, host -> RESTART_AND_WAIT);
+        new K3sInstallScript(view, "restarting K3s").run(older, host -> RESTART_AND_WAIT);
     view.end();
     UpOutcome outcome = new UpOutcome(List.of(), List.of(), ended, seed.place());
     outcome.showProblems(view);
@@ -127,7 +127,7 @@ public record K3sTrust(
     }
     String files =
         seed.maker().next().forClients().stream()
-            .map(ShellWord::of)
+            .map(Shell::quote)
             .collect(Collectors.joining(" "));
     for (IpAddress other : others) {
       view.say(

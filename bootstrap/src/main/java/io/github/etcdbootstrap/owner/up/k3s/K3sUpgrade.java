@@ -12,7 +12,7 @@ import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.core.text.SafeText;
-import io.github.etcdbootstrap.core.text.ShellWord;
+import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.owner.up.host.HostResult;
 import io.github.etcdbootstrap.owner.up.host.Job.RemovalJob;
 import io.github.etcdbootstrap.owner.up.host.K3sNodes;
@@ -169,7 +169,7 @@ record K3sUpgrade(
 
   private static K3sVersion newestOf(ReachedHost host, String channel) {
     Commands.Outcome answer =
-        host.remote().run(QUERY_TIMEOUT, "sh -c " + ShellWord.of(RELEASE.formatted(channel)));
+        host.remote().run(QUERY_TIMEOUT, "sh -c " + Shell.quote(RELEASE.formatted(channel)));
     String release = answer.out().strip().replace("%2B", "+").replaceFirst("(?s).*/", "");
     return K3sVersion.read(release)
         .orElseThrow(
@@ -185,7 +185,7 @@ record K3sUpgrade(
     List<ReachedHost> hosts = servers.stream().map(Server::host).toList();
     view.resume(hosts);
     List<HostResult> ended =
-        new K3sInstallation(view, "upgrading K3s to " + version, version.toString())
+        new K3sInstallScript(view, "upgrading K3s to " + version, version.toString())
             .run(hosts, host -> line(host, version));
     view.end();
     UpOutcome outcome = new UpOutcome(List.of(), members, ended, seed.place());

@@ -8,8 +8,8 @@ import io.github.etcdbootstrap.owner.up.host.HostFiles;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
-import io.github.etcdbootstrap.owner.up.step.Plan;
-import io.github.etcdbootstrap.owner.up.step.Step;
+import io.github.etcdbootstrap.owner.up.step.FleetStep;
+import io.github.etcdbootstrap.owner.up.step.StepPlan;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -18,12 +18,12 @@ import java.util.Optional;
  * Gives K3s what it needs of Alpine on the members where it is installed, without restarting it.
  * The command `k3s` does that for a new server.
  */
-public record MeetK3sNeeds(Progress view) implements Step {
+public record MeetK3sNeeds(Progress view) implements FleetStep {
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
   @Override
-  public Plan plan(Fleet fleet) {
-    return Plan.ofHosts(host -> host.report().hasK3s() ? plan(host) : Optional.empty(), fleet);
+  public StepPlan plan(Fleet fleet) {
+    return StepPlan.ofHosts(host -> host.report().hasK3s() ? plan(host) : Optional.empty(), fleet);
   }
 
   /** Returns what {@link #meet} would change on a host; empty if nothing. */

@@ -4,7 +4,7 @@ import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
-import io.github.etcdbootstrap.core.text.ShellWord;
+import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import java.util.stream.Collectors;
@@ -40,7 +40,7 @@ record NodeTable(OwnersFolder seed, Progress view) {
         + "To list the nodes of K3s:\n  "
         + (hasKubectl
             ? "export KUBECONFIG=%s; kubectl get nodes"
-                .formatted(ShellWord.of(seed.nameOf(Seed.KUBECONFIG)))
+                .formatted(Shell.quote(seed.nameOf(Seed.KUBECONFIG)))
             : server.remote().rootCommand() + " " + program + " kubectl get nodes");
   }
 }

@@ -2,7 +2,7 @@ package io.github.etcdbootstrap.owner.up.k3s;
 
 import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.text.Problem;
-import io.github.etcdbootstrap.core.text.ShellWord;
+import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.owner.up.host.HostProblems;
 import io.github.etcdbootstrap.owner.up.host.HostResult;
 import io.github.etcdbootstrap.owner.up.host.K3sService;
@@ -158,10 +158,10 @@ public record RenewK3sCertificates(UpSeed seed, Progress view, Instant now) {
     String restart =
         k3s.isAgent()
             ? RESTART_AGENT.formatted(
-                k3s.name(), ShellWord.of(k3s.folder().child("agent/client-kubelet.crt").value()))
+                k3s.name(), Shell.quote(k3s.folder().child("agent/client-kubelet.crt").value()))
             : "rc-service %s restart".formatted(k3s.name());
     HostResult ended =
-        new K3sInstallation(view, "restarting K3s, which renews its certificates", "", k3s.name())
+        new K3sInstallScript(view, "restarting K3s, which renews its certificates", "", k3s.name())
             .run(List.of(host), any -> restart)
             .get(0);
     return ended.succeeded() && !isRenewed(host, k3s)

@@ -7,17 +7,17 @@ import io.github.etcdbootstrap.core.port.MessageText;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
-import io.github.etcdbootstrap.owner.up.step.Plan;
-import io.github.etcdbootstrap.owner.up.step.Step;
+import io.github.etcdbootstrap.owner.up.step.FleetStep;
+import io.github.etcdbootstrap.owner.up.step.StepPlan;
 
 /**
  * Names the needs of K3s that could not be met, and those that take a restart. It follows all steps
  * that may restart K3s, since that meets some of them.
  */
-public record ReportK3sNeeds(Progress view) implements Step {
+public record ReportK3sNeeds(Progress view) implements FleetStep {
   @Override
-  public Plan plan(Fleet fleet) {
-    return Plan.nothing(fleet);
+  public StepPlan plan(Fleet fleet) {
+    return StepPlan.nothing(fleet);
   }
 
   @Override

@@ -7,26 +7,26 @@ import io.github.etcdbootstrap.owner.up.host.K3sNodes;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.seed.AgentList;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
-import io.github.etcdbootstrap.owner.up.step.Plan;
-import io.github.etcdbootstrap.owner.up.step.Step;
+import io.github.etcdbootstrap.owner.up.step.FleetStep;
+import io.github.etcdbootstrap.owner.up.step.StepPlan;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.util.List;
 import java.util.Set;
 
 /** Restarts K3s on members where its certificates end soon, which renews them. */
-public record RestartExpiringK3s(UpContext context, Clock clock) implements Step {
+public record RestartExpiringK3s(UpContext context, Clock clock) implements FleetStep {
   @Override
-  public Plan plan(Fleet now) {
-    return Plan.ofHosts(renewal()::plan, now);
+  public StepPlan plan(Fleet fleet) {
+    return StepPlan.ofHosts(renewal()::plan, fleet);
   }
 
   @Override
-  public Fleet run(Fleet now) {
-    List<ReachedHost> members = now.usable();
-    if (!now.isLastPass() || members.stream().allMatch(host -> renewal().plan(host).isEmpty())) {
-      return now;
+  public Fleet run(Fleet fleet) {
+    List<ReachedHost> members = fleet.usable();
+    if (!fleet.isLastPass() || members.stream().allMatch(host -> renewal().plan(host).isEmpty())) {
+      return fleet;
     }
-    return now.withExit(renewal().onMembers(members, unknownNodes(members.get(0))));
+    return fleet.withExit(renewal().onMembers(members, unknownNodes(members.get(0))));
   }
 
   private RenewK3sCertificates renewal() {

@@ -3,8 +3,8 @@ package io.github.etcdbootstrap.owner.up.k3s;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
-import io.github.etcdbootstrap.owner.up.step.Plan;
-import io.github.etcdbootstrap.owner.up.step.Step;
+import io.github.etcdbootstrap.owner.up.step.FleetStep;
+import io.github.etcdbootstrap.owner.up.step.StepPlan;
 import java.util.List;
 import java.util.Optional;
 
@@ -13,22 +13,22 @@ import java.util.Optional;
  *
  * @param typed the address; an empty text takes it off
  */
-public record SaveK3sAddress(UpSeed seed, Optional<Content> typed) implements Step {
+public record SaveK3sAddress(UpSeed seed, Optional<Content> typed) implements FleetStep {
   @Override
-  public Plan plan(Fleet now) {
+  public StepPlan plan(Fleet fleet) {
     return seed.k3sAddress(typed).equals(seed.k3sAddress())
-        ? Plan.nothing(now)
-        : Plan.changes(
+        ? StepPlan.nothing(fleet)
+        : StepPlan.changes(
             List.of(
                 seed.k3sAddress(typed)
                     .map(address -> "save %s as K3s' address".formatted(address))
                     .orElse("delete K3s' address from the seed")),
-            now);
+            fleet);
   }
 
   @Override
-  public Fleet run(Fleet now) {
+  public Fleet run(Fleet fleet) {
     typed.ifPresent(seed::saveK3sAddress);
-    return now;
+    return fleet;
   }
 }

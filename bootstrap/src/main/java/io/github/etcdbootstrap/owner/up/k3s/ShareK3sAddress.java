@@ -3,8 +3,8 @@ package io.github.etcdbootstrap.owner.up.k3s;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.SharedAddress;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
-import io.github.etcdbootstrap.owner.up.step.Plan;
-import io.github.etcdbootstrap.owner.up.step.Step;
+import io.github.etcdbootstrap.owner.up.step.FleetStep;
+import io.github.etcdbootstrap.owner.up.step.StepPlan;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.util.Optional;
 
@@ -13,18 +13,20 @@ import java.util.Optional;
  *
  * @param typed the address that {@link SaveK3sAddress} saves, if there is a new one
  */
-public record ShareK3sAddress(UpContext context, Optional<Content> typed) implements Step {
+public record ShareK3sAddress(UpContext context, Optional<Content> typed) implements FleetStep {
   @Override
-  public Plan plan(Fleet now) {
+  public StepPlan plan(Fleet fleet) {
     Optional<SharedAddress> address = context.seed().k3sAddress(typed);
     return context.seed().spec().isEmpty()
-        ? Plan.nothing(now)
-        : Plan.changes(setup().plan(now.hosts(), address), now);
+        ? StepPlan.nothing(fleet)
+        : StepPlan.changes(setup().plan(fleet.hosts(), address), fleet);
   }
 
   @Override
-  public Fleet run(Fleet now) {
-    return now.isLastPass() ? now.withExit(setup().run(now.usable(), typed.isPresent())) : now;
+  public Fleet run(Fleet fleet) {
+    return fleet.isLastPass()
+        ? fleet.withExit(setup().run(fleet.usable(), typed.isPresent()))
+        : fleet;
   }
 
   private AddressSetup setup() {

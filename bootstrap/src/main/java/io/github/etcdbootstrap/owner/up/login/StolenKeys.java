@@ -47,7 +47,7 @@ public record StolenKeys(Folder seed, Progress view, boolean terminal) {
   public boolean ask(List<ReachedHost> hosts) {
     view.end();
     List<HostLogins> logins = HostTasks.map(hosts, HostLogins::of);
-    List<LoginKey> stolen = new KeyQuestion(logins).stolen(view);
+    List<LoginKey> stolen = new KeyPrompt(logins).stolen(view);
     namePreparedCards(stolen);
     return remove(stolen, logins);
   }

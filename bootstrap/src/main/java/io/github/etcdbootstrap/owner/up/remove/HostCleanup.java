@@ -6,7 +6,7 @@ import io.github.etcdbootstrap.core.model.DiskWarning;
 import io.github.etcdbootstrap.core.model.SystemNote;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.text.SafeText;
-import io.github.etcdbootstrap.core.text.ShellWord;
+import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.owner.up.gate.ErasePermit;
 import io.github.etcdbootstrap.owner.up.host.HostReport;
 import io.github.etcdbootstrap.owner.up.host.K3sNodes;
@@ -78,7 +78,7 @@ public record HostCleanup(Progress view) {
     for (String keys : List.of(SystemNote.KEYS, DiskWarning.KEYS)) {
       members.stream()
           .findFirst()
-          .ifPresent(member -> member.etcdctl("del " + ShellWord.of(keys + machine)));
+          .ifPresent(member -> member.etcdctl("del " + Shell.quote(keys + machine)));
     }
   }
 
@@ -102,7 +102,7 @@ public record HostCleanup(Progress view) {
     Commands.Outcome said =
         server
             .remote()
-            .run(QUERY_TIMEOUT, "sh -c " + ShellWord.of("PATH=$PATH:/usr/local/bin; " + command));
+            .run(QUERY_TIMEOUT, "sh -c " + Shell.quote("PATH=$PATH:/usr/local/bin; " + command));
     if (!said.succeeded()) {
       view.say(
           "warning: K3s still lists the node %s. To delete it: %s /usr/local/bin/%s"

@@ -17,8 +17,8 @@ import io.github.etcdbootstrap.owner.up.seed.PreflightResult;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
 import io.github.etcdbootstrap.owner.up.ssh.HostTasks;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
-import io.github.etcdbootstrap.owner.up.step.Plan;
-import io.github.etcdbootstrap.owner.up.step.Step;
+import io.github.etcdbootstrap.owner.up.step.FleetStep;
+import io.github.etcdbootstrap.owner.up.step.StepPlan;
 import io.github.etcdbootstrap.owner.up.step.StepRefused;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.util.List;
@@ -32,22 +32,22 @@ import java.util.stream.Stream;
  * a new one, in which no member has an earlier ID. Before that, an interrupted removal counts as
  * the loss of some cards.
  */
-public record RemoveCluster(UpContext hosts, Clock clock) implements Step {
+public record RemoveCluster(UpContext hosts, Clock clock) implements FleetStep {
   @Override
-  public Plan plan(Fleet now) {
+  public StepPlan plan(Fleet fleet) {
     HostSurvey ofAgents = hosts.surveyAgents();
-    HostSurvey survey = checked(now.survey(), ofAgents);
+    HostSurvey survey = checked(fleet.survey(), ofAgents);
     if (!survey.missing().isEmpty()) {
       List<String> lines = missing(survey).toList();
-      return new Plan(lines, ExitCode.REFUSED, Optional.empty());
+      return new StepPlan(lines, ExitCode.REFUSED, Optional.empty());
     }
     List<ReachedHost> left = left(survey, ofAgents);
-    return Plan.changes(left.isEmpty() ? List.of() : description(left), now);
+    return StepPlan.changes(left.isEmpty() ? List.of() : description(left), fleet);
   }
 
   @Override
-  public Fleet run(Fleet now) {
-    return StepRefused.unless(remove(now.survey(), hosts.surveyAgents()), now);
+  public Fleet run(Fleet fleet) {
+    return StepRefused.unless(remove(fleet.survey(), hosts.surveyAgents()), fleet);
   }
 
   private AgentList list() {

@@ -12,8 +12,8 @@ import io.github.etcdbootstrap.owner.up.seed.AgentList;
 import io.github.etcdbootstrap.owner.up.seed.PreflightResult;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
-import io.github.etcdbootstrap.owner.up.step.Plan;
-import io.github.etcdbootstrap.owner.up.step.Step;
+import io.github.etcdbootstrap.owner.up.step.FleetStep;
+import io.github.etcdbootstrap.owner.up.step.StepPlan;
 import io.github.etcdbootstrap.owner.up.step.StepRefused;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.util.List;
@@ -29,35 +29,35 @@ import java.util.stream.Stream;
  * @param yes remove it without a question
  */
 public record RemoveHost(UpContext context, Optional<Destination> given, boolean yes, Clock clock)
-    implements Step {
+    implements FleetStep {
   @Override
-  public Plan plan(Fleet now) {
+  public StepPlan plan(Fleet fleet) {
     if (given.isEmpty()) {
-      return Plan.nothing(now);
+      return StepPlan.nothing(fleet);
     }
     Destination typed = given.get();
-    HostSurvey others = without(typed, now.survey());
-    Optional<ReachedHost> host = host(typed, now);
+    HostSurvey others = without(typed, fleet.survey());
+    Optional<ReachedHost> host = host(typed, fleet);
     List<String> lines =
         member(typed, host, others.hosts())
             .map(self -> removal(self, host, others).plan())
             .orElseGet(() -> removal(agent(typed, host), host, others).plan());
-    return Plan.changes(lines, now.with(others));
+    return StepPlan.changes(lines, fleet.with(others));
   }
 
   @Override
-  public Fleet run(Fleet now) {
+  public Fleet run(Fleet fleet) {
     if (given.isEmpty()) {
-      return now;
+      return fleet;
     }
     Destination typed = given.get();
-    HostSurvey others = without(typed, now.survey());
-    Optional<ReachedHost> host = host(typed, now);
+    HostSurvey others = without(typed, fleet.survey());
+    Optional<ReachedHost> host = host(typed, fleet);
     boolean isRemoved =
         member(typed, host, others.hosts())
             .map(self -> removal(self, host, others).run())
             .orElseGet(() -> removal(agent(typed, host), host, others).run());
-    return StepRefused.unless(isRemoved, now.with(others));
+    return StepRefused.unless(isRemoved, fleet.with(others));
   }
 
   /**
@@ -65,9 +65,9 @@ public record RemoveHost(UpContext context, Optional<Destination> given, boolean
    *
    * @throws BadInput if it belongs to another cluster
    */
-  private Optional<ReachedHost> host(Destination typed, Fleet now) {
+  private Optional<ReachedHost> host(Destination typed, Fleet fleet) {
     Optional<ReachedHost> host =
-        now.hosts().stream().filter(h -> h.destination().equals(typed)).findFirst();
+        fleet.hosts().stream().filter(h -> h.destination().equals(typed)).findFirst();
     BadInput.throwIfAny(PreflightResult.otherClusters(host.stream().toList(), context.seed()));
     return host;
   }

@@ -2,8 +2,8 @@ package io.github.etcdbootstrap.owner.up.restore;
 
 import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
-import io.github.etcdbootstrap.owner.up.step.Plan;
-import io.github.etcdbootstrap.owner.up.step.Step;
+import io.github.etcdbootstrap.owner.up.step.FleetStep;
+import io.github.etcdbootstrap.owner.up.step.StepPlan;
 import io.github.etcdbootstrap.owner.up.step.StepRefused;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 
@@ -14,25 +14,25 @@ import io.github.etcdbootstrap.owner.up.step.UpContext;
  *     member may have newer data
  */
 public record ConfirmRestore(UpContext context, RestoreDecision restore, boolean yes)
-    implements Step {
+    implements FleetStep {
   @Override
-  public Plan plan(Fleet now) {
-    return now.hosts().isEmpty() || !restore.isWanted(now.hosts())
-        ? Plan.nothing(now)
-        : restore.plan(now, cluster(now));
+  public StepPlan plan(Fleet fleet) {
+    return fleet.hosts().isEmpty() || !restore.isWanted(fleet.hosts())
+        ? StepPlan.nothing(fleet)
+        : restore.plan(fleet, cluster(fleet));
   }
 
   @Override
-  public Fleet run(Fleet now) {
-    return restore.isWanted(now.hosts())
+  public Fleet run(Fleet fleet) {
+    return restore.isWanted(fleet.hosts())
         ? restore
-            .confirm(now.survey(), cluster(now), now.changes(), yes, context.terminal())
-            .map(now::with)
+            .confirm(fleet.survey(), cluster(fleet), fleet.changes(), yes, context.terminal())
+            .map(fleet::with)
             .orElseThrow(StepRefused::new)
-        : now;
+        : fleet;
   }
 
-  private ClusterSpec cluster(Fleet now) {
-    return context.seed().plannedSpec(context.check(now.survey()), now.changes());
+  private ClusterSpec cluster(Fleet fleet) {
+    return context.seed().plannedSpec(context.check(fleet.survey()), fleet.changes());
   }
 }

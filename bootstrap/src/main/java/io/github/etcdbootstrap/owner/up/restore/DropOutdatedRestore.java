@@ -7,8 +7,8 @@ import io.github.etcdbootstrap.owner.up.step.UnplannedStep;
 public record DropOutdatedRestore(RestoreDecision restore) implements UnplannedStep {
 
   @Override
-  public Fleet run(Fleet now) {
-    restore.judge(now.hosts());
-    return now;
+  public Fleet run(Fleet fleet) {
+    restore.judge(fleet.hosts());
+    return fleet;
   }
 }

@@ -15,8 +15,9 @@ public record FinishRestore(UpContext context, boolean snapshot, Clock clock)
     implements UnplannedStep {
 
   @Override
-  public Fleet run(Fleet now) {
-    RestoreFinisher.of(context).tell(now.results(), now.survey().missing(), snapshot, clock.now());
-    return now;
+  public Fleet run(Fleet fleet) {
+    RestoreFinisher.of(context)
+        .tell(fleet.results(), fleet.survey().missing(), snapshot, clock.now());
+    return fleet;
   }
 }

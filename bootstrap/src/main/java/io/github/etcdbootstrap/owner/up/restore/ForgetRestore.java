@@ -11,10 +11,10 @@ import io.github.etcdbootstrap.owner.up.step.UpContext;
 public record ForgetRestore(UpContext context) implements UnplannedStep {
 
   @Override
-  public Fleet run(Fleet now) {
-    if (now.isLastPass()) {
-      RestoreFinisher.of(context).forget(now.results(), now.survey().missing());
+  public Fleet run(Fleet fleet) {
+    if (fleet.isLastPass()) {
+      RestoreFinisher.of(context).forget(fleet.results(), fleet.survey().missing());
     }
-    return now;
+    return fleet;
   }
 }

@@ -3,14 +3,14 @@ package io.github.etcdbootstrap.owner.up.restore;
 import io.github.etcdbootstrap.core.model.Birth;
 import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.port.Refusal;
-import io.github.etcdbootstrap.core.text.ShellWord;
+import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.owner.up.host.HostSnapshot;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.Job.RestoreJob;
-import io.github.etcdbootstrap.owner.up.host.PastTime;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
+import io.github.etcdbootstrap.owner.up.host.TimeFormat;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
 import java.time.Duration;
 import java.time.Instant;
@@ -51,8 +51,8 @@ public record LostClusterAdvice(UpSeed seed, SuggestedCommand next, Instant now)
     String aside =
         "mv %s %s"
             .formatted(
-                ShellWord.of(seed.folder().nameOf(Birth.FILE)),
-                ShellWord.of(seed.folder().nameOf("birth-%s.yml".formatted(birth.token()))));
+                Shell.quote(seed.folder().nameOf(Birth.FILE)),
+                Shell.quote(seed.folder().nameOf("birth-%s.yml".formatted(birth.token()))));
     return Optional.of(
         Refusal.stands(
                 "nothing is left of %s: all cards are new, and there is no snapshot in %s"
@@ -83,7 +83,7 @@ public record LostClusterAdvice(UpSeed seed, SuggestedCommand next, Instant now)
 
   private String state(Instant taken) {
     return "the state of %s, %s ago"
-        .formatted(PastTime.date(taken, now), PastTime.age(Duration.between(taken, now)));
+        .formatted(TimeFormat.date(taken, now), TimeFormat.age(Duration.between(taken, now)));
   }
 
   /** Prints the command if some members are left but none of them is healthy. */

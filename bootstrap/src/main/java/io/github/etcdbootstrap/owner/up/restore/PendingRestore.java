@@ -3,7 +3,7 @@ package io.github.etcdbootstrap.owner.up.restore;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.port.Folder;
 import io.github.etcdbootstrap.core.text.BadInput;
-import io.github.etcdbootstrap.core.text.ShellWord;
+import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.core.text.YamlFields;
 import io.github.etcdbootstrap.core.text.YamlString;
 import io.github.etcdbootstrap.owner.up.host.Job.RestoreJob;
@@ -102,7 +102,7 @@ record PendingRestore(String birth, String from, boolean own, String kept, Stage
 
   /** The command that cancels the restore. */
   static String cancelCommand(Folder folder) {
-    return "rm " + ShellWord.of(folder.nameOf(FILE));
+    return "rm " + Shell.quote(folder.nameOf(FILE));
   }
 
   PendingRestore withKept(String file) {

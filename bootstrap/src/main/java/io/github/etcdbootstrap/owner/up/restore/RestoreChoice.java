@@ -9,9 +9,9 @@ import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.owner.up.host.HostSnapshot;
 import io.github.etcdbootstrap.owner.up.host.Job.RestoreJob;
-import io.github.etcdbootstrap.owner.up.host.PastTime;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
+import io.github.etcdbootstrap.owner.up.host.TimeFormat;
 import io.github.etcdbootstrap.owner.up.seed.SeedSnapshots;
 import java.time.Duration;
 import java.time.Instant;
@@ -49,9 +49,10 @@ public record RestoreChoice(
             .formatted(from);
       }
       Duration since = Duration.between(when.get(), now);
-      String span = since.isNegative() ? "since" : "in the %s since".formatted(PastTime.age(since));
+      String span =
+          since.isNegative() ? "since" : "in the %s since".formatted(TimeFormat.age(since));
       return "the state of %s; everything written %s is lost"
-          .formatted(PastTime.date(when.get(), now), span);
+          .formatted(TimeFormat.date(when.get(), now), span);
     }
   }
 

@@ -8,15 +8,15 @@ import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.Job.RestoreJob;
-import io.github.etcdbootstrap.owner.up.host.PastTime;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
+import io.github.etcdbootstrap.owner.up.host.TimeFormat;
 import io.github.etcdbootstrap.owner.up.restore.PendingRestore.Stage;
 import io.github.etcdbootstrap.owner.up.seed.SeedChanges;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
-import io.github.etcdbootstrap.owner.up.step.Plan;
+import io.github.etcdbootstrap.owner.up.step.StepPlan;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -145,7 +145,7 @@ public final class RestoreDecision {
       // The reason is printed at the end.
       return Optional.of(changes);
     }
-    SilentMembers silent = SilentMembers.of(spec, survey, gone());
+    UnreachedMembers silent = UnreachedMembers.of(spec, survey, gone());
     Optional<String> file = file();
     if (typed.isEmpty()) {
       view.say(
@@ -230,7 +230,7 @@ public final class RestoreDecision {
             .formatted(
                 spec.cluster(),
                 SafeText.text(pending().orElseThrow().from()),
-                PastTime.date(then, now)));
+                TimeFormat.date(then, now)));
     return terminal
         && view.ask(
                 "To restore it again and lose everything written since, type %s. To leave it as it is,"
@@ -242,7 +242,7 @@ public final class RestoreDecision {
   private RestorableData read(
       Optional<String> file,
       HostSurvey survey,
-      SilentMembers silent,
+      UnreachedMembers silent,
       ClusterSpec spec,
       SeedChanges changes) {
     List<ReachedHost> hosts = survey.hosts();
@@ -253,15 +253,15 @@ public final class RestoreDecision {
   }
 
   /** Refuses a restore of the newest data if neither this machine nor a reached host has any. */
-  private Optional<Refusal> withoutData(HostSurvey survey, SilentMembers silent) {
+  private Optional<Refusal> withoutData(HostSurvey survey, UnreachedMembers silent) {
     return silent.expected().isEmpty() || choice.hasAny(survey.hosts())
         ? new LostClusterAdvice(seed, next, now).withoutSnapshot(survey)
         : Optional.of(silent.withoutOtherData(snapshots.place(), next));
   }
 
-  private RestoreQuestion question(
-      HostSurvey survey, SilentMembers silent, ClusterSpec spec, RestoreChoice.Source source) {
-    return new RestoreQuestion(
+  private RestorePrompt question(
+      HostSurvey survey, UnreachedMembers silent, ClusterSpec spec, RestoreChoice.Source source) {
+    return new RestorePrompt(
         spec, survey, silent, file(), source, isFirst(survey.hosts()), next, now);
   }
 
@@ -270,23 +270,23 @@ public final class RestoreDecision {
    *
    * @param spec the cluster as it will be
    */
-  public Plan plan(Fleet fleet, ClusterSpec spec) {
+  public StepPlan plan(Fleet fleet, ClusterSpec spec) {
     HostSurvey survey = fleet.survey();
-    SilentMembers silent = SilentMembers.of(spec, survey, gone());
+    UnreachedMembers silent = UnreachedMembers.of(spec, survey, gone());
     Optional<String> file = file();
     if (continues(file, survey.hosts())) {
-      return Plan.changes(List.of(continuing()), fleet);
+      return StepPlan.changes(List.of(continuing()), fleet);
     }
     RestorableData data = read(file, survey, silent, spec, fleet.changes());
     return data.refusal()
         .or(() -> question(survey, silent, spec, data.source().orElseThrow()).refusal())
-        .map(Plan::refused)
+        .map(StepPlan::refused)
         .orElseGet(
             () -> {
               List<String> lines = new ArrayList<>(silent.lines());
               lines.addAll(data.notes());
               lines.add(question(survey, silent, spec, data.source().orElseThrow()).description());
-              return Plan.changes(lines, fleet.with(data.changes()));
+              return StepPlan.changes(lines, fleet.with(data.changes()));
             });
   }
 }

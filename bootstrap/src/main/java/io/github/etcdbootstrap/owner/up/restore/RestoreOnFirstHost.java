@@ -11,18 +11,20 @@ import io.github.etcdbootstrap.owner.up.step.UpContext;
 public record RestoreOnFirstHost(UpContext context, Clock clock) implements UnplannedStep {
 
   @Override
-  public Fleet run(Fleet now) {
+  public Fleet run(Fleet fleet) {
     Restore restore = Restore.of(context, clock.now());
-    now.changes().restored().ifPresent(restore::confirm);
+    fleet.changes().restored().ifPresent(restore::confirm);
     Restore.Restored restored =
         restore.run(
-            now.hosts(),
-            () -> Rollout.to(now.hosts(), context, now.changes().newBirth(), clock).copyFiles());
+            fleet.hosts(),
+            () ->
+                Rollout.to(fleet.hosts(), context, fleet.changes().newBirth(), clock).copyFiles());
     restore
         .startedFrom()
         .map("what was written to etcd later than the data of %s"::formatted)
         .ifPresent(context.view().summary()::lost);
-    return now.with(new HostSurvey(restored.hosts(), now.survey().missing()))
+    return fleet
+        .with(new HostSurvey(restored.hosts(), fleet.survey().missing()))
         .with(restored.failed());
   }
 }

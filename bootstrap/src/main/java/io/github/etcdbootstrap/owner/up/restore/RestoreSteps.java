@@ -8,14 +8,14 @@ import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.Layout;
-import io.github.etcdbootstrap.core.text.ShellWord;
+import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.owner.up.gate.MemberGate;
 import io.github.etcdbootstrap.owner.up.host.HostReport;
 import io.github.etcdbootstrap.owner.up.host.HostResult;
-import io.github.etcdbootstrap.owner.up.host.HostService;
 import io.github.etcdbootstrap.owner.up.host.HostSnapshot;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.host.RemoteService;
 import io.github.etcdbootstrap.owner.up.seed.SeedSnapshots;
 import io.github.etcdbootstrap.owner.up.ssh.HostTasks;
 import java.time.Duration;
@@ -116,7 +116,7 @@ record RestoreSteps(SeedSnapshots here, ClusterSpec spec, Progress view, Instant
   /** Copies the database file if the cluster does not answer. A new card has none. */
   private void keepDatabase(PendingRestore pending, ReachedHost host) {
     HostPath database = Layout.database(spec.dataDir());
-    String isThere = "[ -s %s ]".formatted(ShellWord.of(database.value()));
+    String isThere = "[ -s %s ]".formatted(Shell.quote(database.value()));
     if (RestoreChoice.hasData(host)
         && shell(host, STOP_TIMEOUT, CommandInput.NONE, isThere).succeeded()) {
       view.step(host.destination(), "copying its current data to this machine");
@@ -143,17 +143,17 @@ record RestoreSteps(SeedSnapshots here, ClusterSpec spec, Progress view, Instant
 
   private void stopK3s(ReachedHost host) {
     view.step(host.destination(), "stopping K3s while its data is replaced");
-    new HostService(host)
+    new RemoteService(host)
         .run(
             "[ -d %1$s ] || mkdir -m 755 %1$s; : >%2$s; "
                     .formatted(HostPath.of(STOPPED).parent(), STOPPED)
-                + HostService.STOP_K3S,
+                + RemoteService.STOP_K3S,
             "K3s does not stop");
   }
 
   static void startK3s(ReachedHost host) {
-    new HostService(host)
-        .run(HostService.command("k3s start") + "rm -f " + STOPPED, "K3s does not start");
+    new RemoteService(host)
+        .run(RemoteService.command("k3s start") + "rm -f " + STOPPED, "K3s does not start");
   }
 
   private void stopEtcd(ReachedHost host) {
@@ -168,7 +168,7 @@ record RestoreSteps(SeedSnapshots here, ClusterSpec spec, Progress view, Instant
 
   private static Commands.Outcome shell(
       ReachedHost host, Duration limit, CommandInput input, String line) {
-    return host.remote().run(limit, input, OutputListener.NONE, "sh -c " + ShellWord.of(line));
+    return host.remote().run(limit, input, OutputListener.NONE, "sh -c " + Shell.quote(line));
   }
 
   /** Runs the command `restore` on the host. */

@@ -1,18 +1,18 @@
 package io.github.etcdbootstrap.owner.up.restore;
 
 import io.github.etcdbootstrap.owner.up.step.Fleet;
-import io.github.etcdbootstrap.owner.up.step.Plan;
-import io.github.etcdbootstrap.owner.up.step.Step;
+import io.github.etcdbootstrap.owner.up.step.FleetStep;
+import io.github.etcdbootstrap.owner.up.step.StepPlan;
 
 /** Skips a step while the cluster is being restored. */
-public record UnlessRestoring(RestoreDecision restore, Step step) implements Step {
+public record UnlessRestoring(RestoreDecision restore, FleetStep step) implements FleetStep {
   @Override
-  public Plan plan(Fleet now) {
-    return restore.isWanted(now.hosts()) ? Plan.nothing(now) : step.plan(now);
+  public StepPlan plan(Fleet fleet) {
+    return restore.isWanted(fleet.hosts()) ? StepPlan.nothing(fleet) : step.plan(fleet);
   }
 
   @Override
-  public Fleet run(Fleet now) {
-    return restore.isWanted(now.hosts()) ? now : step.run(now);
+  public Fleet run(Fleet fleet) {
+    return restore.isWanted(fleet.hosts()) ? fleet : step.run(fleet);
   }
 }

@@ -6,8 +6,8 @@ import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.EtcdVersion;
 import io.github.etcdbootstrap.core.program.VersionChoice;
 import io.github.etcdbootstrap.core.release.PinnedReleases;
+import io.github.etcdbootstrap.owner.up.host.EtcdDownloads;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
-import io.github.etcdbootstrap.owner.up.host.Tarballs;
 import java.util.List;
 import java.util.Optional;
 
@@ -79,7 +79,7 @@ public record EtcdVersionChoice(UpSeed seed, Optional<EtcdVersion> typed) {
   Content inNew(Content inventory, List<ReachedHost> hosts) {
     EtcdVersion version =
         typed
-            .or(() -> new Tarballs(seed.folder()).versionInSeed(hosts))
+            .or(() -> new EtcdDownloads(seed.folder()).versionInSeed(hosts))
             .orElseGet(PinnedReleases.load()::recommended);
     return new VersionChoice(version).applyTo(seed.inventoryFile(), inventory);
   }

@@ -9,7 +9,7 @@ import io.github.etcdbootstrap.core.seed.MemberIdentity;
 import io.github.etcdbootstrap.core.seed.SeedCertificates;
 import io.github.etcdbootstrap.core.text.Parse;
 import io.github.etcdbootstrap.core.text.Problem;
-import io.github.etcdbootstrap.core.text.ShellWord;
+import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.ssh.HostTasks;
 import java.util.LinkedHashMap;
@@ -59,7 +59,7 @@ record MemberAddresses(UpSeed seed, Map<ReachedHost, Member> members, List<Membe
         seed.spec()
             .map(spec -> SeedCertificates.peerCovers(seed.folder().asSeed(), spec, self.name()))
             .orElse(any -> false);
-    String line = "sh -c " + ShellWord.of(HostRoutes.script(others));
+    String line = "sh -c " + Shell.quote(HostRoutes.script(others));
     return HostRoutes.parse(host.ask("its routes", line))
         .problem(self, isCovered)
         .map(found -> host.problem(found.cause(), found.remedy()));

@@ -1,6 +1,6 @@
 package io.github.etcdbootstrap.owner.up.seed;
 
-import io.github.etcdbootstrap.core.text.ShellWord;
+import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import java.time.Duration;
@@ -21,7 +21,7 @@ public record TypedCommand(
   /** Returns the same command for other hosts. */
   String with(List<Destination> others) {
     return Stream.concat(words.stream(), others.stream().map(Destination::toString))
-        .map(ShellWord::of)
+        .map(Shell::quote)
         .collect(Collectors.joining(" ", "etcd-bootstrap ", ""));
   }
 }

@@ -18,8 +18,8 @@ import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import io.github.etcdbootstrap.owner.up.ssh.HostTasks;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
-import io.github.etcdbootstrap.owner.up.step.Plan;
-import io.github.etcdbootstrap.owner.up.step.Step;
+import io.github.etcdbootstrap.owner.up.step.FleetStep;
+import io.github.etcdbootstrap.owner.up.step.StepPlan;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,23 +32,23 @@ import java.util.function.Function;
  * Copies the owner's part of each Pi to this machine. A failure is only a warning, and the last
  * copy stays.
  */
-public record FetchSettings(UpContext context, Clock clock) implements Step {
+public record FetchSettings(UpContext context, Clock clock) implements FleetStep {
   /** A card gets an ID once it has the settings of the card before it, or if there was none. */
   private static final HostPath CARD_ID = HostPath.of("/etc/etcd-bootstrap/settings-id");
 
   private static final int ID_BYTES = 8;
 
   @Override
-  public Plan plan(Fleet now) {
-    return plan(now.hosts(), context.view()::say, now);
+  public StepPlan plan(Fleet fleet) {
+    return plan(fleet.hosts(), context.view()::say, fleet);
   }
 
   /** Says what would be fetched from these agents. */
-  public Plan plan(List<ReachedHost> agents, Fleet now) {
-    return plan(agents, said -> {}, now);
+  public StepPlan plan(List<ReachedHost> agents, Fleet fleet) {
+    return plan(agents, said -> {}, fleet);
   }
 
-  private Plan plan(List<ReachedHost> hosts, Consumer<String> warnings, Fleet now) {
+  private StepPlan plan(List<ReachedHost> hosts, Consumer<String> warnings, Fleet fleet) {
     List<String> lines =
         each(
             hosts,
@@ -57,7 +57,7 @@ public record FetchSettings(UpContext context, Clock clock) implements Step {
                 Optional.of(
                     toFetch(host) + copy.changesSince(folder(host).read().map(SettingsCopy::new))),
             host -> Optional.of(toFetch(host)));
-    return Plan.changes(lines, now);
+    return StepPlan.changes(lines, fleet);
   }
 
   private static String toFetch(ReachedHost host) {
@@ -65,19 +65,19 @@ public record FetchSettings(UpContext context, Clock clock) implements Step {
   }
 
   @Override
-  public Fleet run(Fleet now) {
-    if (now.isLastPass()) {
+  public Fleet run(Fleet fleet) {
+    if (fleet.isLastPass()) {
       // A card that is failing is worth a copy, but a host that was refused stays untouched.
       List<ReachedHost> hosts =
-          now.hosts().stream()
+          fleet.hosts().stream()
               .filter(
                   host ->
-                      now.succeeded().contains(host)
+                      fleet.succeeded().contains(host)
                           || host.report().value("settings-id").isPresent())
               .toList();
       fetch(hosts, context.view()::say);
     }
-    return now;
+    return fleet;
   }
 
   /** Fetches what has changed on these hosts, without repeating the warnings about the list. */

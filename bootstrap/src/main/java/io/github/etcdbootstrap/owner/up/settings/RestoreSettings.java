@@ -19,8 +19,8 @@ import io.github.etcdbootstrap.owner.up.host.UpStage;
 import io.github.etcdbootstrap.owner.up.k3s.AgentToken;
 import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
-import io.github.etcdbootstrap.owner.up.step.Plan;
-import io.github.etcdbootstrap.owner.up.step.Step;
+import io.github.etcdbootstrap.owner.up.step.FleetStep;
+import io.github.etcdbootstrap.owner.up.step.StepPlan;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 import io.github.etcdbootstrap.owner.up.system.SystemRequest;
 import java.time.Duration;
@@ -35,7 +35,7 @@ import java.util.stream.Stream;
  * Gives a new card what the owner had set on the old one, before etcd and K3s start there. If that
  * fails, the Pi is still repaired, and the next run tries again.
  */
-public record RestoreSettings(UpContext context, Clock clock) implements Step {
+public record RestoreSettings(UpContext context, Clock clock) implements FleetStep {
   /** Packages may be large, and the mirror slow. */
   private static final Duration UNPACK_TIMEOUT = Duration.ofHours(1);
 
@@ -44,12 +44,12 @@ public record RestoreSettings(UpContext context, Clock clock) implements Step {
   private static final int LONGEST_LINE = 1000;
 
   @Override
-  public Plan plan(Fleet now) {
-    return plan(now.hosts(), now);
+  public StepPlan plan(Fleet fleet) {
+    return plan(fleet.hosts(), fleet);
   }
 
   /** Says what these hosts would get back. */
-  public Plan plan(List<ReachedHost> hosts, Fleet now) {
+  public StepPlan plan(List<ReachedHost> hosts, Fleet fleet) {
     List<String> lines = new ArrayList<>();
     for (ReachedHost host : hosts) {
       oldCard(host)
@@ -66,12 +66,12 @@ public record RestoreSettings(UpContext context, Clock clock) implements Step {
                                   ? "there are none"
                                   : safe(String.join(", ", bundle.included())))));
     }
-    return Plan.changes(lines, now);
+    return StepPlan.changes(lines, fleet);
   }
 
   @Override
-  public Fleet run(Fleet now) {
-    return now.isFirstPass() ? on(now, now.hosts(), /* areAgents= */ false) : now;
+  public Fleet run(Fleet fleet) {
+    return fleet.isFirstPass() ? on(fleet, fleet.hosts(), /* areAgents= */ false) : fleet;
   }
 
   /**

@@ -7,7 +7,7 @@ import io.github.etcdbootstrap.core.port.MessageText;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.core.text.SavedText;
-import io.github.etcdbootstrap.core.text.ShellWord;
+import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.core.text.YamlString;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -253,7 +253,7 @@ final class SettingsRules {
                                       ? (isAgents ? "agent-token: " : "token: ")
                                           + YamlString.of(text)
                                       : (isAgents ? "export K3S_AGENT_TOKEN=" : "export K3S_TOKEN=")
-                                          + ShellWord.of(text))
+                                          + Shell.quote(text))
                           .orElse(""));
             }));
   }

@@ -13,8 +13,8 @@ import io.github.etcdbootstrap.owner.up.seed.AgentList;
 import io.github.etcdbootstrap.owner.up.seed.MacAddresses;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
-import io.github.etcdbootstrap.owner.up.step.Plan;
-import io.github.etcdbootstrap.owner.up.step.Step;
+import io.github.etcdbootstrap.owner.up.step.FleetStep;
+import io.github.etcdbootstrap.owner.up.step.StepPlan;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,7 +33,7 @@ import java.util.stream.Stream;
  */
 public record AdoptSpareCards(
     UpContext context, Optional<String> named, Optional<String> stolen, Clock clock)
-    implements Step {
+    implements FleetStep {
   /**
    * A search takes some seconds. So an agent that has been silent for longer is taken for switched
    * off, and only `--spare` looks for its new card.
@@ -59,9 +59,9 @@ public record AdoptSpareCards(
   }
 
   @Override
-  public Plan plan(Fleet reached) {
-    Fleet now = withoutReplacedPis(reached);
-    Found found = find(now);
+  public StepPlan plan(Fleet reached) {
+    Fleet fleet = withoutReplacedPis(reached);
+    Found found = find(fleet);
     List<String> lines = new ArrayList<>();
     found.adopted.forEach(
         (pi, member) ->
@@ -69,24 +69,24 @@ public record AdoptSpareCards(
                 "%s: make its spare card that of %s, and restart it; the other changes depend on it"
                     .formatted(pi.host().login(), member.name())));
     if (!lines.isEmpty()) {
-      return new Plan(lines, ExitCode.CHANGES_PENDING, Optional.empty());
+      return new StepPlan(lines, ExitCode.CHANGES_PENDING, Optional.empty());
     }
     found.others.forEach(pi -> lines.add(pi + ": ask whether this Pi replaces a silent member"));
-    return Plan.changes(lines, now);
+    return StepPlan.changes(lines, fleet);
   }
 
   @Override
   public Fleet run(Fleet reached) {
-    Fleet now = withoutReplacedPis(reached);
-    Found found = find(now);
+    Fleet fleet = withoutReplacedPis(reached);
+    Found found = find(fleet);
     // This machine has never seen the Pi of such a member, so its seed may be from the hosts.
     if (found.silent.stream().anyMatch(member -> !macAddresses().isKnown(member))
-        && context.seed().hasRun(now.hosts())
+        && context.seed().hasRun(fleet.hosts())
         && hasNoCards()) {
       context.view().say("If you have put in a spare card, " + NO_CARDS);
     }
-    SpareQuestion question =
-        new SpareQuestion(macAddresses(), now.hosts(), context.line().next(), clock.now());
+    SparePrompt question =
+        new SparePrompt(macAddresses(), fleet.hosts(), context.line().next(), clock.now());
     for (SparePi pi : found.others) {
       if (found.silent.isEmpty()) {
         context.view().say(pi + " stays a spare card: no other host is silent.");
@@ -96,15 +96,15 @@ public record AdoptSpareCards(
             .ifPresent(member -> found.adopt(pi, member));
       }
     }
-    return found.adopted.isEmpty() ? now : now.with(adopt(found.adopted, now));
+    return found.adopted.isEmpty() ? fleet : fleet.with(adopt(found.adopted, fleet));
   }
 
-  private Fleet withoutReplacedPis(Fleet now) {
+  private Fleet withoutReplacedPis(Fleet fleet) {
     return context
         .seed()
         .spec()
-        .map(spec -> now.with(new ReplacedPis(spec, macAddresses()).leaveOut(now.survey())))
-        .orElse(now);
+        .map(spec -> fleet.with(new ReplacedPis(spec, macAddresses()).leaveOut(fleet.survey())))
+        .orElse(fleet);
   }
 
   private boolean hasNoCards() {
@@ -112,7 +112,7 @@ public record AdoptSpareCards(
   }
 
   /** Writes the cards, and returns all hosts once the Pis have started again. */
-  private HostSurvey adopt(Map<SparePi, Member> adopted, Fleet now) {
+  private HostSurvey adopt(Map<SparePi, Member> adopted, Fleet fleet) {
     CardExchange exchange = new CardExchange(context.seed().folder(), System.getenv());
     AgentList agents = new AgentList(context.seed().folder());
     adopted.forEach(
@@ -124,14 +124,14 @@ public record AdoptSpareCards(
           context.view().say("%s is the new card of %s.".formatted(pi, member.name()));
         });
     List<HostSurvey.Missing> others =
-        now.survey().missing().stream()
+        fleet.survey().missing().stream()
             .filter(host -> adopted.values().stream().noneMatch(member -> leadsTo(host, member)))
             .toList();
     List<Destination> restarting =
         adopted.values().stream().map(AdoptSpareCards::loginOnNewCard).toList();
     HostSurvey restarted = members(context.awaitRestart(restarting));
     // The reports of the other hosts are minutes old by now, above all their clocks.
-    return new HostSurvey(now.hosts(), others).again().plus(restarted);
+    return new HostSurvey(fleet.hosts(), others).again().plus(restarted);
   }
 
   private static Destination loginOnNewCard(Member host) {
@@ -151,24 +151,24 @@ public record AdoptSpareCards(
   }
 
   /** Looks for Pis with spare cards if a host is silent, in the first pass only. */
-  private Found find(Fleet now) {
+  private Found find(Fleet fleet) {
     SpareCards cards = new SpareCards(context.seed().folder());
     List<Member> silent =
-        context.seed().spec().filter(any -> now.isFirstPass()).stream()
+        context.seed().spec().filter(any -> fleet.isFirstPass()).stream()
             .flatMap(
                 cluster ->
                     Stream.concat(
-                        cluster.members().stream().filter(m -> isSilent(m, now.survey())),
-                        cards.all().isEmpty() ? Stream.empty() : silentAgents(now.hosts())))
+                        cluster.members().stream().filter(m -> isSilent(m, fleet.survey())),
+                        cards.all().isEmpty() ? Stream.empty() : silentAgents(fleet.hosts())))
             .filter(host -> stolen.filter(host.name()::matchesHostname).isEmpty())
             .toList();
     Found found = new Found(new LinkedHashMap<>(), new ArrayList<>(), new ArrayList<>(silent));
     Optional<Member> wanted =
-        named.filter(any -> now.isFirstPass()).map(name -> silentMember(name, silent));
+        named.filter(any -> fleet.isFirstPass()).map(name -> silentMember(name, silent));
     if (silent.isEmpty()) {
       return found;
     }
-    for (SparePi pi : new SparePiSearch(context, cards).near(silent, now.hosts())) {
+    for (SparePi pi : new SparePiSearch(context, cards).near(silent, fleet.hosts())) {
       macAddresses()
           .hostOn(pi.host().report().macAddresses(), found.silent)
           .ifPresentOrElse(member -> found.adopt(pi, member), () -> found.others.add(pi));

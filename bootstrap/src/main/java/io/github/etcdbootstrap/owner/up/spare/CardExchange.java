@@ -11,8 +11,8 @@ import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.seed.CardSettings;
 import io.github.etcdbootstrap.core.seed.SpareCards;
 import io.github.etcdbootstrap.owner.card.CardNetwork;
-import io.github.etcdbootstrap.owner.card.HostCard;
 import io.github.etcdbootstrap.owner.card.LoginKeys;
+import io.github.etcdbootstrap.owner.card.NewCard;
 import io.github.etcdbootstrap.owner.up.gate.MemberGate;
 import io.github.etcdbootstrap.owner.up.host.HostAddress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
@@ -47,7 +47,7 @@ record CardExchange(Folder seed, Map<String, String> environment) {
    */
   void give(SparePi pi, Member member) {
     ReachedHost host = pi.host();
-    HostCard card = card(host, member);
+    NewCard card = card(host, member);
     Content overlay = card.overlay(release(host)).toContent();
     CommandInput input = stdin -> stdin.write(overlay.bytes());
     host.requireSuccess(
@@ -65,7 +65,7 @@ record CardExchange(Folder seed, Map<String, String> environment) {
     new SpareCards(seed).remove(pi.card().number());
   }
 
-  private HostCard card(ReachedHost host, Member member) {
+  private NewCard card(ReachedHost host, Member member) {
     CardSettings settings = new CardSettings(seed);
     Optional<CardSettings.Card> earlier = CardNetwork.earlier(member, settings.all());
     List<String> logins = settings.withoutStolen(host.read(LOGINS).lines().toList());
@@ -75,7 +75,7 @@ record CardExchange(Folder seed, Map<String, String> environment) {
               "this spare card accepts only ssh keys that were stolen",
               "prepare it again: etcd-bootstrap card --spare"));
     }
-    return HostCard.of(
+    return NewCard.of(
         member,
         network(host, member, earlier),
         LoginKeys.again(logins, environment),

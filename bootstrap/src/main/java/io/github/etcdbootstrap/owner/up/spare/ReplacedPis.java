@@ -5,7 +5,7 @@ import io.github.etcdbootstrap.core.program.Program;
 import io.github.etcdbootstrap.core.seed.MemberIdentity;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.core.text.SafeText;
-import io.github.etcdbootstrap.core.text.ShellWord;
+import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.seed.MacAddresses;
@@ -63,6 +63,6 @@ record ReplacedPis(ClusterSpec spec, MacAddresses known) {
             .lines()
             .filter(line -> !line.stripLeading().startsWith("#"))
             .collect(Collectors.joining("\n"));
-    return "sh -c %s up other".formatted(ShellWord.of("PATH=$PATH:/usr/sbin:/sbin\n" + script));
+    return "sh -c %s up other".formatted(Shell.quote("PATH=$PATH:/usr/sbin:/sbin\n" + script));
   }
 }

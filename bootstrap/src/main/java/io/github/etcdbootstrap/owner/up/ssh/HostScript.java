@@ -1,7 +1,7 @@
 package io.github.etcdbootstrap.owner.up.ssh;
 
 import io.github.etcdbootstrap.core.program.Program;
-import io.github.etcdbootstrap.core.text.ShellWord;
+import io.github.etcdbootstrap.core.text.Shell;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -43,8 +43,8 @@ public enum HostScript {
   /** Returns the script as one line, which any login shell can run. */
   public String line(List<String> arguments) {
     return "sh -c "
-        + ShellWord.of(text())
-        + arguments.stream().map(ShellWord::of).collect(Collectors.joining(" ", " up ", ""));
+        + Shell.quote(text())
+        + arguments.stream().map(Shell::quote).collect(Collectors.joining(" ", " up ", ""));
   }
 
   /**

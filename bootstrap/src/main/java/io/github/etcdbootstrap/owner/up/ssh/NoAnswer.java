@@ -3,7 +3,7 @@ package io.github.etcdbootstrap.owner.up.ssh;
 import io.github.etcdbootstrap.core.port.HostFailure;
 
 /**
- * Thrown when a host that is still connected gives no usable answer to a {@link Question}: the
+ * Thrown when a host that is still connected gives no usable answer to a {@link HostQuery}: the
  * command failed, or its output is incomplete or cannot be parsed. What was asked is unknown then,
  * and must never count as "nothing".
  */

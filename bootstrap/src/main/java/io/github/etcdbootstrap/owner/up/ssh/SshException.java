@@ -3,7 +3,7 @@ package io.github.etcdbootstrap.owner.up.ssh;
 import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.text.SafeText;
-import io.github.etcdbootstrap.core.text.ShellWord;
+import io.github.etcdbootstrap.core.text.Shell;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -184,9 +184,9 @@ public final class SshException extends HostFailure {
     String file =
         first(KNOWN_IN, errors)
             .filter(name -> !name.endsWith(DEFAULT_FILE))
-            .map(name -> " -f " + ShellWord.of(name))
+            .map(name -> " -f " + Shell.quote(name))
             .orElse("");
-    return "ssh-keygen -R " + ShellWord.of(first(KNOWN_AS, errors).orElse(to.host())) + file;
+    return "ssh-keygen -R " + Shell.quote(first(KNOWN_AS, errors).orElse(to.host())) + file;
   }
 
   private static Optional<String> first(Pattern pattern, String text) {

@@ -1,7 +1,7 @@
 package io.github.etcdbootstrap.owner.up.ssh;
 
 import io.github.etcdbootstrap.core.text.SafeText;
-import io.github.etcdbootstrap.core.text.ShellWord;
+import io.github.etcdbootstrap.core.text.Shell;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,7 +44,7 @@ final class SshReasons {
       Matcher found = Pattern.compile(known.getKey()).matcher(errors);
       if (found.find()) {
         String file = found.groupCount() == 0 ? "" : found.group(1).strip();
-        return Optional.of(known.getValue().formatted(ShellWord.of(SafeText.text(file, 300))));
+        return Optional.of(known.getValue().formatted(Shell.quote(SafeText.text(file, 300))));
       }
     }
     return Optional.empty();

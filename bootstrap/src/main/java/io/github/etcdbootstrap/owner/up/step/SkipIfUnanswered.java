@@ -14,33 +14,34 @@ import java.util.Optional;
  *
  * @param work what the steps do, such as `checking K3s' agents`
  */
-public record SkipIfUnanswered(Progress view, String work, List<Step> steps) implements Step {
+public record SkipIfUnanswered(Progress view, String work, List<FleetStep> steps)
+    implements FleetStep {
   @Override
-  public Plan plan(Fleet now) {
-    Plan plan = Plan.nothing(now);
+  public StepPlan plan(Fleet fleet) {
+    StepPlan plan = StepPlan.nothing(fleet);
     try {
-      for (Step step : steps) {
+      for (FleetStep step : steps) {
         plan = plan.after().map(step::plan).map(plan::and).orElse(plan);
       }
       return plan;
     } catch (NoAnswer e) {
       String line = MessageText.of(problem("unknown", e)).stripTrailing();
-      return plan.and(new Plan(List.of(line), ExitCode.FAILED, Optional.of(now)));
+      return plan.and(new StepPlan(List.of(line), ExitCode.FAILED, Optional.of(fleet)));
     }
   }
 
   @Override
   public Fleet run(Fleet before) {
-    Fleet now = before;
+    Fleet fleet = before;
     try {
-      for (Step step : steps) {
-        now = step.run(now);
+      for (FleetStep step : steps) {
+        fleet = step.run(fleet);
       }
-      return now;
+      return fleet;
     } catch (NoAnswer e) {
       view.end();
       view.say(problem("left undone", e));
-      return now.withExit(ExitCode.FAILED);
+      return fleet.withExit(ExitCode.FAILED);
     }
   }
 

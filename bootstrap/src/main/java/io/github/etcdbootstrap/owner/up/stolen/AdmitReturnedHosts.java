@@ -12,8 +12,8 @@ import io.github.etcdbootstrap.owner.up.seed.PreflightResult;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
 import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
-import io.github.etcdbootstrap.owner.up.step.Plan;
-import io.github.etcdbootstrap.owner.up.step.Step;
+import io.github.etcdbootstrap.owner.up.step.FleetStep;
+import io.github.etcdbootstrap.owner.up.step.StepPlan;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -25,26 +25,26 @@ import java.util.Optional;
  * it.
  */
 public record AdmitReturnedHosts(UpSeed seed, Progress view, SuggestedCommand next)
-    implements Step {
+    implements FleetStep {
   /** K3s has to end its containers. */
   private static final Duration DELETION_TIMEOUT = Duration.ofMinutes(10);
 
   @Override
-  public Plan plan(Fleet now) {
-    return Plan.ofHosts(
+  public StepPlan plan(Fleet fleet) {
+    return StepPlan.ofHosts(
         host ->
             Optional.of("delete its old keys, since it left before the cluster got another CA")
-                .filter(any -> hasReturned(host, now.hosts())),
-        now);
+                .filter(any -> hasReturned(host, fleet.hosts())),
+        fleet);
   }
 
   @Override
-  public Fleet run(Fleet now) {
+  public Fleet run(Fleet fleet) {
     List<ReachedHost> hosts =
-        now.hosts().stream()
-            .map(host -> hasReturned(host, now.hosts()) ? admit(host) : host)
+        fleet.hosts().stream()
+            .map(host -> hasReturned(host, fleet.hosts()) ? admit(host) : host)
             .toList();
-    return now.with(new HostSurvey(hosts, now.survey().missing()));
+    return fleet.with(new HostSurvey(hosts, fleet.survey().missing()));
   }
 
   private boolean hasReturned(ReachedHost host, List<ReachedHost> hosts) {

@@ -6,8 +6,8 @@ import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
-import io.github.etcdbootstrap.owner.up.step.Plan;
-import io.github.etcdbootstrap.owner.up.step.Step;
+import io.github.etcdbootstrap.owner.up.step.FleetStep;
+import io.github.etcdbootstrap.owner.up.step.StepPlan;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.util.List;
 import java.util.Optional;
@@ -21,48 +21,49 @@ import java.util.function.ToIntFunction;
  *     code
  */
 public record FinishLockout(
-    UpContext context, Clock clock, ToIntFunction<List<ReachedHost>> setUpAgents) implements Step {
+    UpContext context, Clock clock, ToIntFunction<List<ReachedHost>> setUpAgents)
+    implements FleetStep {
   @Override
-  public Plan plan(Fleet now) {
-    return Plan.changes(
+  public StepPlan plan(Fleet fleet) {
+    return StepPlan.changes(
         Theft.read(context.seed().folder())
             .map(
                 theft ->
                     "finish the lockout: replace K3s' keys, and prove that the old keys are refused")
             .stream()
             .toList(),
-        now);
+        fleet);
   }
 
   @Override
-  public Fleet run(Fleet now) {
+  public Fleet run(Fleet fleet) {
     UpSeed seed = context.seed();
     Progress view = context.view();
     Optional<Theft> pending = Theft.read(seed.folder());
     if (pending.isEmpty()) {
-      return now;
+      return fleet;
     }
     Theft theft = pending.get();
-    List<ReachedHost> members = now.hosts();
-    if (now.exit() != ExitCode.OK || members.isEmpty() || Lockout.needsAuthority(seed)) {
-      return leaveUnfinished(now.withExit(ExitCode.CHANGES_PENDING));
+    List<ReachedHost> members = fleet.hosts();
+    if (fleet.exit() != ExitCode.OK || members.isEmpty() || Lockout.needsAuthority(seed)) {
+      return leaveUnfinished(fleet.withExit(ExitCode.CHANGES_PENDING));
     }
     if (!theft.isK3sDone() && !replaceKeysOfK3s(theft, members) || !areOldKeysRefused(members)) {
-      return leaveUnfinished(now.withExit(ExitCode.FAILED));
+      return leaveUnfinished(fleet.withExit(ExitCode.FAILED));
     }
     view.end();
     int ended = setUpAgents.applyAsInt(members);
     new RemainingAccess(context, theft, members, clock.now()).tell();
     Theft.close(seed.folder());
-    return now.withExit(ended);
+    return fleet.withExit(ended);
   }
 
   /** Repairs the agents, which must not wait for the lockout, and says that it is not done. */
-  private Fleet leaveUnfinished(Fleet now) {
+  private Fleet leaveUnfinished(Fleet fleet) {
     try {
-      List<ReachedHost> members = now.usable();
+      List<ReachedHost> members = fleet.usable();
       boolean mayJoin = !members.isEmpty() && !isReplacingKeysOfK3s(members.get(0));
-      return mayJoin ? now.withExit(setUpAgents.applyAsInt(members)) : now;
+      return mayJoin ? fleet.withExit(setUpAgents.applyAsInt(members)) : fleet;
     } finally {
       context.view().say(Lockout.notDone(context));
     }

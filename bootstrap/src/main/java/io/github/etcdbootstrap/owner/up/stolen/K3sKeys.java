@@ -10,13 +10,13 @@ import io.github.etcdbootstrap.core.pki.K3sAuthorities;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.owner.up.host.HostFiles;
 import io.github.etcdbootstrap.owner.up.host.HostResult;
-import io.github.etcdbootstrap.owner.up.host.HostService;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.host.RemoteService;
 import io.github.etcdbootstrap.owner.up.host.UpOutcome;
 import io.github.etcdbootstrap.owner.up.k3s.AgentToken;
 import io.github.etcdbootstrap.owner.up.k3s.K3sFiles;
-import io.github.etcdbootstrap.owner.up.k3s.K3sInstallation;
+import io.github.etcdbootstrap.owner.up.k3s.K3sInstallScript;
 import io.github.etcdbootstrap.owner.up.k3s.KeyRotation;
 import io.github.etcdbootstrap.owner.up.k3s.Kubeconfig;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
@@ -41,7 +41,7 @@ record K3sKeys(UpSeed seed, Theft theft, Progress view, Instant now) {
   /** The folder in which the script `rotate` looks for new authorities. It is in memory. */
   private static final HostPath NEW = HostPath.of("/run/etcd-bootstrap/k3s");
 
-  private static final String START = HostService.command("k3s start");
+  private static final String START = RemoteService.command("k3s start");
 
   /** Returns the name under which K3s' keys are in the cluster; empty if there are none. */
   static String keysOf(ReachedHost host) {
@@ -112,7 +112,7 @@ record K3sKeys(UpSeed seed, Theft theft, Progress view, Instant now) {
     }
     servers.forEach(server -> rotation.set(next.get(), server));
     return tell(
-        new K3sInstallation(view, "restarting K3s with a new token for agents")
+        new K3sInstallScript(view, "restarting K3s with a new token for agents")
             .run(List.of(first), AgentToken::restartCommand));
   }
 
@@ -173,16 +173,16 @@ record K3sKeys(UpSeed seed, Theft theft, Progress view, Instant now) {
       HostTasks.forEach(servers, this::stopForNewCertificates);
     } catch (HostFailure e) {
       HostTasks.forEach(
-          servers, server -> new HostService(server).run(START, "K3s does not start"));
+          servers, server -> new RemoteService(server).run(START, "K3s does not start"));
       throw e;
     }
-    K3sInstallation start = new K3sInstallation(view, activity);
+    K3sInstallScript start = new K3sInstallScript(view, activity);
     return tell(HostTasks.map(servers, server -> start.run(List.of(server), any -> START).get(0)));
   }
 
   private void stopForNewCertificates(ReachedHost server) {
     view.step(server.destination(), "stopping K3s on all servers");
-    new HostService(server).run(HostService.STOP_K3S, "K3s does not stop");
+    new RemoteService(server).run(RemoteService.STOP_K3S, "K3s does not stop");
     rotation().run(server, "certificates", "");
   }
 

@@ -5,7 +5,7 @@ import io.github.etcdbootstrap.core.port.Clock;
 import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.Refusal;
-import io.github.etcdbootstrap.core.seed.NextAuthority.State;
+import io.github.etcdbootstrap.core.seed.CaRotation.State;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.Job.LockoutJob;
@@ -17,11 +17,11 @@ import io.github.etcdbootstrap.owner.up.seed.AgentList;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
-import io.github.etcdbootstrap.owner.up.step.Plan;
-import io.github.etcdbootstrap.owner.up.step.Step;
+import io.github.etcdbootstrap.owner.up.step.FleetStep;
+import io.github.etcdbootstrap.owner.up.step.StepPlan;
 import io.github.etcdbootstrap.owner.up.step.StepRefused;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
-import io.github.etcdbootstrap.owner.up.volumes.VolumeCopies;
+import io.github.etcdbootstrap.owner.up.volumes.VolumeBackupSetup;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -36,7 +36,8 @@ import java.util.stream.Stream;
  * @param yes true if the owner is not asked
  */
 public record LockOutThief(
-    UpContext context, Optional<LockoutJob> reported, boolean yes, Clock clock) implements Step {
+    UpContext context, Optional<LockoutJob> reported, boolean yes, Clock clock)
+    implements FleetStep {
   /**
    * The theft that the owner has reported.
    *
@@ -48,29 +49,29 @@ public record LockOutThief(
       Optional<StolenMember> member, Optional<StolenAgent> agent, HostSurvey left) {}
 
   @Override
-  public Plan plan(Fleet now) {
+  public StepPlan plan(Fleet fleet) {
     Optional<Theft> running = Theft.read(context.seed().folder());
     if (running.isPresent()) {
       HostSurvey others =
           running
               .get()
               .member()
-              .map(member -> new StolenMember(context, member).without(now.survey()))
-              .orElse(now.survey());
-      return Plan.changes(
-          List.of("continue to lock out " + running.get().words()), now.with(others));
+              .map(member -> new StolenMember(context, member).without(fleet.survey()))
+              .orElse(fleet.survey());
+      return StepPlan.changes(
+          List.of("continue to lock out " + running.get().words()), fleet.with(others));
     } else if (reported.isEmpty()) {
-      return Plan.ofHosts(stolenKeys()::plan, now);
+      return StepPlan.ofHosts(stolenKeys()::plan, fleet);
     }
-    HostSurvey survey = now.survey().settled(clock);
+    HostSurvey survey = fleet.survey().settled(clock);
     Report report = read(survey);
     return refusal(report, survey, withAgents(List.of()))
-        .map(Plan::refused)
+        .map(StepPlan::refused)
         .orElseGet(
             () ->
-                Plan.changes(
-                    List.of(new LockoutQuestion(theft(report), report.left.hosts()).description()),
-                    now.with(report.left)));
+                StepPlan.changes(
+                    List.of(new LockoutPrompt(theft(report), report.left.hosts()).description()),
+                    fleet.with(report.left)));
   }
 
   @Override
@@ -82,27 +83,27 @@ public record LockOutThief(
       return isRemoved ? before : before.withExit(ExitCode.CHANGES_PENDING);
     }
     // The stolen member may have been the leader.
-    Fleet now = before.with(before.survey().settled(clock));
-    if (!isRunning && !report(now.survey())) {
+    Fleet fleet = before.with(before.survey().settled(clock));
+    if (!isRunning && !report(fleet.survey())) {
       throw new StepRefused();
     }
     Theft theft = Theft.read(seed.folder()).orElseThrow();
     Progress view = context.view();
-    if (now.isFirstPass()) {
+    if (fleet.isFirstPass()) {
       view.say("locking out " + theft.words());
     }
     Optional<StolenMember> stolen = theft.member().map(member -> new StolenMember(context, member));
-    HostSurvey others = stolen.map(member -> member.without(now.survey())).orElse(now.survey());
+    HostSurvey others = stolen.map(member -> member.without(fleet.survey())).orElse(fleet.survey());
     if (!removeThief(stolen, others.hosts())) {
       // The cluster may need a repair before this can succeed. But while new keys are being handed
       // out, a repair would copy them to where the thief can read them.
       boolean mayRepair = isRunning && seed.maker().next().state().isEmpty();
-      return StepRefused.unless(mayRepair, now.with(others).withExit(ExitCode.REFUSED));
+      return StepRefused.unless(mayRepair, fleet.with(others).withExit(ExitCode.REFUSED));
     }
     if (Lockout.needsAuthority(seed)) {
       seed.maker().makeNext();
     }
-    return now.with(others);
+    return fleet.with(others);
   }
 
   /** Removes stolen ssh keys and the stolen member. Returns false if that fails, and says why. */
@@ -146,14 +147,14 @@ public record LockOutThief(
     }
     List<ReachedHost> members = report.left.hosts();
     Theft theft = theft(report);
-    if (!new LockoutQuestion(theft, members).isConfirmed(view, yes, context.terminal())
+    if (!new LockoutPrompt(theft, members).isConfirmed(view, yes, context.terminal())
         || theft.isSshDone()
             && !stolenKeys().ask(Stream.concat(members.stream(), agents.stream()).toList())) {
       return false;
     }
     List<String> tokens = K3sKeys.tokensOf(members);
     report.agent.ifPresent(StolenAgent::remove);
-    VolumeCopies.replacePasswords(context.seed().folder(), theft.node());
+    VolumeBackupSetup.replacePasswords(context.seed().folder(), theft.node());
     theft.report(context.seed().folder(), tokens);
     view.resume(members);
     return true;

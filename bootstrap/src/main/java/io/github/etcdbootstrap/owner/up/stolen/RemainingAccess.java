@@ -5,7 +5,7 @@ import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.seed.SpareCards;
 import io.github.etcdbootstrap.core.text.Enumeration;
-import io.github.etcdbootstrap.core.text.ShellWord;
+import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.owner.up.host.Job.LockoutJob;
 import io.github.etcdbootstrap.owner.up.host.K3sNodes;
 import io.github.etcdbootstrap.owner.up.host.Progress;
@@ -78,7 +78,7 @@ record RemainingAccess(UpContext context, Theft theft, List<ReachedHost> members
     return theft.isK3sHere()
         ? Optional.of(
             "if K3s agents run that `up` does not know, give them the new token, from "
-                + ShellWord.of(context.seed().folder().nameOf(Seed.K3S_TOKEN)))
+                + Shell.quote(context.seed().folder().nameOf(Seed.K3S_TOKEN)))
         : Optional.empty();
   }
 
@@ -87,7 +87,7 @@ record RemainingAccess(UpContext context, Theft theft, List<ReachedHost> members
         ? Optional.of(
             "K3s runs on other machines, and cannot reach etcd any more. On those that you know,"
                 + " replace ca.pem, client.pem and client-key.pem in /etc/etcd by those in %s, and"
-                    .formatted(ShellWord.of(context.seed().place()))
+                    .formatted(Shell.quote(context.seed().place()))
                 + " restart K3s. Then replace its own keys: https://docs.k3s.io/cli/certificate")
         : Optional.empty();
   }
@@ -124,7 +124,7 @@ record RemainingAccess(UpContext context, Theft theft, List<ReachedHost> members
         .map(
             any ->
                 "change the login for the place where K3s' volumes are copied, and write it into "
-                    + ShellWord.of(context.seed().folder().nameOf(Seed.VOLUME_STORE))
+                    + Shell.quote(context.seed().folder().nameOf(Seed.VOLUME_STORE))
                     + (files.isEmpty() ? "" : keys + String.join(", ", files)));
   }
 
@@ -140,7 +140,7 @@ record RemainingAccess(UpContext context, Theft theft, List<ReachedHost> members
     return Optional.of(
         "delete the old snapshots, here in %s and on each Pi in %s%s"
             .formatted(
-                ShellWord.of(context.seed().folder().nameOf(Seed.SNAPSHOTS)),
+                Shell.quote(context.seed().folder().nameOf(Seed.SNAPSHOTS)),
                 Layout.SNAPSHOTS,
                 theft.isK3sHere() ? ": restoring one would bring back K3s' old keys" : ""));
   }

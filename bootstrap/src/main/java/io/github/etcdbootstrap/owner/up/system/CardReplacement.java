@@ -3,7 +3,7 @@ package io.github.etcdbootstrap.owner.up.system;
 import io.github.etcdbootstrap.core.k3s.LocalVolume;
 import io.github.etcdbootstrap.core.model.DiskWarning;
 import io.github.etcdbootstrap.core.text.Problem;
-import io.github.etcdbootstrap.core.text.ShellWord;
+import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.owner.up.gate.MemberGate;
 import io.github.etcdbootstrap.owner.up.host.K3sNodes;
 import io.github.etcdbootstrap.owner.up.host.MaintenanceRecords;
@@ -58,7 +58,7 @@ record CardReplacement(Machine machine, ReachedHost member, SuggestedCommand nex
 
   /** Ends the warning about the old card, since the new one has no past. */
   void forgetWarning() {
-    member.etcdctl("del " + ShellWord.of(DiskWarning.KEYS + machine.name()));
+    member.etcdctl("del " + Shell.quote(DiskWarning.KEYS + machine.name()));
   }
 
   /** Says what the owner does next. */

@@ -11,7 +11,7 @@ import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.K3sService;
 import io.github.etcdbootstrap.owner.up.host.ListedMembers;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
-import io.github.etcdbootstrap.owner.up.k3s.K3sInstallation;
+import io.github.etcdbootstrap.owner.up.k3s.K3sInstallScript;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.time.Duration;
 import java.util.List;
@@ -172,7 +172,7 @@ record MachineRestart(
     // K3s may still be starting, so the earlier report tells where its files are.
     ReachedHost host =
         new ReachedHost(after.destination(), after.host().remote(), machine.host().report());
-    new K3sInstallation(context.view(), "waiting for K3s", "", k3s.get().name())
+    new K3sInstallScript(context.view(), "waiting for K3s", "", k3s.get().name())
         .require(host, Optional.empty(), "its node of K3s is not ready after the restart");
   }
 }

@@ -77,13 +77,13 @@ record Machines(List<Machine> all) {
   }
 
   /** Returns the pods on a machine; empty if it has no node of K3s, or no server runs. */
-  Optional<NodePods> podsOf(Machine machine) {
+  Optional<NodeDrainer> podsOf(Machine machine) {
     List<ReachedHost> servers =
         healthyBeside(machine).filter(host -> host.report().runsK3s()).toList();
     return machine
         .node()
         .filter(any -> !servers.isEmpty())
-        .map(node -> new NodePods(servers, node));
+        .map(node -> new NodeDrainer(servers, node));
   }
 
   List<ReachedHost> healthyWithout(Machine machine) {

@@ -1,6 +1,6 @@
 package io.github.etcdbootstrap.owner.up.system;
 
-import io.github.etcdbootstrap.core.text.ShellWord;
+import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.owner.up.host.Job;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import java.util.Optional;
@@ -47,7 +47,7 @@ public record SystemRequest(Work work, Optional<String> release, Optional<Destin
     return verb
         + release
             .or(() -> only.map(Destination::toString))
-            .map(word -> " " + ShellWord.of(word))
+            .map(word -> " " + Shell.quote(word))
             .orElse("");
   }
 

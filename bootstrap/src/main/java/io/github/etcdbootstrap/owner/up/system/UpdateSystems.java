@@ -13,8 +13,8 @@ import io.github.etcdbootstrap.owner.up.seed.AgentList;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import io.github.etcdbootstrap.owner.up.ssh.HostTasks;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
-import io.github.etcdbootstrap.owner.up.step.Plan;
-import io.github.etcdbootstrap.owner.up.step.Step;
+import io.github.etcdbootstrap.owner.up.step.FleetStep;
+import io.github.etcdbootstrap.owner.up.step.StepPlan;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.util.List;
 import java.util.Map;
@@ -29,21 +29,21 @@ import java.util.stream.Stream;
  * connections of earlier steps end with a restart.
  */
 public record UpdateSystems(UpContext context, SystemRequest request, boolean yes, Clock clock)
-    implements Step {
+    implements FleetStep {
   @Override
-  public Plan plan(Fleet now) {
-    if (now.healthy().isEmpty()) {
-      return Plan.nothing(now);
+  public StepPlan plan(Fleet fleet) {
+    if (fleet.healthy().isEmpty()) {
+      return StepPlan.nothing(fleet);
     }
-    MaintenanceRecords notes = MaintenanceRecords.of(now.healthy().get(0));
-    if (awaitingCard(now, notes).isPresent()) {
-      return Plan.nothing(now);
+    MaintenanceRecords notes = MaintenanceRecords.of(fleet.healthy().get(0));
+    if (awaitingCard(fleet, notes).isPresent()) {
+      return StepPlan.nothing(fleet);
     }
     if (!request.isWanted() && !notes.areUnfinished()) {
-      return Plan.nothing(now);
+      return StepPlan.nothing(fleet);
     }
-    Machines machines = Machines.of(now.hosts(), agents(notes).hosts());
-    List<MachineTask> tasks = tasks(machines, notes, restarts(machines));
+    Machines machines = Machines.of(fleet.hosts(), agents(notes).hosts());
+    List<PendingWork> tasks = tasks(machines, notes, restarts(machines));
     List<String> lines =
         tasks.stream()
             .map(task -> "%s: %s".formatted(task.machine().host().login(), task.words()))
@@ -53,64 +53,66 @@ public record UpdateSystems(UpContext context, SystemRequest request, boolean ye
             .flatMap(task -> task.problems().stream())
             .map(problem -> MessageText.of(problem).stripTrailing())
             .toList();
-    Plan refused = new Plan(problems, ExitCode.REFUSED, Optional.of(now));
-    return problems.isEmpty() ? Plan.changes(lines, now) : Plan.changes(lines, now).and(refused);
+    StepPlan refused = new StepPlan(problems, ExitCode.REFUSED, Optional.of(fleet));
+    return problems.isEmpty()
+        ? StepPlan.changes(lines, fleet)
+        : StepPlan.changes(lines, fleet).and(refused);
   }
 
   @Override
-  public Fleet run(Fleet now) {
-    if (!now.isLastPass()) {
-      return now;
+  public Fleet run(Fleet fleet) {
+    if (!fleet.isLastPass()) {
+      return fleet;
     }
-    Optional<Machine> down = downMemberToRestart(now);
+    Optional<Machine> down = downMemberToRestart(fleet);
     if (down.isPresent()) {
-      return now.withExit(restartAlone(down.get()));
-    } else if (now.usable().isEmpty()) {
-      return now.withExit(touchNothing());
+      return fleet.withExit(restartAlone(down.get()));
+    } else if (fleet.usable().isEmpty()) {
+      return fleet.withExit(touchNothing());
     }
-    ReachedHost member = now.usable().get(0);
-    MaintenanceRecords notes = MaintenanceRecords.of(member).withReports(now.usable(), member);
-    Optional<String> away = awaitingCard(now, notes);
+    ReachedHost member = fleet.usable().get(0);
+    MaintenanceRecords notes = MaintenanceRecords.of(member).withReports(fleet.usable(), member);
+    Optional<String> away = awaitingCard(fleet, notes);
     if (away.isPresent()) {
       context.view().sayLast(() -> CardReplacement.farewell(away.get(), context));
-      return now;
+      return fleet;
     } else if (!request.isWanted() && !notes.areUnfinished()) {
-      return now;
+      return fleet;
     }
-    HostSurvey members = now.survey().again();
+    HostSurvey members = fleet.survey().again();
     HostSurvey agents = agents(notes).locked(context.view());
     Machines machines = Machines.of(members.hosts(), agents.hosts());
     boolean isAllWell =
-        now.exit() == ExitCode.OK
+        fleet.exit() == ExitCode.OK
             && members.missing().isEmpty()
             && (agents.missing().isEmpty() || request.only().isPresent() || !request.isWanted());
     // A card that is about to die is often why not all is well. The gate still decides.
     if (!isAllWell && request.work() != SystemRequest.Work.REPLACE) {
-      return now.withExit(touchNothing()).withExit(openClosedNodes(machines));
+      return fleet.withExit(touchNothing()).withExit(openClosedNodes(machines));
     }
-    return work(now, machines, notes);
+    return work(fleet, machines, notes);
   }
 
-  private Fleet work(Fleet now, Machines machines, MaintenanceRecords notes) {
+  private Fleet work(Fleet fleet, Machines machines, MaintenanceRecords notes) {
     Optional<RequestedRestarts> restarts = restarts(machines);
-    List<MachineTask> tasks = tasks(machines, notes, restarts);
+    List<PendingWork> tasks = tasks(machines, notes, restarts);
     if (tasks.isEmpty()) {
       if (restarts.isPresent()) {
-        RequestedRestarts.forget(now.usable().get(0));
+        RequestedRestarts.forget(fleet.usable().get(0));
         context.view().say("All have restarted since the same command was interrupted.");
       } else if (request.isWanted()) {
         context.view().say("The system of all machines is up to date.");
       }
-      return now;
+      return fleet;
     }
-    MachineRound round =
-        new MachineRound(context, machines, tasks, restarts, yes || !request.isWanted(), clock);
+    RollingUpdate round =
+        new RollingUpdate(context, machines, tasks, restarts, yes || !request.isWanted(), clock);
     int exit = round.run();
     if (exit != ExitCode.OK || notes.areUnfinished()) {
       openClosedNodes(round.machines().again());
     }
     List<ReachedHost> members = round.machines().members().map(Machine::host).toList();
-    return now.with(new HostSurvey(members, now.survey().missing())).withExit(exit);
+    return fleet.with(new HostSurvey(members, fleet.survey().missing())).withExit(exit);
   }
 
   /** Says that the request was not carried out, if there is one, and returns the exit code. */
@@ -149,9 +151,9 @@ public record UpdateSystems(UpContext context, SystemRequest request, boolean ye
   }
 
   /** Returns the member that the owner wants to restart or switch off, if its etcd is down. */
-  private Optional<Machine> downMemberToRestart(Fleet now) {
-    return now.hosts().stream()
-        .filter(host -> request.isRestart() && !now.usable().contains(host))
+  private Optional<Machine> downMemberToRestart(Fleet fleet) {
+    return fleet.hosts().stream()
+        .filter(host -> request.isRestart() && !fleet.usable().contains(host))
         .map(host -> new Machine(host, true, Optional.empty()))
         .filter(machine -> request.only().filter(machine::isMeantBy).isPresent())
         .map(machine -> machine.with(machine.host().again()))
@@ -179,14 +181,14 @@ public record UpdateSystems(UpContext context, SystemRequest request, boolean ye
   /**
    * Returns the machine that is meant if an earlier run has already switched it off for a new card.
    */
-  private Optional<String> awaitingCard(Fleet now, MaintenanceRecords notes) {
+  private Optional<String> awaitingCard(Fleet fleet, MaintenanceRecords notes) {
     return request.work() != SystemRequest.Work.REPLACE
         ? Optional.empty()
         : notes.all().values().stream()
             .filter(note -> note.state() == SystemNote.State.AWAITING_CARD)
             .map(SystemNote::machine)
             .filter(name -> request.only().filter(typed -> typed.host().equals(name)).isPresent())
-            .filter(name -> now.hosts().stream().noneMatch(host -> host.name().equals(name)))
+            .filter(name -> fleet.hosts().stream().noneMatch(host -> host.name().equals(name)))
             .findFirst();
   }
 
@@ -225,22 +227,22 @@ public record UpdateSystems(UpContext context, SystemRequest request, boolean ye
         : Optional.empty();
   }
 
-  private List<MachineTask> tasks(
+  private List<PendingWork> tasks(
       Machines machines, MaintenanceRecords notes, Optional<RequestedRestarts> restarts) {
     List<Machine> meant = meant(machines);
-    MachineTask.requireCurrentRelease(meant, request);
+    PendingWork.requireCurrentRelease(meant, request);
     if (request.work() == SystemRequest.Work.REPLACE) {
       return meant.stream()
           .map(
               machine ->
                   new CardReplacement(
                       machine, machines.memberBeside(machine), context.line().next()))
-          .map(card -> MachineTask.of(card, notes))
+          .map(card -> PendingWork.of(card, notes))
           .toList();
     }
     return HostTasks.map(
             meant,
-            machine -> MachineTask.of(machine, notes.about(machine.name()), request, restarts))
+            machine -> PendingWork.of(machine, notes.about(machine.name()), request, restarts))
         .stream()
         .flatMap(Optional::stream)
         .toList();

@@ -2,7 +2,7 @@ package io.github.etcdbootstrap.owner.up.volumes;
 
 import io.github.etcdbootstrap.core.k3s.K3sNode;
 import io.github.etcdbootstrap.core.k3s.LocalVolume;
-import io.github.etcdbootstrap.owner.up.host.PastTime;
+import io.github.etcdbootstrap.owner.up.host.TimeFormat;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -96,6 +96,6 @@ record CopyList(List<VolumeCopy> all, Map<String, String> failed) {
   /** Says that a copy which was reported is not in this list. */
   String notFound(Instant reported, Instant now) {
     return "its copy of %s is in no store that answers%s"
-        .formatted(PastTime.date(reported, now), failed.isEmpty() ? "" : "; " + failures());
+        .formatted(TimeFormat.date(reported, now), failed.isEmpty() ? "" : "; " + failures());
   }
 }

@@ -9,7 +9,7 @@ import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Problem;
-import io.github.etcdbootstrap.core.text.ShellWord;
+import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
@@ -234,7 +234,7 @@ public record EarlierVolume(
             .run(
                 SHORT,
                 "sh -c "
-                    + ShellWord.of(PODS.formatted(ShellWord.of(claim[0]), ShellWord.of(claim[1]))));
+                    + Shell.quote(PODS.formatted(Shell.quote(claim[0]), Shell.quote(claim[1]))));
     server.requireSuccess(
         asked, "K3s does not say which pods use the volume", "run the same command again");
     return asked
@@ -247,13 +247,12 @@ public record EarlierVolume(
   }
 
   private void delete(List<Pod> pods) {
-    String names =
-        pods.stream().map(pod -> ShellWord.of(pod.name)).collect(Collectors.joining(" "));
+    String names = pods.stream().map(pod -> Shell.quote(pod.name)).collect(Collectors.joining(" "));
     String line =
         "PATH=$PATH:/usr/local/bin; k3s kubectl -n %s delete pod %s"
-            .formatted(ShellWord.of(volume.claim().split("/", 2)[0]), names);
+            .formatted(Shell.quote(volume.claim().split("/", 2)[0]), names);
     server.requireSuccess(
-        server.remote().run(LostVolumes.LIST_TIMEOUT, "sh -c " + ShellWord.of(line)),
+        server.remote().run(LostVolumes.LIST_TIMEOUT, "sh -c " + Shell.quote(line)),
         "the volume is restored, but its pods were not replaced",
         "delete them, so that they use the restored volume: kubectl -n %s delete pod %s"
             .formatted(volume.claim().split("/", 2)[0], names));

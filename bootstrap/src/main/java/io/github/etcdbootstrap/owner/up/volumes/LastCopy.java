@@ -43,7 +43,7 @@ public record LastCopy(ReachedHost host) {
   public void make(Progress view, List<LocalVolume> volumes, VolumeSettings settings) {
     Map<LocalVolume, String> failed =
         new LinkedHashMap<>(
-            new VolumeCopier(host)
+            new HostVolumeBackup(host)
                 .copyAndRead(volumes.stream().filter(settings::covers).toList(), view));
     for (LocalVolume volume : volumes) {
       if (!settings.covers(volume)) {

@@ -19,11 +19,11 @@ import java.util.Optional;
 public record ListVolumeCopies(UpContext context, Optional<String> claim) implements UnplannedStep {
 
   @Override
-  public Fleet run(Fleet now) {
+  public Fleet run(Fleet fleet) {
     Progress view = context.view();
-    List<ReachedHost> reached = now.survey().plus(context.surveyAgents()).hosts();
-    VolumeList list =
-        VolumeList.of(
+    List<ReachedHost> reached = fleet.survey().plus(context.surveyAgents()).hosts();
+    VolumeCopyTable list =
+        VolumeCopyTable.of(
             context.seed(), context.seed().spec().orElseThrow().members(), reached, claim, view);
     view.end();
     String none =
@@ -32,6 +32,6 @@ public record ListVolumeCopies(UpContext context, Optional<String> claim) implem
             + ".";
     view.say(list.table().isEmpty() ? none : list.table().stripTrailing());
     list.failures().forEach(failure -> view.say("warning: " + failure));
-    return now.withExit(list.failures().isEmpty() ? ExitCode.OK : ExitCode.FAILED);
+    return fleet.withExit(list.failures().isEmpty() ? ExitCode.OK : ExitCode.FAILED);
   }
 }

@@ -163,7 +163,7 @@ public record LostVolumes(
     host.receive(VolumeFiles.lacking(host, files));
     host.requireSuccess(
         VolumeScript.K3S_VOLUMES.run(
-            host, VolumeCopies.INSTALL_TIMEOUT, OutputListener.NONE, "install"),
+            host, VolumeBackupSetup.INSTALL_TIMEOUT, OutputListener.NONE, "install"),
         "restic cannot be installed",
         "fix that, then run the same command again");
   }

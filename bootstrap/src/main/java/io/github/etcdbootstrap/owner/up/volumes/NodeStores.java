@@ -8,7 +8,7 @@ import io.github.etcdbootstrap.core.model.IpAddress;
 import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.text.SafeText;
-import io.github.etcdbootstrap.core.text.ShellWord;
+import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
@@ -65,7 +65,7 @@ record NodeStores(UpSeed seed, List<Member> members, ReachedHost host, String no
    * only go to the owner's own store.
    */
   private boolean storesNothing(String store, List<ReachedHost> reached) {
-    String test = "test -e " + ShellWord.of(STORED + node);
+    String test = "test -e " + Shell.quote(STORED + node);
     return reached.stream()
         .filter(member -> member.address().map(IpAddress::value).equals(Optional.of(store)))
         .anyMatch(member -> member.question("its store", test).exitCode(member.remote()) == 1);

@@ -5,38 +5,38 @@ import io.github.etcdbootstrap.core.port.MessageText;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
-import io.github.etcdbootstrap.owner.up.step.Plan;
-import io.github.etcdbootstrap.owner.up.step.Step;
+import io.github.etcdbootstrap.owner.up.step.FleetStep;
+import io.github.etcdbootstrap.owner.up.step.StepPlan;
 import java.util.List;
 
 /**
  * Fetches the files for the owner's own store that only the hosts have, and says what is wrong with
  * `seed/volume-store`. The run goes on in any case.
  */
-public record ReadOwnStore(Folder seed, Progress view) implements Step {
+public record ReadOwnStore(Folder seed, Progress view) implements FleetStep {
   @Override
-  public Plan plan(Fleet now) {
-    tell(now);
-    return Plan.nothing(now);
+  public StepPlan plan(Fleet fleet) {
+    tell(fleet);
+    return StepPlan.nothing(fleet);
   }
 
   @Override
-  public Fleet run(Fleet now) {
-    if (now.isFirstPass()) {
-      OwnStore.fetchFiles(seed, now.hosts());
-      tell(now);
+  public Fleet run(Fleet fleet) {
+    if (fleet.isFirstPass()) {
+      OwnStore.fetchFiles(seed, fleet.hosts());
+      tell(fleet);
     }
-    return now;
+    return fleet;
   }
 
-  private void tell(Fleet now) {
+  private void tell(Fleet fleet) {
     List<Problem> problems = OwnStore.problemsIn(seed);
     for (Problem problem : problems) {
       view.say(
           "warning: %s. The place is refused, and gets no copies\n%s"
               .formatted(problem.cause(), MessageText.toDo(problem.remedy())));
     }
-    if (problems.isEmpty() && !OwnStore.isKnownTo(now.hosts(), seed)) {
+    if (problems.isEmpty() && !OwnStore.isKnownTo(fleet.hosts(), seed)) {
       OwnStore.warningsIn(seed).forEach(view::say);
     }
   }

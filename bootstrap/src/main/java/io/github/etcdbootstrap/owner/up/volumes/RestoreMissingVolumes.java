@@ -27,17 +27,17 @@ import java.util.stream.Stream;
 public record RestoreMissingVolumes(UpContext context, Clock clock) implements UnplannedStep {
 
   @Override
-  public Fleet run(Fleet now) {
-    List<ReachedHost> members = now.succeeded();
+  public Fleet run(Fleet fleet) {
+    List<ReachedHost> members = fleet.succeeded();
     boolean isRestored =
-        now.changes().restored().isPresent() && !now.usable().isEmpty()
+        fleet.changes().restored().isPresent() && !fleet.usable().isEmpty()
             || members.stream().anyMatch(host -> host.report().hasStoppedK3s());
     if (!isRestored) {
-      return now;
+      return fleet;
     }
     K3sNodes nodes = K3sNodes.ofAny(members);
     if (nodes.all().isEmpty()) {
-      return now;
+      return fleet;
     }
     List<LocalVolume> listed = ListedVolumes.of(members.get(0));
     LostVolumes volumes =
@@ -54,7 +54,7 @@ public record RestoreMissingVolumes(UpContext context, Clock clock) implements U
         volumes.tellOfUnlisted(host, K3sNode.storage(nodes.all()), listed);
       }
     }
-    return now;
+    return fleet;
   }
 
   /** Returns the agents that answer, and names the volumes of the others. */

@@ -6,7 +6,7 @@ import io.github.etcdbootstrap.core.port.Clock;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.SafeText;
-import io.github.etcdbootstrap.core.text.ShellWord;
+import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.Job.VolumeRestoreJob;
 import io.github.etcdbootstrap.owner.up.host.K3sNodes;
@@ -15,8 +15,8 @@ import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.seed.AgentList;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
-import io.github.etcdbootstrap.owner.up.step.Plan;
-import io.github.etcdbootstrap.owner.up.step.Step;
+import io.github.etcdbootstrap.owner.up.step.FleetStep;
+import io.github.etcdbootstrap.owner.up.step.StepPlan;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.util.List;
 import java.util.Optional;
@@ -29,21 +29,21 @@ import java.util.stream.Collectors;
  */
 public record RestoreVolume(
     UpContext context, Optional<VolumeRestoreJob> wanted, boolean yes, Clock clock)
-    implements Step {
+    implements FleetStep {
   @Override
-  public Plan plan(Fleet now) {
-    return Plan.changes(
-        wanted.map(volume -> "restore the volume " + volume.claim()).stream().toList(), now);
+  public StepPlan plan(Fleet fleet) {
+    return StepPlan.changes(
+        wanted.map(volume -> "restore the volume " + volume.claim()).stream().toList(), fleet);
   }
 
   @Override
-  public Fleet run(Fleet now) {
-    if (wanted.isEmpty() || !now.isLastPass()) {
-      return now;
+  public Fleet run(Fleet fleet) {
+    if (wanted.isEmpty() || !fleet.isLastPass()) {
+      return fleet;
     }
-    K3sNodes nodes = K3sNodes.ofAny(now.usable());
+    K3sNodes nodes = K3sNodes.ofAny(fleet.usable());
     ReachedHost server =
-        now.usable().stream()
+        fleet.usable().stream()
             .filter(host -> nodes.server(host).isPresent())
             .findFirst()
             .orElseThrow(
@@ -56,13 +56,13 @@ public record RestoreVolume(
         new EarlierVolume(
             context.seed(),
             context.seed().spec().orElseThrow().members(),
-            now.usable(),
-            host(now.usable(), nodes, node.name()),
+            fleet.usable(),
+            host(fleet.usable(), nodes, node.name()),
             server,
             volume,
             context.view(),
             clock);
-    return now.withExit(earlier.restore(node, wanted.get().day(), yes));
+    return fleet.withExit(earlier.restore(node, wanted.get().day(), yes));
   }
 
   /** A `hostPath` volume may name no node. Then it is on the one that reports copies of it. */
@@ -81,7 +81,7 @@ public record RestoreVolume(
       throw new BadInput(
           "%s: K3s does not say which node has this volume".formatted(volume.claim()),
           "run this on that node: /usr/local/lib/etcd-bootstrap/k3s-volumes restore "
-              + ShellWord.of(volume.folder()));
+              + Shell.quote(volume.folder()));
     }
     return found.stream().findFirst().orElse(K3sNode.named(volume.node()));
   }

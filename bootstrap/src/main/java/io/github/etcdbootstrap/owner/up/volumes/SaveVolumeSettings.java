@@ -5,8 +5,8 @@ import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
-import io.github.etcdbootstrap.owner.up.step.Plan;
-import io.github.etcdbootstrap.owner.up.step.Step;
+import io.github.etcdbootstrap.owner.up.step.FleetStep;
+import io.github.etcdbootstrap.owner.up.step.StepPlan;
 import io.github.etcdbootstrap.owner.up.volumes.VolumeSettings.Copies;
 import java.util.List;
 import java.util.Optional;
@@ -16,7 +16,7 @@ import java.util.Optional;
  *
  * @param wanted the owner's choice; none to leave it as it is
  */
-public record SaveVolumeSettings(OwnersFolder seed, Optional<Copies> wanted) implements Step {
+public record SaveVolumeSettings(OwnersFolder seed, Optional<Copies> wanted) implements FleetStep {
   /**
    * Checks the owner's files before anything is changed. A wrong `volume-store` stops only a run
    * that would make it the only place.
@@ -33,20 +33,20 @@ public record SaveVolumeSettings(OwnersFolder seed, Optional<Copies> wanted) imp
   }
 
   @Override
-  public Plan plan(Fleet now) {
+  public StepPlan plan(Fleet fleet) {
     if (wanted.isEmpty() || VolumeSettings.in(seed).map(VolumeSettings::copies).equals(wanted)) {
-      return Plan.nothing(now);
+      return StepPlan.nothing(fleet);
     }
-    return Plan.changes(
-        List.of("turn copies of K3s' volumes to `%s`".formatted(wanted.get())), now);
+    return StepPlan.changes(
+        List.of("turn copies of K3s' volumes to `%s`".formatted(wanted.get())), fleet);
   }
 
   @Override
-  public Fleet run(Fleet now) {
+  public Fleet run(Fleet fleet) {
     if (wanted.isPresent()) {
       seed.make(Folder.Access.ALL);
       VolumeSettings.save(seed, wanted.get());
     }
-    return now;
+    return fleet;
   }
 }

@@ -2,7 +2,7 @@ package io.github.etcdbootstrap.owner.up.volumes;
 
 import io.github.etcdbootstrap.core.k3s.LocalVolume;
 import io.github.etcdbootstrap.core.text.Parse;
-import io.github.etcdbootstrap.owner.up.host.PastTime;
+import io.github.etcdbootstrap.owner.up.host.TimeFormat;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -102,10 +102,10 @@ record VolumeCopy(
   String words(Instant now) {
     return "as it was on %s, %s"
         .formatted(
-            PastTime.date(taken, now),
+            TimeFormat.date(taken, now),
             isInFuture(taken, now)
                 ? "by a clock that was wrong"
-                : PastTime.age(Duration.between(taken, now)) + " ago");
+                : TimeFormat.age(Duration.between(taken, now)) + " ago");
   }
 
   /** Returns a sentence that warns of this copy; nothing for a good one. */

@@ -2,7 +2,7 @@ package io.github.etcdbootstrap.owner.up.volumes;
 
 import io.github.etcdbootstrap.core.k3s.LocalVolume;
 import io.github.etcdbootstrap.core.model.HostPath;
-import io.github.etcdbootstrap.core.text.ShellWord;
+import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.ssh.NoAnswer;
 import java.time.Instant;
@@ -164,11 +164,11 @@ record VolumeFolders(ReachedHost host) {
   }
 
   private static List<String> commands(String script, Stream<String> folders) {
-    List<String> words = folders.distinct().map(ShellWord::of).toList();
+    List<String> words = folders.distinct().map(Shell::quote).toList();
     List<String> lines = new ArrayList<>();
     for (int from = 0; from < words.size(); from += FOLDERS_PER_COMMAND) {
       List<String> some = words.subList(from, Math.min(words.size(), from + FOLDERS_PER_COMMAND));
-      lines.add("sh -c %s up %s".formatted(ShellWord.of(script), String.join(" ", some)));
+      lines.add("sh -c %s up %s".formatted(Shell.quote(script), String.join(" ", some)));
     }
     return lines;
   }

@@ -9,7 +9,7 @@ import io.github.etcdbootstrap.core.model.NodeFile;
 import io.github.etcdbootstrap.core.model.Ownership;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.program.Program;
-import io.github.etcdbootstrap.core.text.ShellWord;
+import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import java.time.Duration;
 import java.util.List;
@@ -81,7 +81,7 @@ enum VolumeScript {
       List<String> arguments) {
     String line =
         Stream.concat(Stream.of(path(files.get(0)).value()), arguments.stream())
-            .map(ShellWord::of)
+            .map(Shell::quote)
             .collect(Collectors.joining(" "));
     return host.remote().run(limit, input, listener, line);
   }

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.owner.up.FakeRemote;
+import io.github.etcdbootstrap.owner.up.ssh.HostQuery;
 import io.github.etcdbootstrap.owner.up.ssh.NoAnswer;
-import io.github.etcdbootstrap.owner.up.ssh.Question;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -43,7 +43,7 @@ class K3sNodesTest {
   private ReachedHost printing(String answer, int exit) throws IOException {
     ReachedHost reached = host.reached();
     Path file = Files.writeString(folder.resolve("answer"), answer);
-    String line = "echo Welcome; %ssh -c 'cat %s; exit %d'".formatted(Question.FRAME, file, exit);
+    String line = "echo Welcome; %ssh -c 'cat %s; exit %d'".formatted(HostQuery.FRAME, file, exit);
     host.onQuestion =
         (asked, usual) -> new Commands(Commands.PATH).run(Duration.ofMinutes(1), "sh", "-c", line);
     return reached;

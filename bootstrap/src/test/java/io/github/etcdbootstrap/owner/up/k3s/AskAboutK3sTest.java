@@ -44,10 +44,10 @@ class AskAboutK3sTest {
     hosts.get(1).look.add(0, "root tmpfs");
 
     ask(true);
-    assertThat(view.said).endsWith(K3sInstaller.COPIES, K3sInstaller.QUESTION);
+    assertThat(view.said).endsWith(K3sSetup.COPIES, K3sSetup.QUESTION);
 
     ask(false);
-    assertThat(view.said).containsOnlyOnce(K3sInstaller.COPIES, K3sInstaller.QUESTION);
+    assertThat(view.said).containsOnlyOnce(K3sSetup.COPIES, K3sSetup.QUESTION);
   }
 
   @Test

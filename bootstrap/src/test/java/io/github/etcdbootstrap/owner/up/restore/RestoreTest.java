@@ -18,7 +18,7 @@ import io.github.etcdbootstrap.owner.up.seed.PreflightResult;
 import io.github.etcdbootstrap.owner.up.seed.SeedChanges;
 import io.github.etcdbootstrap.owner.up.seed.SeedSnapshots;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
-import io.github.etcdbootstrap.owner.up.step.Plan;
+import io.github.etcdbootstrap.owner.up.step.StepPlan;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
@@ -193,7 +193,7 @@ class RestoreTest extends RestoreDecisionFixture {
           new RestoreDecision(
               upSeed(), work.folder(), progress, NEXT, NOW, Optional.of(RestoreJob.of("other.db")));
       decision.read();
-      Plan plan = decision.plan(fleet(), spec);
+      StepPlan plan = decision.plan(fleet(), spec);
       assertThat(plan.exit()).isEqualTo(ExitCode.CHANGES_PENDING);
       assertThat(plan.lines().get(0)).contains("starts with the state in other.db");
     }

@@ -34,7 +34,7 @@ import io.github.etcdbootstrap.owner.up.ssh.RemoteHost;
 import io.github.etcdbootstrap.owner.up.ssh.RemoteHosts;
 import io.github.etcdbootstrap.owner.up.ssh.SshException;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
-import io.github.etcdbootstrap.owner.up.step.Plan;
+import io.github.etcdbootstrap.owner.up.step.StepPlan;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -355,7 +355,7 @@ class AdoptSpareCardsTest {
   void aPlanChangesNothing() {
     spare(1, "02:00:03");
 
-    Plan plan = step(Optional.empty()).plan(fleet(2));
+    StepPlan plan = step(Optional.empty()).plan(fleet(2));
 
     assertThat(plan.exit()).isEqualTo(ExitCode.CHANGES_PENDING);
     assertThat(plan.lines())

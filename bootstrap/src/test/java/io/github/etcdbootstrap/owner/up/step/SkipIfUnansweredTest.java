@@ -19,7 +19,7 @@ class SkipIfUnansweredTest {
   private final List<String> ran = new ArrayList<>();
 
   /** A step that ends a pass without a leader, or throws its failure. */
-  private final class Named implements Step {
+  private final class Named implements FleetStep {
     private final String name;
     private final Optional<HostFailure> failure;
 
@@ -29,21 +29,21 @@ class SkipIfUnansweredTest {
     }
 
     @Override
-    public Plan plan(Fleet now) {
-      return Plan.changes(List.of(name), run(now));
+    public StepPlan plan(Fleet fleet) {
+      return StepPlan.changes(List.of(name), run(fleet));
     }
 
     @Override
-    public Fleet run(Fleet now) {
+    public Fleet run(Fleet fleet) {
       if (failure.isPresent()) {
         throw failure.get();
       }
       ran.add(name);
-      return now.withoutLeader();
+      return fleet.withoutLeader();
     }
   }
 
-  private Step steps(Optional<HostFailure> ofSecond) {
+  private FleetStep steps(Optional<HostFailure> ofSecond) {
     return new SkipIfUnanswered(
         view,
         "checking K3s",
@@ -73,7 +73,7 @@ class SkipIfUnansweredTest {
 
   @Test
   void plansTheRestAsUnknownAndLetsLaterStepsBePlanned() {
-    Plan plan = steps(Optional.of(SILENT)).plan(Fleet.unknown());
+    StepPlan plan = steps(Optional.of(SILENT)).plan(Fleet.unknown());
 
     assertThat(plan.exit()).isEqualTo(ExitCode.FAILED);
     assertThat(plan.lines()).hasSize(2).startsWith("first");

@@ -453,15 +453,15 @@ class LockoutTest {
     String listed = "1, started, x-k3s-m-1, https://192.168.7.11:2380, , false\n";
 
     AdmitReturnedHosts step = new AdmitReturnedHosts(seed, view, new SuggestedCommand(""));
-    Fleet now = Fleet.unknown().with(FakeRemote.survey(hosts, 3));
+    Fleet fleet = Fleet.unknown().with(FakeRemote.survey(hosts, 3));
 
     hosts.get(0).says.put("members", listed + listed.replace("1,", "3,").replace("m-1", "m-3"));
-    step.run(now);
+    step.run(fleet);
     assertThat(done).as("a member that only missed a step").isEmpty();
 
     hosts.get(0).says.put("members", listed);
-    assertThat(step.plan(now).lines()).hasSize(1);
-    step.run(now);
+    assertThat(step.plan(fleet).lines()).hasSize(1);
+    step.run(fleet);
     assertThat(done).containsExactly("x-k3s-m-3 forget its keys");
     assertThat(view.said).last().asString().contains("gets new keys");
 

@@ -51,8 +51,8 @@ class PackageUpdateTest {
     return new SystemRequest(Work.UPDATE, Optional.of(release), Optional.empty());
   }
 
-  private Optional<MachineTask> task(String note, SystemRequest request) {
-    return MachineTask.of(machine(), SystemNote.read("pi", note), request, Optional.empty());
+  private Optional<PendingWork> task(String note, SystemRequest request) {
+    return PendingWork.of(machine(), SystemNote.read("pi", note), request, Optional.empty());
   }
 
   @Test
@@ -61,7 +61,7 @@ class PackageUpdateTest {
 
     assertThat(task("unknown current", updateTo("3.21"))).isEmpty();
     assertThatThrownBy(
-            () -> MachineTask.requireCurrentRelease(List.of(machine()), updateTo("3.21")))
+            () -> PendingWork.requireCurrentRelease(List.of(machine()), updateTo("3.21")))
         .hasMessageContaining("all machines run a later release");
   }
 
@@ -73,7 +73,7 @@ class PackageUpdateTest {
         "update plan 3.19",
         "alpine 3.18.0\nchange Upgrading alpine-release (3.18.0-r0 -> 3.19.0-r0)");
 
-    MachineTask update = task("unknown updating 3.20", updateTo("3.19")).orElseThrow();
+    PendingWork update = task("unknown updating 3.20", updateTo("3.19")).orElseThrow();
     assertThat(update.problems()).isEmpty();
     assertThat(update.words()).startsWith("go to Alpine 3.19");
     assertThat(task("unknown updating 3.20", SystemRequest.NONE).orElseThrow().work())

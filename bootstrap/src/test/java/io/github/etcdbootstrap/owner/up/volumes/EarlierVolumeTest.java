@@ -121,8 +121,8 @@ class EarlierVolumeTest {
     host.copy(PHOTOS, 21, "good", "elsewhere", "/");
     host.copy(FakeStores.volume("2", "notes"), 21, "good");
     host.switchOff(FakeStores.SECOND);
-    VolumeList list =
-        VolumeList.of(
+    VolumeCopyTable list =
+        VolumeCopyTable.of(
             seed,
             ExampleCluster.spec().members(),
             List.of(host.reached()),

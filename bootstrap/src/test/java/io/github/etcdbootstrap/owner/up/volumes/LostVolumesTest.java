@@ -206,7 +206,7 @@ class LostVolumesTest {
 
   @Test
   void aStolenPiGetsAnotherPasswordOnceItsVolumesAreRestored() {
-    VolumeCopies.replacePasswords(seed.folder(), Optional.of("x-k3s-m-3"));
+    VolumeBackupSetup.replacePasswords(seed.folder(), Optional.of("x-k3s-m-3"));
     host.copy(PHOTOS, 22, "good");
     restore(PHOTOS);
     assertThat(folder.resolve("volume-keys/x-k3s-m-3_stolen")).hasContent("secret");

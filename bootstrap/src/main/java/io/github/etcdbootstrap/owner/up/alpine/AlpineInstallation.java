@@ -1,0 +1,288 @@
+package io.github.etcdbootstrap.owner.up.alpine;
+
+import io.github.etcdbootstrap.core.port.Clock;
+import io.github.etcdbootstrap.core.port.Deadline;
+import io.github.etcdbootstrap.core.port.Folder;
+import io.github.etcdbootstrap.core.port.HostFailure;
+import io.github.etcdbootstrap.core.program.SystemClock;
+import io.github.etcdbootstrap.core.seed.PreparedCards;
+import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.core.text.InputProblems;
+import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.owner.up.gate.MemberGate;
+import io.github.etcdbootstrap.owner.up.host.HostProblems;
+import io.github.etcdbootstrap.owner.up.host.HostReport;
+import io.github.etcdbootstrap.owner.up.host.HostSurvey;
+import io.github.etcdbootstrap.owner.up.host.Progress;
+import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.host.UpStage;
+import io.github.etcdbootstrap.owner.up.ssh.Destination;
+import io.github.etcdbootstrap.owner.up.ssh.HostTasks;
+import io.github.etcdbootstrap.owner.up.ssh.RemoteHost;
+import io.github.etcdbootstrap.owner.up.ssh.SshException;
+import io.github.etcdbootstrap.owner.up.step.UpContext;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Installs Alpine on hosts whose system runs in memory, and erases the card that they booted from.
+ * The number of a prepared card permits that once; for any other card the owner has to type the
+ * host's name.
+ *
+ * @param connect connects to a host without asking for a password; throws {@link SshException}
+ * @param looking connects to hosts and reads their state, and may ask for passwords
+ * @param wrongs finds other problems that would stop the cluster of these hosts
+ * @param terminal true if the owner can be asked
+ * @param onWord true to ask about cards whose number the seed does not know
+ */
+public record AlpineInstallation(
+    Folder seed,
+    Function<Destination, RemoteHost> connect,
+    Function<List<Destination>, HostSurvey> looking,
+    Function<HostSurvey, List<Problem>> wrongs,
+    Clock clock,
+    Progress view,
+    boolean terminal,
+    boolean onWord) {
+
+  /** A Pi needs up to two minutes. */
+  private static final Duration START_TIMEOUT = Duration.ofMinutes(10);
+
+  private static final Duration PAUSE = Duration.ofSeconds(2);
+
+  public static AlpineInstallation of(UpContext hosts, boolean onWord) {
+    return new AlpineInstallation(
+        hosts.seed().folder(),
+        to -> hosts.ssh().connect(to, false),
+        to -> HostSurvey.of(hosts.ssh(), to, hosts.terminal(), hosts.view()),
+        survey -> wrongs(hosts, survey),
+        new SystemClock(),
+        hosts.view(),
+        hosts.terminal(),
+        onWord);
+  }
+
+  /**
+   * Checks the hosts, unless they have a newer seed than this machine: a plan cannot judge them
+   * then.
+   */
+  private static List<Problem> wrongs(UpContext hosts, HostSurvey survey) {
+    try {
+      if (hosts.seed().sync().newer(survey.hosts()).isEmpty()) {
+        hosts.check(survey);
+      }
+      return List.of();
+    } catch (BadInput e) {
+      return e.problems();
+    }
+  }
+
+  /**
+   * Installs Alpine where it is missing, and returns the same hosts, which then all run from their
+   * cards.
+   *
+   * @throws BadInput if a host cannot or must not be installed, or if anything else prevents the
+   *     cluster; no card is erased then
+   * @throws HostFailure if an installation fails; the others are finished first
+   */
+  public HostSurvey on(HostSurvey survey) {
+    List<ReachedHost> diskless = diskless(survey).toList();
+    HostSurvey known = noted(survey);
+    if (diskless.isEmpty()) {
+      return known;
+    }
+    List<DisklessHost> hosts = checked(known, this::withCorrectClock);
+    confirm(hosts.stream().filter(host -> !isAllowed(host)).toList());
+    erased().add(diskless);
+    HostTasks.map(hosts, this::install);
+    HostSurvey installed =
+        looking.apply(diskless.stream().map(ReachedHost::destination).toList()).locked(view);
+    // The reports of the other hosts are minutes old by now, above all their clocks.
+    return noted(new HostSurvey(onDisk(survey).toList(), survey.missing()).again().plus(installed));
+  }
+
+  /** Returns a line for each card that would be erased. */
+  public List<String> plan(HostSurvey survey) {
+    return diskless(survey).findAny().isEmpty()
+        ? List.of()
+        : checked(survey, DisklessHost::of).stream()
+            .map(
+                host ->
+                    "%s: install Alpine, which erases its card: %s"
+                        .formatted(host.host().login(), host.card()))
+            .toList();
+  }
+
+  private static Stream<ReachedHost> diskless(HostSurvey survey) {
+    return survey.hosts().stream().filter(host -> host.report().isInMemory());
+  }
+
+  private static Stream<ReachedHost> onDisk(HostSurvey survey) {
+    return survey.hosts().stream().filter(host -> !host.report().isInMemory());
+  }
+
+  /** Marks the numbers of cards as used once their hosts have booted from them. */
+  private HostSurvey noted(HostSurvey survey) {
+    onDisk(survey).forEach(host -> host.report().value("card").ifPresent(cards()::markUsed));
+    erased().remove(onDisk(survey).toList());
+    return new HostSurvey(
+        survey.hosts(), survey.missing().stream().map(erased()::explained).toList());
+  }
+
+  private PreparedCards cards() {
+    return new PreparedCards(seed);
+  }
+
+  private ErasedCards erased() {
+    return new ErasedCards(seed);
+  }
+
+  /**
+   * Returns the hosts that run in memory, after checking that Alpine can and may be installed on
+   * all of them.
+   */
+  private List<DisklessHost> checked(HostSurvey survey, Function<ReachedHost, DisklessHost> look) {
+    InputProblems all = new InputProblems();
+    all.add(wrongs.apply(survey));
+    Map<Boolean, List<ReachedHost>> asRoot =
+        diskless(survey).collect(Collectors.partitioningBy(host -> host.identity().root()));
+    asRoot.get(false).forEach(host -> all.add(host.problems()));
+    List<DisklessHost> inMemory =
+        HostTasks.map(
+            asRoot.get(true),
+            host -> {
+              view.detail(host.destination(), "checking its disks and package mirror");
+              return look.apply(host);
+            });
+    for (DisklessHost host : inMemory) {
+      if (onWord || isAllowed(host)) {
+        all.add(host.problems());
+      } else {
+        HostProblems.of(host.host()).memoryProblem().ifPresent(all::add);
+      }
+    }
+    if (!all.isEmpty()) {
+      throw all.asBadInput();
+    }
+    return inMemory;
+  }
+
+  /**
+   * Sets a clock that is far behind first: certificates of package mirrors are not valid yet
+   * otherwise.
+   */
+  private DisklessHost withCorrectClock(ReachedHost host) {
+    if (host.isBehind(clock.now())) {
+      host.setClock(clock.now());
+    }
+    return DisklessHost.of(host);
+  }
+
+  private boolean isAllowed(DisklessHost host) {
+    return host.isInstalled()
+        || host.hasBegun()
+        || host.cardNumber().filter(cards()::isUnused).isPresent();
+  }
+
+  private void confirm(List<DisklessHost> hosts) {
+    if (!terminal) {
+      BadInput.throwIfAny(
+          hosts.stream()
+              .map(
+                  host ->
+                      host.host()
+                          .problem(
+                              "its card would be erased, which needs a confirmation on a terminal",
+                              "run the same command on a terminal, and type the name of each host"))
+              .toList());
+    }
+    for (DisklessHost host : hosts) {
+      view.pauseForQuestion(host.host().destination());
+      String name = host.host().name();
+      String question =
+          "ERASES the card in %s (%s): %s. Type %s:"
+              .formatted(name, host.host().destination().host(), host.card(), name);
+      if (!view.ask(question).equals(name)) {
+        throw new BadInput(
+            "%s: no card was erased, because %s was not typed".formatted(host.host().login(), name),
+            "save what you need from the card, then run the same command again");
+      }
+    }
+  }
+
+  /** Installs one host. Failures are printed at the end. */
+  private DisklessHost install(DisklessHost host) {
+    view.begin(host.host().destination(), UpStage.ALPINE, "installing Alpine");
+    try {
+      DisklessHost written = host.isInstalled() ? host : write(host);
+      DisklessHost started = written.isInstalled() ? restart(written) : written;
+
+      if (started.host().report().isInMemory()) {
+        String cause =
+            written.isInstalled()
+                ? "Alpine was installed, but the system still runs in memory"
+                : "it was restarted before Alpine was on its card";
+        throw new HostFailure(
+            host.host()
+                .problem(cause, "check which disk it boots from, then run the same command again"));
+      }
+      view.finish(host.host().destination(), "Alpine installed");
+      view.summary().done("installing Alpine", host.host());
+      return started;
+    } catch (HostFailure e) {
+      view.step(host.host().destination(), "installation failed");
+      throw e;
+    }
+  }
+
+  /**
+   * Runs the installation. If the connection ends, it continues on the host, and this waits for it
+   * on a new connection.
+   */
+  private DisklessHost write(DisklessHost before) {
+    try {
+      before.install(before.cardNumber().filter(cards()::isUnused), view);
+      return DisklessHost.of(before.host());
+    } catch (SshException e) {
+      DisklessHost again =
+          reconnected(before, "connection lost; the installation continues", look -> true);
+      return again.hasBegun() ? write(again) : again;
+    }
+  }
+
+  private DisklessHost restart(DisklessHost before) {
+    MemberGate.toStop(before.host()).restart();
+    Optional<String> lastBoot = before.host().report().value("boot");
+    return reconnected(
+        before, "restarting from its card", look -> !look.value("boot").equals(lastBoot));
+  }
+
+  /** Waits until a host can be reached again and is in the expected state. */
+  private DisklessHost reconnected(
+      DisklessHost before, String message, Predicate<HostReport> expected) {
+    Destination to = before.host().destination();
+    view.step(to, message);
+    Problem why = before.host().problem("it has not restarted", "switch it off and on");
+    for (Deadline end = Deadline.in(clock, START_TIMEOUT); !end.isOver(); clock.sleep(PAUSE)) {
+      // Other connections to this host have reported that it is gone, so the message is repeated.
+      view.detail(to, message);
+      try {
+        ReachedHost host = ReachedHost.of(to, connect.apply(to));
+        if (expected.test(host.report())) {
+          return host.report().isInMemory()
+              ? DisklessHost.of(host)
+              : new DisklessHost(host, host.report());
+        }
+      } catch (HostFailure e) {
+        why = e.problem();
+      }
+    }
+    throw new HostFailure(erased().explained(new HostSurvey.Missing(to, why)).problem());
+  }
+}

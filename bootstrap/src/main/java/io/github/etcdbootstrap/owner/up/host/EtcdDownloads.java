@@ -1,0 +1,115 @@
+package io.github.etcdbootstrap.owner.up.host;
+
+import io.github.etcdbootstrap.core.host.FetchedTarball;
+import io.github.etcdbootstrap.core.model.Architecture;
+import io.github.etcdbootstrap.core.model.ClusterSpec;
+import io.github.etcdbootstrap.core.model.Content;
+import io.github.etcdbootstrap.core.model.EtcdVersion;
+import io.github.etcdbootstrap.core.model.MinorStep;
+import io.github.etcdbootstrap.core.model.NodeFile;
+import io.github.etcdbootstrap.core.model.Release;
+import io.github.etcdbootstrap.core.release.PinnedReleases;
+import io.github.etcdbootstrap.core.release.ReleaseDownload;
+import io.github.etcdbootstrap.core.seed.OwnersFolder;
+import io.github.etcdbootstrap.core.seed.SeedChecksums;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The releases of etcd for hosts that lack them. Each one is downloaded once for all hosts with the
+ * same processor.
+ *
+ * @param loaded the releases that were already read, by file name
+ */
+public record EtcdDownloads(OwnersFolder seed, Map<String, NodeFile> loaded) {
+  private static final Pattern NAME = Pattern.compile("etcd-v(.+)-linux-.+\\.tar\\.gz");
+
+  public EtcdDownloads(OwnersFolder seed) {
+    this(seed, new HashMap<>());
+  }
+
+  /**
+   * Returns the version of etcd whose releases the owner has put into a new seed for all of these
+   * hosts. Of several versions it prefers the recommended one, then the newest.
+   */
+  public Optional<EtcdVersion> versionInSeed(List<ReachedHost> hosts) {
+    List<String> names = seed.names();
+    List<EtcdVersion> available =
+        names.stream()
+            .map(NAME::matcher)
+            .filter(Matcher::matches)
+            .flatMap(name -> EtcdVersion.read(name.group(1)).stream())
+            .filter(MinorStep::isKnown)
+            .filter(
+                version ->
+                    hosts.stream()
+                        .flatMap(host -> host.identity().architecture().stream())
+                        .allMatch(a -> names.contains(Release.nameOf(version, a) + ".tar.gz")))
+            .toList();
+    EtcdVersion recommended = PinnedReleases.load().recommended();
+    return available.contains(recommended)
+        ? Optional.of(recommended)
+        : available.stream().max(Comparator.naturalOrder());
+  }
+
+  /**
+   * Loads the releases that these hosts lack and whose checksums are only inferred. That may add
+   * the published checksum to cluster.yml, so it is done before any host gets this file.
+   */
+  public void loadInferred(List<ReachedHost> hosts, ClusterSpec spec, Progress view) {
+    PinnedReleases pinned = PinnedReleases.load();
+    for (ReachedHost host : hosts) {
+      if (host.identity().architecture().stream()
+          .anyMatch(a -> pinned.isInferred(spec.version(), a))) {
+        of(host, spec, view);
+      }
+    }
+  }
+
+  /** Returns the release for a host; empty if the host has installed it. */
+  public Optional<NodeFile> of(ReachedHost host, ClusterSpec spec, Progress view) {
+    if (host.report().hasRelease(spec.version())) {
+      return Optional.empty();
+    }
+    return host.identity()
+        .architecture()
+        .map(
+            architecture ->
+                loaded.computeIfAbsent(
+                    Release.nameOf(spec.version(), architecture) + ".tar.gz",
+                    name -> HostFiles.secret(name, tarball(name, spec, architecture, view))));
+  }
+
+  private Content tarball(String name, ClusterSpec spec, Architecture architecture, Progress view) {
+    PinnedReleases pinned = PinnedReleases.load();
+    ReleaseDownload download =
+        new ReleaseDownload(view).onPublishedSum(new SeedChecksums(seed)::add);
+    if (seed.asSeed().uriOf(name).isEmpty()) {
+      Release release = pinned.of(spec, architecture, Optional.empty());
+      String remedy = "check the network, or put " + name + " into " + seed.place();
+      FetchedTarball.into(seed.place(), name, staging -> download.fetch(release, staging, remedy));
+      return read(name);
+    }
+    Content tarball = read(name);
+    if (pinned.isInferred(spec.version(), architecture)) {
+      download.lookUpSum(pinned.of(spec, architecture, Optional.empty()), tarball.sum());
+    }
+    return tarball;
+  }
+
+  private Content read(String name) {
+    try (InputStream in = seed.asSeed().uriOf(name).orElseThrow().toURL().openStream()) {
+      return Content.of(in.readAllBytes());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

@@ -1,0 +1,139 @@
+package io.github.etcdbootstrap.owner.up.host;
+
+import io.github.etcdbootstrap.core.message.MembersTable;
+import io.github.etcdbootstrap.core.model.ClusterSpec;
+import io.github.etcdbootstrap.core.model.EtcdVersion;
+import io.github.etcdbootstrap.core.model.Member;
+import io.github.etcdbootstrap.core.port.HostFailure;
+import io.github.etcdbootstrap.core.release.PinnedReleases;
+import io.github.etcdbootstrap.core.seed.MemberIdentity;
+import io.github.etcdbootstrap.core.status.Finding;
+import io.github.etcdbootstrap.core.status.OwnersCommands;
+import io.github.etcdbootstrap.core.status.VersionsInUse;
+import io.github.etcdbootstrap.core.status.Vitals;
+import io.github.etcdbootstrap.core.text.Table;
+import io.github.etcdbootstrap.owner.up.ssh.HostScript;
+import io.github.etcdbootstrap.owner.up.ssh.HostTasks;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+/**
+ * The members as their hosts see them at the end of a run. It takes a script on each, and no JVM.
+ *
+ * @param answers the output of the script `vitals`, for each member whose host gave one
+ */
+public record FinalMemberStates(ClusterSpec spec, Map<Member, String> answers) {
+  private static final List<String> HEAD =
+      List.of("NAME", "STATE", "ADDRESS", "VERSION", "SIZE", "IN USE");
+
+  /** Asks these hosts at the same time. */
+  public static FinalMemberStates read(ClusterSpec spec, List<ReachedHost> hosts) {
+    Map<Member, String> answers = new ConcurrentHashMap<>();
+    HostTasks.map(
+        hosts,
+        host ->
+            MemberIdentity.likeliest(spec, host.identity())
+                .flatMap(member -> ask(host, member).map(text -> answers.put(member, text))));
+    return new FinalMemberStates(spec, answers);
+  }
+
+  private static Optional<String> ask(ReachedHost host, Member member) {
+    try {
+      return Optional.of(
+          host.ask(
+              "its vitals", HostScript.VITALS.line(List.of(member.name().value(), "members"))));
+    } catch (HostFailure e) {
+      return Optional.empty();
+    }
+  }
+
+  private Optional<HostReport> report(Member member) {
+    return Optional.ofNullable(answers.get(member)).map(HostReport::new);
+  }
+
+  public String text() {
+    return Table.of(HEAD, spec.members().stream().map(this::row).toList()).stripTrailing();
+  }
+
+  private List<String> row(Member member) {
+    Optional<HostReport> running = report(member).filter(report -> report.version().isPresent());
+    return List.of(
+        member.name().value(),
+        running
+            .map(FinalMemberStates::state)
+            .orElse(answers.containsKey(member) ? "down" : "unknown"),
+        member.address().inUrl(),
+        running.flatMap(HostReport::version).map(EtcdVersion::toString).orElse(""),
+        running.map(report -> MembersTable.size(report.database().file())).orElse(""),
+        running.map(report -> MembersTable.size(report.database().inUse())).orElse(""));
+  }
+
+  private static String state(HostReport report) {
+    if (report.metric("server_has_leader") == 0) {
+      return "no leader";
+    }
+    return report.isLeader()
+        ? "leader"
+        : report.metric("server_is_learner") == 1 ? "learner" : "follower";
+  }
+
+  private long up() {
+    return spec.members().stream()
+        .flatMap(member -> report(member).stream())
+        .map(FinalMemberStates::state)
+        .filter(Set.of("leader", "follower")::contains)
+        .count();
+  }
+
+  public boolean areAllUp() {
+    return up() == spec.members().size();
+  }
+
+  /** Says how many members are up, and how many of them may fail without an outage. */
+  public String verdict(Duration took) {
+    int members = spec.members().size();
+    long mayFail = up() - (members / 2 + 1);
+    long seconds = Math.max(1, Math.round(took.toMillis() / 1000.0));
+    if (mayFail < 0) {
+      return "warning: only %d of %d members are known to be up now".formatted(up(), members);
+    }
+    String tolerance =
+        members == 1
+            ? "its only member must not fail"
+            : "%d of %d members, and %s of them may fail"
+                .formatted(up(), members, mayFail == 0 ? "none" : mayFail);
+    return "The etcd cluster \"%s\" is up (%d s): %s."
+        .formatted(spec.cluster(), seconds, tolerance);
+  }
+
+  /**
+   * Returns the warnings and notes that `status` has about these members too. None fails the run.
+   */
+  public List<String> findings(OwnersCommands commands, Instant now) {
+    List<EtcdVersion> versions =
+        spec.members().stream()
+            .flatMap(member -> report(member).flatMap(HostReport::version).stream())
+            .toList();
+    Stream<String> note =
+        VersionsInUse.note(
+                versions, spec.members().size(), PinnedReleases.load()::newestOf, now, commands)
+            .stream()
+            .map(
+                one -> "note: " + one.text() + (one.remedy().isEmpty() ? "" : ": " + one.remedy()));
+    Stream<String> warnings =
+        spec.members().stream()
+            .filter(answers::containsKey)
+            .flatMap(
+                member ->
+                    new Vitals(member.name().value(), answers.get(member).lines().toList())
+                        .findings(commands).stream())
+            .map(one -> new Finding(Finding.Severity.WARNING, one.text(), one.remedy()).toString());
+    return Stream.concat(warnings, note).toList();
+  }
+}

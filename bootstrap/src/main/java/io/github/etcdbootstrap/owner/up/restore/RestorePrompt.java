@@ -1,0 +1,140 @@
+package io.github.etcdbootstrap.owner.up.restore;
+
+import io.github.etcdbootstrap.core.model.ClusterSpec;
+import io.github.etcdbootstrap.core.port.Refusal;
+import io.github.etcdbootstrap.owner.up.host.HostSurvey;
+import io.github.etcdbootstrap.owner.up.host.Job.RestoreJob;
+import io.github.etcdbootstrap.owner.up.host.Progress;
+import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Asks the owner to confirm a restore. If the cluster may be running, the answer is its name, which
+ * nobody types by mistake.
+ *
+ * @param file the backup that was named; none if the program has chosen the data
+ * @param isFirst true if no cluster has run on these hosts: nothing can be lost then, and no
+ *     question is asked
+ */
+record RestorePrompt(
+    ClusterSpec spec,
+    HostSurvey survey,
+    UnreachedMembers silent,
+    Optional<String> file,
+    RestoreChoice.Source source,
+    boolean isFirst,
+    SuggestedCommand next,
+    Instant now) {
+  boolean runs() {
+    return RestoreChoice.runs(survey.hosts());
+  }
+
+  /** Returns true if the unreachable members could form a majority without the others. */
+  private boolean mayRunElsewhere() {
+    return silent.expected().size() > spec.members().size() / 2;
+  }
+
+  /** Returns true if the program has chosen the data without hearing from every member. */
+  private boolean mayMissNewerData() {
+    return file.isEmpty() && !silent.expected().isEmpty();
+  }
+
+  /** The reason why this restore is refused without a question. */
+  Optional<Refusal> refusal() {
+    if (runs() && mayRunElsewhere()) {
+      return Optional.of(
+          Refusal.stands(
+              missing() + " cannot be reached, and would continue with the old data",
+              "make sure that they are on and connected, then run it again"));
+    }
+    long withData = survey.hosts().stream().filter(RestoreChoice::hasData).count();
+    return source.own() && withData > spec.members().size() / 2
+        ? Optional.of(
+            Refusal.stands(
+                "a majority of the members has its data, so nothing is lost",
+                "start the cluster with its data: " + next,
+                "or name the backup that should replace it: " + next.of(RestoreJob.of("FILE"))))
+        : Optional.empty();
+  }
+
+  private String missing() {
+    return silent.expectedNames();
+  }
+
+  /** Describes the state of the cluster and what the restore does. */
+  String description() {
+    String what = source.description(now);
+    String cluster = "etcd cluster \"%s\"".formatted(spec.cluster());
+    if (isFirst) {
+      return "The %s starts with %s.".formatted(cluster, what);
+    } else if (runs()) {
+      return "The %s is running. This restores %s.".formatted(cluster, what);
+    } else if (mayRunElsewhere()) {
+      return "%s cannot be reached: if they are on, the %s is still running there."
+              .formatted(missing(), cluster)
+          + " Continue only if they are gone for good: this restores %s.".formatted(what);
+    }
+    return "The %s has no majority. This restores %s.".formatted(cluster, what);
+  }
+
+  /**
+   * Asks for confirmation. With `--yes` there is no question, except while the cluster may be
+   * running, or a silent member may have newer data than the program has chosen.
+   *
+   * @param terminal true if somebody can be asked
+   */
+  boolean isConfirmed(Progress view, boolean yes, boolean terminal) {
+    Optional<Refusal> refusal = refusal();
+    if (refusal.isPresent()) {
+      view.say(refusal.get());
+      return false;
+    }
+    boolean byName = runs() || mayRunElsewhere();
+    view.say(description());
+    source.database().stream()
+        .flatMap(read -> read.state().notes().stream())
+        .forEach(note -> view.say("  " + note));
+    if (!mayMissNewerData() && (isFirst || yes && !byName)) {
+      return true;
+    } else if (!terminal) {
+      view.say(withoutTerminal());
+      return false;
+    }
+    boolean confirmed =
+        byName
+            ? view.ask("To continue, type the name of the cluster, %s:".formatted(spec.cluster()))
+                .equals(spec.cluster())
+            : view.confirm(
+                mayMissNewerData()
+                    ? "Continue without the data of %s?".formatted(missing())
+                    : "Continue?");
+    if (!confirmed) {
+      view.say("Nothing was restored.");
+    }
+    return confirmed;
+  }
+
+  private Refusal withoutTerminal() {
+    String reason = "this needs a confirmation, and there is no terminal to ask on";
+    if (runs()) {
+      return Refusal.stands(
+          reason,
+          "run the same command on a terminal (--yes is not enough while the cluster may be"
+              + " running)");
+    } else if (!mayRunElsewhere() && !mayMissNewerData()) {
+      return Refusal.stands(reason, "run the same command on a terminal, or add --yes");
+    }
+    List<String> remedies =
+        new ArrayList<>(List.of(silent.switchOn(), silent.declareGone(file, next)));
+    if (!mayRunElsewhere()) {
+      remedies.add("or name the backup: " + next.withoutQuestion(RestoreJob.of("FILE")));
+    }
+    return Refusal.stands(
+        "%s; --yes is not enough while %s may have newer data".formatted(reason, missing()),
+        List.of(),
+        remedies);
+  }
+}

@@ -1,0 +1,138 @@
+package io.github.etcdbootstrap.owner.up.system;
+
+import io.github.etcdbootstrap.core.host.CommandInput;
+import io.github.etcdbootstrap.core.host.Commands;
+import io.github.etcdbootstrap.core.host.OutputListener;
+import io.github.etcdbootstrap.core.port.HostFailure;
+import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.SafeText;
+import io.github.etcdbootstrap.owner.up.host.Progress;
+import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.ssh.HostScript;
+import java.time.Duration;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The pods of a K3s node, which leave it before its machine restarts.
+ *
+ * @param servers the servers of K3s; the first one is on another machine if possible
+ * @param node the name by which K3s lists the node
+ */
+record NodeDrainer(List<ReachedHost> servers, String node) {
+  private static final Duration SHORT = Duration.ofMinutes(2);
+
+  /** Most pods end within 30 s. Those of an application that is starting elsewhere may wait. */
+  private static final Duration LONGEST_MOVE = Duration.ofMinutes(5);
+
+  /** The last lines of `kubectl drain`, about what was left when the time was over. */
+  private static final Pattern KUBECTL_ERROR = Pattern.compile("(?m)^error:.*");
+
+  /** A pod in such a line. */
+  private static final Pattern IN_MESSAGE =
+      Pattern.compile("pods?[ /]\"([^\"]+)\" (?:-n|in namespace) \"([^\"]+)\"");
+
+  /** The pods of K3s itself are in this namespace, and keep nothing that is missed. */
+  private static final String OF_K3S = "kube-system";
+
+  /**
+   * A pod that has to leave.
+   *
+   * @param hasController false if nothing would start it again
+   * @param losesData true if it has files that are deleted with it
+   */
+  record Pod(String name, boolean hasController, boolean losesData) {
+    /** Reads a line of the script: namespace, name, kind of its controller, phase, volumes. */
+    private static Stream<Pod> read(String line) {
+      String[] words = line.split(" +", 5);
+      return words.length < 5
+              || words[2].matches("DaemonSet|Node")
+              || words[3].matches("Succeeded|Failed")
+          ? Stream.empty()
+          : Stream.of(
+              new Pod(
+                  SafeText.text(words[0] + "/" + words[1]),
+                  !words[2].equals("<none>"),
+                  !words[0].equals(OF_K3S) && words[4].contains("map[")));
+    }
+  }
+
+  /** Lists the pods that have to leave. */
+  List<Pod> all() {
+    return servers
+        .get(0)
+        .question("the pods on " + node, line("pods"))
+        .withTimeout(SHORT)
+        .answer(servers.get(0).remote())
+        .lines()
+        .filter(line -> line.startsWith("pod "))
+        .flatMap(line -> Pod.read(line.substring("pod ".length())))
+        .toList();
+  }
+
+  /**
+   * Lets no more pods in, and waits until they have left. Those with a volume on this machine
+   * cannot run elsewhere: they end, and wait for it.
+   *
+   * @throws HostFailure if one stays; others may come in again then
+   */
+  void leave(Progress view, Machine machine) {
+    OutputListener heard = view.detail(machine.host());
+    String close = line("close", String.valueOf(LONGEST_MOVE.toSeconds()));
+    Commands.Outcome moved =
+        servers.get(0).remote().run(LONGEST_MOVE.plus(SHORT), CommandInput.NONE, heard, close);
+    if (!moved.succeeded()) {
+      throw new HostFailure(stayed(machine, moved.out()));
+    }
+  }
+
+  private static Problem stayed(Machine machine, String said) {
+    String end =
+        KUBECTL_ERROR.matcher(said).results().map(MatchResult::group).collect(Collectors.joining());
+    String pods =
+        IN_MESSAGE
+            .matcher(end)
+            .results()
+            .map(pod -> SafeText.text(pod.group(2) + "/" + pod.group(1)))
+            .distinct()
+            .collect(Collectors.joining(", "));
+    return machine
+        .host()
+        .problem(
+            "it was not restarted, since %s"
+                .formatted(
+                    pods.isEmpty()
+                        ? "its pods did not leave: " + SafeText.text(end, 300)
+                        : "these pods did not leave in time: " + pods),
+            "see what keeps them, such as a disruption budget that needs another replica, then run"
+                + " the same command again");
+  }
+
+  /**
+   * Lets pods in again, unless the node's owner has closed it.
+   *
+   * @throws HostFailure with the last server's reason if no server does that
+   */
+  void open() {
+    for (ReachedHost server : servers) {
+      try {
+        server.requireSuccess(
+            server.remote().run(SHORT, line("open")),
+            "K3s does not let pods in again on " + node,
+            "run `up` again");
+        return;
+      } catch (HostFailure e) {
+        if (server.equals(servers.get(servers.size() - 1))) {
+          throw e;
+        }
+      }
+    }
+  }
+
+  private String line(String action, String... more) {
+    return HostScript.NODE.line(Stream.concat(Stream.of(action, node), Stream.of(more)).toList());
+  }
+}

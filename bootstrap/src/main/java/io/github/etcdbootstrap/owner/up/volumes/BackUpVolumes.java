@@ -1,0 +1,95 @@
+package io.github.etcdbootstrap.owner.up.volumes;
+
+import io.github.etcdbootstrap.core.k3s.K3sNode;
+import io.github.etcdbootstrap.core.k3s.LocalVolume;
+import io.github.etcdbootstrap.core.port.ExitCode;
+import io.github.etcdbootstrap.core.port.HostFailure;
+import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.SafeText;
+import io.github.etcdbootstrap.owner.up.host.K3sNodes;
+import io.github.etcdbootstrap.owner.up.host.ListedVolumes;
+import io.github.etcdbootstrap.owner.up.host.Progress;
+import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.step.Fleet;
+import io.github.etcdbootstrap.owner.up.step.FleetStep;
+import io.github.etcdbootstrap.owner.up.step.StepPlan;
+import io.github.etcdbootstrap.owner.up.step.UpContext;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Copies K3s' volumes now. The exit code is 1 unless each of them got a good copy.
+ *
+ * @param claim such as `home/photos`; empty for all volumes that are copied at night
+ */
+public record BackUpVolumes(UpContext context, Optional<String> claim) implements FleetStep {
+  @Override
+  public StepPlan plan(Fleet fleet) {
+    return StepPlan.changes(
+        volumes(fleet).stream().map(volume -> "copy the volume " + name(volume)).toList(), fleet);
+  }
+
+  @Override
+  public Fleet run(Fleet fleet) {
+    Progress view = context.view();
+    List<LocalVolume> volumes = volumes(fleet);
+    K3sNodes nodes = K3sNodes.of(member(fleet));
+    Map<LocalVolume, String> failed = new LinkedHashMap<>();
+    volumes.forEach(volume -> failed.put(volume, "its Pi does not answer, or K3s names none"));
+    for (ReachedHost host : fleet.survey().plus(context.surveyAgents()).hosts()) {
+      Optional<String> node = nodes.node(host).map(K3sNode::name);
+      List<LocalVolume> own =
+          volumes.stream().filter(volume -> node.equals(Optional.of(volume.node()))).toList();
+      own.forEach(failed::remove);
+      failed.putAll(new HostVolumeBackup(host).copy(own, view));
+    }
+    view.end();
+    if (volumes.isEmpty()) {
+      view.say("K3s has no volume to copy.");
+    }
+    for (LocalVolume volume : volumes) {
+      if (failed.containsKey(volume)) {
+        view.say(
+            new Problem(
+                name(volume) + " got no good copy: " + failed.get(volume),
+                "fix that, then run the same command again"));
+      } else {
+        view.say(name(volume) + " was copied.");
+      }
+    }
+    return fleet.withExit(failed.isEmpty() ? ExitCode.OK : ExitCode.FAILED);
+  }
+
+  private List<LocalVolume> volumes(Fleet fleet) {
+    VolumeSettings settings = VolumeSettings.orDefault(context.seed().folder());
+    List<LocalVolume> copied =
+        ListedVolumes.of(member(fleet)).stream()
+            .filter(volume -> !volume.claim().isEmpty() && settings.covers(volume))
+            .toList();
+    List<LocalVolume> wanted =
+        copied.stream().filter(volume -> claim.map(volume.claim()::equals).orElse(true)).toList();
+    if (wanted.isEmpty() && claim.isPresent()) {
+      throw new BadInput(
+          SafeText.text(claim.get()) + " is none of the volumes that are copied",
+          "pass one that `status` shows; one that was made by hand needs `also` in volumes.yml");
+    }
+    return wanted;
+  }
+
+  private ReachedHost member(Fleet fleet) {
+    return fleet.healthy().stream()
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new HostFailure(
+                    "no member of etcd is healthy, so K3s' volumes are unknown",
+                    "repair the cluster: " + context.line().next()));
+  }
+
+  private static String name(LocalVolume volume) {
+    return SafeText.text(volume.claim(), 200);
+  }
+}

@@ -1,0 +1,97 @@
+package io.github.etcdbootstrap.owner.up.volumes;
+
+import io.github.etcdbootstrap.core.message.MembersTable;
+import io.github.etcdbootstrap.core.model.Member;
+import io.github.etcdbootstrap.core.port.HostFailure;
+import io.github.etcdbootstrap.core.text.SafeText;
+import io.github.etcdbootstrap.core.text.Table;
+import io.github.etcdbootstrap.owner.up.host.Progress;
+import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.seed.UpSeed;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * The table of all copies of K3s' volumes, as the stores list them. It includes the copies of
+ * volumes that were deleted, and of nodes that are off.
+ *
+ * @param table empty if there is no copy
+ * @param failures a line for each store or node whose copies may be missing from the table
+ */
+public record VolumeCopyTable(String table, List<String> failures) {
+  private static final List<String> HEAD =
+      List.of("VOLUME", "TAKEN", "COPY", "SIZE", "NODE", "STORES", "FOLDER");
+
+  private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm");
+
+  /**
+   * Asks the stores. Each node lists its own copies, and another host those of a node that is off.
+   *
+   * @param hosts the members and agents that were reached
+   * @param claim such as `home/photos`; empty for all volumes
+   * @throws HostFailure if none of these hosts makes copies
+   */
+  public static VolumeCopyTable of(
+      UpSeed seed,
+      List<Member> members,
+      List<ReachedHost> hosts,
+      Optional<String> claim,
+      Progress view) {
+    List<ReachedHost> able = hosts.stream().filter(VolumeScript.K3S_VOLUMES::isSetUpOn).toList();
+    List<String> nodes = new VolumeKeys(seed.folder()).nodes().toList();
+    if (able.isEmpty() || nodes.isEmpty()) {
+      throw new HostFailure(
+          "no Pi that answers makes copies of K3s' volumes, or this machine lacks their passwords",
+          "switch the Pis on, and run `up`; to turn copies on, add --volume-copies on");
+    }
+    List<List<String>> rows = new ArrayList<>();
+    List<String> failures = new ArrayList<>();
+    for (String node : nodes) {
+      ReachedHost host =
+          able.stream()
+              .filter(own -> own.name().equalsIgnoreCase(node))
+              .findFirst()
+              .orElse(able.get(0));
+      CopyList list = list(new NodeStores(seed, members, host, node, view), hosts);
+      if (!list.failed().isEmpty()) {
+        failures.add(node + ": " + list.failures());
+      }
+      list.all().stream()
+          .filter(copy -> claim.map(copy::isOf).orElse(true))
+          .filter(copy -> list.sources(copy).get(0).equals(copy))
+          .forEach(copy -> rows.add(row(node, copy, list)));
+    }
+    rows.sort(
+        Comparator.comparing((List<String> row) -> row.get(0))
+            .thenComparing(row -> row.get(1), Comparator.reverseOrder()));
+    return new VolumeCopyTable(rows.isEmpty() ? "" : Table.of(HEAD, rows), failures);
+  }
+
+  private static CopyList list(NodeStores stores, List<ReachedHost> reached) {
+    try {
+      return stores.list(reached);
+    } catch (HostFailure e) {
+      return CopyList.unknown(e.problem().cause());
+    }
+  }
+
+  private static List<String> row(String node, VolumeCopy copy, CopyList list) {
+    return List.of(
+        SafeText.text(copy.claim()),
+        TIME.format(copy.taken().atZone(ZoneId.systemDefault())),
+        copy.kind(),
+        MembersTable.size(copy.bytes()),
+        node,
+        list.sources(copy).stream()
+            .map(VolumeCopy::store)
+            .distinct()
+            .collect(Collectors.joining(", ")),
+        // The beginning of the UID tells the volumes of one claim apart.
+        SafeText.text(copy.name(), "pvc-12345678".length()));
+  }
+}
