@@ -16,6 +16,8 @@ import static io.github.etcdbootstrap.Packages.CLI;
 import static io.github.etcdbootstrap.Packages.COMMANDS;
 import static io.github.etcdbootstrap.Packages.HOST;
 import static io.github.etcdbootstrap.Packages.LAB;
+import static io.github.etcdbootstrap.Packages.OWNER_FILES;
+import static io.github.etcdbootstrap.Packages.OWNER_SEED;
 import static io.github.etcdbootstrap.Packages.PROGRAM;
 import static io.github.etcdbootstrap.Packages.PURE;
 import static io.github.etcdbootstrap.Packages.ROOT;
@@ -119,7 +121,8 @@ class ArchitectureSideEffectsTest {
   static final ArchRule onlyAFewPackagesUseFiles =
       noClasses()
           .that()
-          .resideOutsideOfPackages(HOST, STORAGE, SEED, LAB, BAKE, CARD, UP + ".login")
+          .resideOutsideOfPackages(
+              HOST, STORAGE, SEED, OWNER_SEED, OWNER_FILES, LAB, BAKE, CARD, UP + ".login")
           .and()
           .doNotHaveFullyQualifiedName(WIRING + ".LiveSessions")
           .and()

@@ -26,6 +26,8 @@ import static io.github.etcdbootstrap.Packages.MESSAGE;
 import static io.github.etcdbootstrap.Packages.MODEL;
 import static io.github.etcdbootstrap.Packages.OWNER;
 import static io.github.etcdbootstrap.Packages.OWNER_COMMAND;
+import static io.github.etcdbootstrap.Packages.OWNER_FILES;
+import static io.github.etcdbootstrap.Packages.OWNER_SEED;
 import static io.github.etcdbootstrap.Packages.PKI;
 import static io.github.etcdbootstrap.Packages.PORT;
 import static io.github.etcdbootstrap.Packages.PROGRAM;
@@ -115,6 +117,18 @@ class ArchitectureTest {
 
   @ArchTest
   static final ArchRule labStandsAlone = knowsNothingOf(LAB, UP, CARD, BAKE, OWNER_COMMAND);
+
+  @ArchTest
+  static final ArchRule ownersSeedDependencies =
+      knowsOnly(OWNER_SEED, RELEASE, SEED, PKI, CONF, PORT, MODEL, TEXT);
+
+  @ArchTest
+  static final ArchRule ownersFilesDependencies =
+      knowsOnly(OWNER_FILES, HOST, STORAGE, PORT, MODEL, TEXT);
+
+  @ArchTest
+  static final ArchRule fleetStepsDependencies =
+      knowsOnlyOf(UP, UP + ".fleet", UP + ".restore", UP_STEP, UP_SEED, UP_HOST, SSH);
 
   /** The longer steps of `up` know ssh, the hosts and the seed, but no other step. */
   @ArchTest static final ArchRule sshDependencies = knowsOnlyOf(UP, SSH);

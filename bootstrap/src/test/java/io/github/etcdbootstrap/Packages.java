@@ -63,6 +63,8 @@ final class Packages {
 
   static final String UP_HOST = UP + ".host";
 
+  static final String OWNER_SEED = OWNER + ".seed";
+  static final String OWNER_FILES = OWNER + ".files";
   static final String UP_SEED = UP + ".seed";
 
   static final String GATE = UP + ".gate";

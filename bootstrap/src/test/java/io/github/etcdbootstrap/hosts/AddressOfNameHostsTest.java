@@ -1,5 +1,6 @@
 package io.github.etcdbootstrap.hosts;
 
+import io.github.etcdbootstrap.hosts.support.Address;
 import org.junit.jupiter.api.Tag;
 
 /** The members know each other by name, which the program maps to addresses in /etc/hosts. */

@@ -1,5 +1,6 @@
 package io.github.etcdbootstrap.hosts;
 
+import io.github.etcdbootstrap.hosts.support.Amnesia;
 import org.junit.jupiter.api.Tag;
 
 /** The data folder itself is lost. */

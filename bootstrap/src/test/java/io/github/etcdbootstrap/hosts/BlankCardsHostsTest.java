@@ -4,6 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.text.Shell;
+import io.github.etcdbootstrap.hosts.support.K3sOnLaptop;
+import io.github.etcdbootstrap.hosts.support.Laptop;
+import io.github.etcdbootstrap.hosts.support.LocalCommand;
+import io.github.etcdbootstrap.hosts.support.Result;
+import io.github.etcdbootstrap.hosts.support.TestHosts;
 import io.github.etcdbootstrap.owner.card.TestMirror;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,6 +3,10 @@ package io.github.etcdbootstrap.hosts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.etcdbootstrap.TestClasses;
+import io.github.etcdbootstrap.hosts.support.BadDay;
+import io.github.etcdbootstrap.hosts.support.JobRow;
+import io.github.etcdbootstrap.hosts.support.Jobs;
+import io.github.etcdbootstrap.hosts.support.LocalCommand;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

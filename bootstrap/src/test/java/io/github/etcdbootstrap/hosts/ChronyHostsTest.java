@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.text.Shell;
+import io.github.etcdbootstrap.hosts.support.K3sOnLaptop;
+import io.github.etcdbootstrap.hosts.support.Laptop;
+import io.github.etcdbootstrap.hosts.support.Result;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,6 +3,9 @@ package io.github.etcdbootstrap.hosts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.etcdbootstrap.Phrases;
+import io.github.etcdbootstrap.hosts.support.Bytes;
+import io.github.etcdbootstrap.hosts.support.Loss;
+import io.github.etcdbootstrap.hosts.support.Result;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

@@ -2,6 +2,11 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.hosts.support.Agreement;
+import io.github.etcdbootstrap.hosts.support.Loss;
+import io.github.etcdbootstrap.hosts.support.Result;
+import io.github.etcdbootstrap.hosts.support.TestHosts;
+import io.github.etcdbootstrap.hosts.support.WriteLoad;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

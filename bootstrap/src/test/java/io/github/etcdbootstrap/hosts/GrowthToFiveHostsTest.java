@@ -3,6 +3,11 @@ package io.github.etcdbootstrap.hosts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.etcdbootstrap.Phrases;
+import io.github.etcdbootstrap.hosts.support.Agreement;
+import io.github.etcdbootstrap.hosts.support.DiskSnapshot;
+import io.github.etcdbootstrap.hosts.support.Growth;
+import io.github.etcdbootstrap.hosts.support.Result;
+import io.github.etcdbootstrap.hosts.support.WriteLoad;
 import java.util.Map;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;

@@ -2,6 +2,12 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.hosts.support.Background;
+import io.github.etcdbootstrap.hosts.support.BadDay;
+import io.github.etcdbootstrap.hosts.support.JobCluster;
+import io.github.etcdbootstrap.hosts.support.JobRow;
+import io.github.etcdbootstrap.hosts.support.JobTable;
+import io.github.etcdbootstrap.hosts.support.Jobs;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Queue;
@@ -19,7 +25,7 @@ import org.junit.jupiter.api.Test;
  * and `-Dlaptop.jar=FILE` tries another build.
  */
 @Tag("jobs")
-class JobsHostsTest {
+public class JobsHostsTest {
   private static final String CELLS = System.getProperty("jobs.cells", ".*");
   private static final int CLUSTERS =
       Integer.getInteger("jobs.clusters", Runtime.getRuntime().availableProcessors() * 3);

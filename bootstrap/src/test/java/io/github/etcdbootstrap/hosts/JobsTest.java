@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.hosts.support.Jobs;
 import io.github.etcdbootstrap.owner.command.UpCommand;
 import java.util.List;
 import java.util.Set;

@@ -2,6 +2,10 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.hosts.support.Agreement;
+import io.github.etcdbootstrap.hosts.support.K3sWrites;
+import io.github.etcdbootstrap.hosts.support.TestCluster;
+import io.github.etcdbootstrap.hosts.support.TestHosts;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

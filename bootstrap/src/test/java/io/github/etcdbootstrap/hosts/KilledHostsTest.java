@@ -2,6 +2,11 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.hosts.support.Background;
+import io.github.etcdbootstrap.hosts.support.KeptCluster;
+import io.github.etcdbootstrap.hosts.support.KilledCase;
+import io.github.etcdbootstrap.hosts.support.RunTimes;
+import io.github.etcdbootstrap.hosts.support.TestCluster;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

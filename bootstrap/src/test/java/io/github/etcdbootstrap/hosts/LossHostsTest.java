@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.hosts.support.Loss;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

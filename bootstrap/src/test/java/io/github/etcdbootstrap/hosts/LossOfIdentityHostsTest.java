@@ -2,6 +2,15 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.hosts.support.Agreement;
+import io.github.etcdbootstrap.hosts.support.Background;
+import io.github.etcdbootstrap.hosts.support.DiskSnapshot;
+import io.github.etcdbootstrap.hosts.support.EtcdMemberList;
+import io.github.etcdbootstrap.hosts.support.Loss;
+import io.github.etcdbootstrap.hosts.support.Result;
+import io.github.etcdbootstrap.hosts.support.TestCluster;
+import io.github.etcdbootstrap.hosts.support.TestHosts;
+import io.github.etcdbootstrap.hosts.support.Wait;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -2,6 +2,11 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.hosts.support.DiskSnapshot;
+import io.github.etcdbootstrap.hosts.support.LogFile;
+import io.github.etcdbootstrap.hosts.support.Loss;
+import io.github.etcdbootstrap.hosts.support.Result;
+import io.github.etcdbootstrap.hosts.support.TestHosts;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

@@ -1,6 +1,11 @@
 package io.github.etcdbootstrap.hosts;
 
 import io.github.etcdbootstrap.Phrases;
+import io.github.etcdbootstrap.hosts.support.RefusedRun;
+import io.github.etcdbootstrap.hosts.support.TestFolder;
+import io.github.etcdbootstrap.hosts.support.TestSeed;
+import io.github.etcdbootstrap.hosts.support.UnknownCluster;
+import io.github.etcdbootstrap.hosts.support.Wait;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

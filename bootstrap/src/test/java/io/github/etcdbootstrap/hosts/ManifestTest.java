@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.hosts.support.Manifest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,6 +2,11 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.hosts.support.FixturePrograms;
+import io.github.etcdbootstrap.hosts.support.K3sOnLaptop;
+import io.github.etcdbootstrap.hosts.support.Laptop;
+import io.github.etcdbootstrap.hosts.support.ResticOnLaptop;
+import io.github.etcdbootstrap.hosts.support.WritingPod;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;

@@ -2,6 +2,17 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.hosts.support.ChecksumTable;
+import io.github.etcdbootstrap.hosts.support.DownloadPlaces;
+import io.github.etcdbootstrap.hosts.support.K3sOnLaptop;
+import io.github.etcdbootstrap.hosts.support.Laptop;
+import io.github.etcdbootstrap.hosts.support.LocalCommand;
+import io.github.etcdbootstrap.hosts.support.ManualPage;
+import io.github.etcdbootstrap.hosts.support.OwnersShell;
+import io.github.etcdbootstrap.hosts.support.Result;
+import io.github.etcdbootstrap.hosts.support.TestCluster;
+import io.github.etcdbootstrap.hosts.support.TestHosts;
+import io.github.etcdbootstrap.hosts.support.TestSeed;
 import io.github.etcdbootstrap.owner.card.TestMirror;
 import java.io.IOException;
 import java.nio.file.Files;

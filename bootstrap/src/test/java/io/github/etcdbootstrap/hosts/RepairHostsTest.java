@@ -3,6 +3,9 @@ package io.github.etcdbootstrap.hosts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.etcdbootstrap.Phrases;
+import io.github.etcdbootstrap.hosts.support.Damage;
+import io.github.etcdbootstrap.hosts.support.Repair;
+import io.github.etcdbootstrap.hosts.support.Result;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,14 +18,14 @@ class RepairHostsTest extends Repair {
   private static final String REPLACED = "/var/lib/etcd-bootstrap/replaced";
 
   @ParameterizedTest(name = "{index}")
-  @MethodSource("io.github.etcdbootstrap.hosts.Damage#examples")
+  @MethodSource("io.github.etcdbootstrap.hosts.support.Damage#examples")
   void repairsExamples(Damage damage) {
     isRepaired(damage);
   }
 
   @Tag("repairs")
   @ParameterizedTest(name = "{0}")
-  @MethodSource("io.github.etcdbootstrap.hosts.Damage#all")
+  @MethodSource("io.github.etcdbootstrap.hosts.support.Damage#all")
   void repairsDamage(Damage damage) {
     isRepaired(damage);
   }

@@ -1,5 +1,7 @@
 package io.github.etcdbootstrap.hosts;
 
+import io.github.etcdbootstrap.hosts.support.Damage;
+import io.github.etcdbootstrap.hosts.support.Repair;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -8,7 +10,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("repairs")
 class RepairOfPairsHostsTest extends Repair {
   @ParameterizedTest(name = "{0}")
-  @MethodSource("io.github.etcdbootstrap.hosts.Damage#pairs")
+  @MethodSource("io.github.etcdbootstrap.hosts.support.Damage#pairs")
   void repairsBoth(Damage damage) {
     isRepaired(damage);
   }

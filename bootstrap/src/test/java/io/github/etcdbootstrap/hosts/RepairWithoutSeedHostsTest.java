@@ -1,5 +1,7 @@
 package io.github.etcdbootstrap.hosts;
 
+import io.github.etcdbootstrap.hosts.support.Damage;
+import io.github.etcdbootstrap.hosts.support.Repair;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -12,13 +14,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("repairs")
 class RepairWithoutSeedHostsTest extends Repair {
   @ParameterizedTest(name = "{0}")
-  @MethodSource("io.github.etcdbootstrap.hosts.Damage#withoutSeed")
+  @MethodSource("io.github.etcdbootstrap.hosts.support.Damage#withoutSeed")
   void repairsDamage(Damage damage) {
     isRepaired(damage);
   }
 
   @Override
-  void beforeRun() {
+  public void beforeRun() {
     cluster.hosts.unplug(HOST);
   }
 

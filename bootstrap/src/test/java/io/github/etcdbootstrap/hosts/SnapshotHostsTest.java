@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.hosts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.etcdbootstrap.Phrases;
+import io.github.etcdbootstrap.hosts.support.TestCluster;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

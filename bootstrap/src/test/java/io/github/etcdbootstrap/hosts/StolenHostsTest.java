@@ -3,6 +3,16 @@ package io.github.etcdbootstrap.hosts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.etcdbootstrap.Phrases;
+import io.github.etcdbootstrap.hosts.support.Background;
+import io.github.etcdbootstrap.hosts.support.K3sOnLaptop;
+import io.github.etcdbootstrap.hosts.support.Laptop;
+import io.github.etcdbootstrap.hosts.support.LocalCommand;
+import io.github.etcdbootstrap.hosts.support.Result;
+import io.github.etcdbootstrap.hosts.support.TestCluster;
+import io.github.etcdbootstrap.hosts.support.TestFolder;
+import io.github.etcdbootstrap.hosts.support.TestHosts;
+import io.github.etcdbootstrap.hosts.support.Wait;
+import io.github.etcdbootstrap.hosts.support.WriteLoad;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

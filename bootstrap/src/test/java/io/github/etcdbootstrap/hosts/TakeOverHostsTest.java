@@ -1,5 +1,8 @@
 package io.github.etcdbootstrap.hosts;
 
+import io.github.etcdbootstrap.hosts.support.TakeOver;
+import io.github.etcdbootstrap.hosts.support.TestHosts;
+import io.github.etcdbootstrap.hosts.support.TestSeed;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 
@@ -20,10 +23,10 @@ class TakeOverHostsTest extends TakeOver {
   }
 
   @Override
-  void prepare(TestSeed seed) {}
+  public void prepare(TestSeed seed) {}
 
   @Override
-  String peerUrl(int host) {
+  public String peerUrl(int host) {
     return "https://" + TestHosts.name(host) + ".edge.huatai.me:2380";
   }
 }

@@ -1,5 +1,8 @@
 package io.github.etcdbootstrap.hosts;
 
+import io.github.etcdbootstrap.hosts.support.TakeOverAndAfter;
+import io.github.etcdbootstrap.hosts.support.TestHosts;
+import io.github.etcdbootstrap.hosts.support.TestSeed;
 import org.junit.jupiter.api.Tag;
 
 /** Starts like {@link TakeOverHostsTest}, and continues with repairs. */
@@ -10,10 +13,10 @@ class TakeOverOfNamesHostsTest extends TakeOverAndAfter {
   }
 
   @Override
-  void prepare(TestSeed seed) {}
+  public void prepare(TestSeed seed) {}
 
   @Override
-  String peerUrl(int host) {
+  public String peerUrl(int host) {
     return "https://" + TestHosts.name(host) + ".edge.huatai.me:2380";
   }
 }

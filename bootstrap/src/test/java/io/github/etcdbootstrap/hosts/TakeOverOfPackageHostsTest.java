@@ -1,5 +1,8 @@
 package io.github.etcdbootstrap.hosts;
 
+import io.github.etcdbootstrap.hosts.support.TakeOverAndAfter;
+import io.github.etcdbootstrap.hosts.support.TestHosts;
+import io.github.etcdbootstrap.hosts.support.TestSeed;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 
@@ -17,12 +20,12 @@ class TakeOverOfPackageHostsTest extends TakeOverAndAfter {
   }
 
   @Override
-  void prepare(TestSeed seed) {
+  public void prepare(TestSeed seed) {
     seed.dropDomain();
   }
 
   @Override
-  String peerUrl(int host) {
+  public String peerUrl(int host) {
     return "https://" + TestHosts.address(host) + ":2380";
   }
 }

@@ -3,6 +3,14 @@ package io.github.etcdbootstrap.hosts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.etcdbootstrap.Phrases;
+import io.github.etcdbootstrap.hosts.support.Agreement;
+import io.github.etcdbootstrap.hosts.support.Background;
+import io.github.etcdbootstrap.hosts.support.EtcdMemberList;
+import io.github.etcdbootstrap.hosts.support.Members;
+import io.github.etcdbootstrap.hosts.support.Result;
+import io.github.etcdbootstrap.hosts.support.TestCluster;
+import io.github.etcdbootstrap.hosts.support.Wait;
+import io.github.etcdbootstrap.hosts.support.WriteLoad;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -3,6 +3,18 @@ package io.github.etcdbootstrap.hosts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.etcdbootstrap.Phrases;
+import io.github.etcdbootstrap.hosts.support.AlpineOnLaptop;
+import io.github.etcdbootstrap.hosts.support.Background;
+import io.github.etcdbootstrap.hosts.support.K3sOnLaptop;
+import io.github.etcdbootstrap.hosts.support.K3sPod;
+import io.github.etcdbootstrap.hosts.support.KeepalivedOnLaptop;
+import io.github.etcdbootstrap.hosts.support.KubectlWrites;
+import io.github.etcdbootstrap.hosts.support.Laptop;
+import io.github.etcdbootstrap.hosts.support.Result;
+import io.github.etcdbootstrap.hosts.support.TestCluster;
+import io.github.etcdbootstrap.hosts.support.TestHosts;
+import io.github.etcdbootstrap.hosts.support.Wait;
+import io.github.etcdbootstrap.hosts.support.WriteLoad;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;

@@ -3,6 +3,9 @@ package io.github.etcdbootstrap.hosts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
+import io.github.etcdbootstrap.hosts.support.AlpineOnLaptop;
+import io.github.etcdbootstrap.hosts.support.LocalCommand;
+import io.github.etcdbootstrap.hosts.support.Result;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

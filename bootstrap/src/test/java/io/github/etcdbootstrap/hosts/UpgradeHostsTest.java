@@ -3,6 +3,11 @@ package io.github.etcdbootstrap.hosts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonElement;
+import io.github.etcdbootstrap.hosts.support.FixturePrograms;
+import io.github.etcdbootstrap.hosts.support.LocalCommand;
+import io.github.etcdbootstrap.hosts.support.Members;
+import io.github.etcdbootstrap.hosts.support.TestCluster;
+import io.github.etcdbootstrap.hosts.support.WriteLoad;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -25,7 +25,7 @@ import java.util.Set;
  * Changes files atomically: at any time, either the complete old file or the complete new one
  * exists.
  */
-class AtomicFiles extends HostFolders {
+public class AtomicFiles extends HostFolders {
   static final FileAttribute<Set<PosixFilePermission>> OWNER_ONLY =
       PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
 
@@ -35,7 +35,7 @@ class AtomicFiles extends HostFolders {
   /** The part of a temporary file's name between the name of the final file and a random number. */
   static final String MIDDLE = ".etcd-bootstrap-";
 
-  AtomicFiles(HostRoot root) {
+  public AtomicFiles(HostRoot root) {
     this(root, Optional.empty());
   }
 

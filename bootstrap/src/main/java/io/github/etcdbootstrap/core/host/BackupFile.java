@@ -24,8 +24,8 @@ import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
  * A file that the user has named as a backup: an etcd database, as it is, compressed, or in an
  * archive among other files.
  */
-final class BackupFile {
-  static final String ACCEPTED_FILES =
+public final class BackupFile {
+  public static final String ACCEPTED_FILES =
       "use a snapshot from etcd or K3s, or the file `member/snap/db` of a member";
 
   /** The largest database that is unpacked. etcd itself warns about databases of half this size. */
@@ -110,7 +110,7 @@ final class BackupFile {
    * @return its name; in an archive, the name that it has there
    * @throws BadInput if there is no database, or more than one, or it is damaged
    */
-  static String unpack(Path file, Path target) throws IOException {
+  public static String unpack(Path file, Path target) throws IOException {
     BackupFile backup = new BackupFile(file, target);
     try (InputStream in = Files.newInputStream(file)) {
       backup.read(new BufferedInputStream(in), file.toString(), MAX_LAYERS, false);
@@ -125,7 +125,7 @@ final class BackupFile {
     return backup.onlyDatabase();
   }
 
-  static BadInput damaged(Path file) {
+  public static BadInput damaged(Path file) {
     return new BadInput(
         printable(file) + " is damaged or incomplete", "copy it here again, or use another backup");
   }
@@ -234,7 +234,7 @@ final class BackupFile {
         other.remedy.formatted(Shell.quote(name)));
   }
 
-  static String printable(Path path) {
+  public static String printable(Path path) {
     return SafeText.text(path.toString());
   }
 }

@@ -21,7 +21,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /** A temporary folder `.staging-…` next to the folder that it becomes. */
-final class StagingFolder implements Staging {
+public final class StagingFolder implements Staging {
   static final String PREFIX = ".staging-";
   private static final Set<StandardOpenOption> APPEND =
       Set.of(StandardOpenOption.CREATE, StandardOpenOption.APPEND);
@@ -43,7 +43,7 @@ final class StagingFolder implements Staging {
 
   private boolean committed;
 
-  StagingFolder(HostPath path, HostFolders folders) {
+  public StagingFolder(HostPath path, HostFolders folders) {
     this.path = path;
     this.folders = folders;
     this.isNewParent = !Files.isDirectory(folders.root.follow(path.parent()));
@@ -84,7 +84,7 @@ final class StagingFolder implements Staging {
   }
 
   /** Returns where a file is until the folder is committed. */
-  Path file(String name) {
+  public Path file(String name) {
     if (name.indexOf('/') >= 0 || name.startsWith(".")) {
       throw new IllegalArgumentException("not a plain file name: " + name);
     }

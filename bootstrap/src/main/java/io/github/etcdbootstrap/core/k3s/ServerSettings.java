@@ -158,7 +158,7 @@ public final class ServerSettings {
    * Returns the name that an argument has in a settings file. One dash means the same as two (Go's
    * flag package).
    */
-  static String key(String argument) {
+  public static String key(String argument) {
     String name = argument.replaceFirst("^--?", "");
     return SHORT.getOrDefault(name, name);
   }

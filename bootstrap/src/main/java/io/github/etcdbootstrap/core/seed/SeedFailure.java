@@ -7,16 +7,16 @@ import java.nio.file.NoSuchFileException;
 import java.util.Locale;
 
 /** Error messages for a seed's folder that cannot be read or written. */
-final class SeedFailure {
+public final class SeedFailure {
   static final String READS_DIFFERENT = "the file reads back differently from what was written";
 
   private SeedFailure() {}
 
-  static HostFailure reading(String name, Exception e) {
+  public static HostFailure reading(String name, Exception e) {
     return new HostFailure(name + " cannot be read: " + reason(e), remedy(e), e);
   }
 
-  static HostFailure writing(String name, Exception e) {
+  public static HostFailure writing(String name, Exception e) {
     return new HostFailure(name + " cannot be written: " + reason(e), remedy(e), e);
   }
 

@@ -1,8 +1,6 @@
 package io.github.etcdbootstrap.owner.card;
 
-import io.github.etcdbootstrap.core.host.FetchedTarball;
 import io.github.etcdbootstrap.core.host.FileErrors;
-import io.github.etcdbootstrap.core.host.UserCache;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.Sha256;
 import io.github.etcdbootstrap.core.port.Folder;
@@ -16,6 +14,8 @@ import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.core.text.Yaml;
 import io.github.etcdbootstrap.core.text.YamlFields;
 import io.github.etcdbootstrap.core.text.YamlReader;
+import io.github.etcdbootstrap.owner.files.FetchedTarball;
+import io.github.etcdbootstrap.owner.files.UserCache;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;

@@ -1,6 +1,6 @@
 package io.github.etcdbootstrap.owner.command;
 
-import io.github.etcdbootstrap.core.host.ImportedDatabase;
+import io.github.etcdbootstrap.owner.files.ImportedDatabase;
 import io.github.etcdbootstrap.owner.up.host.Job;
 import io.github.etcdbootstrap.owner.up.host.Job.DefragJob;
 import io.github.etcdbootstrap.owner.up.host.Job.DestroyJob;

@@ -1,7 +1,6 @@
 package io.github.etcdbootstrap.owner.command;
 
 import io.github.etcdbootstrap.core.command.MessageStream;
-import io.github.etcdbootstrap.core.command.SignalHandler;
 import io.github.etcdbootstrap.core.command.Subcommand;
 import io.github.etcdbootstrap.core.command.WaitOption;
 import io.github.etcdbootstrap.core.conf.TemplateLint;
@@ -11,8 +10,8 @@ import io.github.etcdbootstrap.core.program.Program;
 import io.github.etcdbootstrap.core.seed.ExposedSecrets;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.seed.PreparedCards;
-import io.github.etcdbootstrap.core.seed.SeedMaker;
 import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.owner.seed.SeedMaker;
 import io.github.etcdbootstrap.owner.up.UpOptions;
 import io.github.etcdbootstrap.owner.up.UpRun;
 import io.github.etcdbootstrap.owner.up.alpine.AlpineInstallation;

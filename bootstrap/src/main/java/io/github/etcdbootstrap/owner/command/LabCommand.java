@@ -2,7 +2,6 @@ package io.github.etcdbootstrap.owner.command;
 
 import io.github.etcdbootstrap.core.command.CommonOptions;
 import io.github.etcdbootstrap.core.command.MessageStream;
-import io.github.etcdbootstrap.core.command.SignalHandler;
 import io.github.etcdbootstrap.core.command.Subcommand;
 import io.github.etcdbootstrap.core.command.WaitOption;
 import io.github.etcdbootstrap.core.model.ClusterSpec;

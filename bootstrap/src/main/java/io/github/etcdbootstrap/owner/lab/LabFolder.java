@@ -1,11 +1,9 @@
 package io.github.etcdbootstrap.owner.lab;
 
-import io.github.etcdbootstrap.core.host.FetchedTarball;
 import io.github.etcdbootstrap.core.host.FileErrors;
 import io.github.etcdbootstrap.core.host.HostFolders;
 import io.github.etcdbootstrap.core.host.Processes;
 import io.github.etcdbootstrap.core.host.RunLock;
-import io.github.etcdbootstrap.core.host.UserCache;
 import io.github.etcdbootstrap.core.model.Architecture;
 import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.model.Content;
@@ -21,11 +19,13 @@ import io.github.etcdbootstrap.core.port.RefusedChange;
 import io.github.etcdbootstrap.core.release.PinnedReleases;
 import io.github.etcdbootstrap.core.release.ReleaseDownload;
 import io.github.etcdbootstrap.core.seed.ClusterFile;
-import io.github.etcdbootstrap.core.seed.NewClusterFile;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
-import io.github.etcdbootstrap.core.seed.SeedMaker;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.SafeText;
+import io.github.etcdbootstrap.owner.files.FetchedTarball;
+import io.github.etcdbootstrap.owner.files.UserCache;
+import io.github.etcdbootstrap.owner.seed.NewClusterFile;
+import io.github.etcdbootstrap.owner.seed.SeedMaker;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /** Creates small databases in etcd's format. */
 public final class TestDatabase {
-  static final int PAGE = 4096;
+  public static final int PAGE = 4096;
   private static final int PAGES = 4;
   private static final long ROOT = 3;
   private static final int IS_BUCKET = 1;
@@ -22,7 +22,7 @@ public final class TestDatabase {
   private TestDatabase() {}
 
   /** Returns an empty database in bbolt's format, which etcd uses. */
-  static byte[] member() {
+  public static byte[] member() {
     return member(Map.of());
   }
 

@@ -12,6 +12,7 @@ import io.github.etcdbootstrap.core.pki.CertificateCheck;
 import io.github.etcdbootstrap.core.pki.HostCertificates;
 import io.github.etcdbootstrap.core.port.Certificates;
 import io.github.etcdbootstrap.core.text.Json;
+import io.github.etcdbootstrap.owner.seed.SeedMakerFixture;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

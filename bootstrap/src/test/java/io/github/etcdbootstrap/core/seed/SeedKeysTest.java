@@ -7,6 +7,7 @@ import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.IpAddress;
 import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.model.MemberName;
+import io.github.etcdbootstrap.owner.seed.SeedMakerFixture;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.seed.ClusterFile;
-import io.github.etcdbootstrap.core.seed.NewClusterFile;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.member.plan.ExampleCluster;
 import io.github.etcdbootstrap.member.plan.Golden;
 import io.github.etcdbootstrap.owner.command.NextSteps.Started;
+import io.github.etcdbootstrap.owner.seed.NewClusterFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

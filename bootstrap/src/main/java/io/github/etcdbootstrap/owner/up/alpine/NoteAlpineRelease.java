@@ -1,7 +1,7 @@
 package io.github.etcdbootstrap.owner.up.alpine;
 
 import io.github.etcdbootstrap.core.port.Folder;
-import io.github.etcdbootstrap.core.seed.CardRelease;
+import io.github.etcdbootstrap.owner.seed.CardRelease;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.UnplannedStep;
 import java.util.Comparator;

@@ -1,7 +1,7 @@
 package io.github.etcdbootstrap.owner.up.certs;
 
 import io.github.etcdbootstrap.core.port.ExitCode;
-import io.github.etcdbootstrap.core.seed.SeedMaker;
+import io.github.etcdbootstrap.owner.seed.SeedMaker;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.UnplannedStep;

@@ -1,6 +1,5 @@
 package io.github.etcdbootstrap.owner.up.host;
 
-import io.github.etcdbootstrap.core.host.FetchedTarball;
 import io.github.etcdbootstrap.core.model.Architecture;
 import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.model.Content;
@@ -11,7 +10,8 @@ import io.github.etcdbootstrap.core.model.Release;
 import io.github.etcdbootstrap.core.release.PinnedReleases;
 import io.github.etcdbootstrap.core.release.ReleaseDownload;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
-import io.github.etcdbootstrap.core.seed.SeedChecksums;
+import io.github.etcdbootstrap.owner.files.FetchedTarball;
+import io.github.etcdbootstrap.owner.seed.SeedChecksums;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

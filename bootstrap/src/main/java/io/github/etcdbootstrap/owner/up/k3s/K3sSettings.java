@@ -1,6 +1,5 @@
 package io.github.etcdbootstrap.owner.up.k3s;
 
-import io.github.etcdbootstrap.core.k3s.ConfiguredOptions;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.ssh.RemoteHost;
 import java.util.List;

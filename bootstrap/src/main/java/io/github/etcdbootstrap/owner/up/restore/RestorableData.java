@@ -1,7 +1,6 @@
 package io.github.etcdbootstrap.owner.up.restore;
 
 import io.github.etcdbootstrap.core.conf.TemplateLint;
-import io.github.etcdbootstrap.core.host.ImportedDatabase;
 import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.model.DatabaseState;
 import io.github.etcdbootstrap.core.model.EtcdVersion;
@@ -9,6 +8,7 @@ import io.github.etcdbootstrap.core.model.MinorStep;
 import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.release.PinnedReleases;
 import io.github.etcdbootstrap.core.text.SafeText;
+import io.github.etcdbootstrap.owner.files.ImportedDatabase;
 import io.github.etcdbootstrap.owner.up.host.Job.RestoreJob;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;

@@ -1,12 +1,12 @@
 package io.github.etcdbootstrap.owner.up.restore;
 
-import io.github.etcdbootstrap.core.host.ImportedDatabase;
 import io.github.etcdbootstrap.core.model.FileNameTime;
 import io.github.etcdbootstrap.core.port.Folder;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.SafeText;
+import io.github.etcdbootstrap.owner.files.ImportedDatabase;
 import io.github.etcdbootstrap.owner.up.host.HostSnapshot;
 import io.github.etcdbootstrap.owner.up.host.Job.RestoreJob;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;

@@ -1,7 +1,7 @@
 package io.github.etcdbootstrap.owner.up.seed;
 
 import io.github.etcdbootstrap.core.model.EtcdVersion;
-import io.github.etcdbootstrap.core.program.VersionChoice;
+import io.github.etcdbootstrap.owner.seed.VersionChoice;
 import java.util.Optional;
 
 /**

@@ -1,6 +1,5 @@
 package io.github.etcdbootstrap.owner.up.seed;
 
-import io.github.etcdbootstrap.core.host.LocalSnapshots;
 import io.github.etcdbootstrap.core.k3s.SavedTokens;
 import io.github.etcdbootstrap.core.message.MembersTable;
 import io.github.etcdbootstrap.core.model.Birth;
@@ -10,6 +9,7 @@ import io.github.etcdbootstrap.core.port.Folder;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
+import io.github.etcdbootstrap.owner.files.LocalSnapshots;
 import io.github.etcdbootstrap.owner.up.host.HostSnapshot;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;

@@ -2,8 +2,8 @@ package io.github.etcdbootstrap.owner.up.settings;
 
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
-import io.github.etcdbootstrap.core.seed.SettingsFolder;
 import io.github.etcdbootstrap.core.text.SafeText;
+import io.github.etcdbootstrap.owner.seed.SettingsFolder;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Comparator;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.Member;
-import io.github.etcdbootstrap.core.seed.EditedClusterFile;
+import io.github.etcdbootstrap.owner.seed.EditedClusterFile;
 import io.github.etcdbootstrap.owner.up.host.SeedRevision;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,0 +1,166 @@
+package io.github.etcdbootstrap.owner.seed;
+
+import io.github.etcdbootstrap.core.model.Content;
+import io.github.etcdbootstrap.core.port.Folder;
+import io.github.etcdbootstrap.core.port.Seed;
+import io.github.etcdbootstrap.core.seed.OwnersFolder;
+import io.github.etcdbootstrap.core.seed.SeedFailure;
+import io.github.etcdbootstrap.core.text.SafeText;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * The copies of one Pi's settings, in the seed on this machine. Only their owner can read them, and
+ * they are copied to no other Pi.
+ */
+public record SettingsFolder(OwnersFolder seed, String host) {
+  private static final String CURRENT = "current";
+  private static final String PREVIOUS = "previous";
+  private static final String OLD_CARD = "old-card";
+  private static final String UNFINISHED = "new";
+
+  /** The time of a copy. It is written last, so a folder with it is complete. */
+  private static final String SAVED = "saved";
+
+  private static final String STOLEN = "stolen";
+
+  /** Host names know no case, and must not lead to another folder. */
+  public SettingsFolder {
+    host = host.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9.-]|^\\.", "_");
+  }
+
+  private OwnersFolder folder(String below) {
+    return seed.related(Path.of(seed.place(), Seed.PI_SETTINGS, host, below).toString());
+  }
+
+  private Path path(String below) {
+    return Path.of(folder("").place(), below);
+  }
+
+  /** Returns the newest complete copy, also if a run was killed between two renames. */
+  private Optional<Path> newest() {
+    return Stream.of(CURRENT, UNFINISHED)
+        .map(this::path)
+        .filter(copy -> Files.exists(copy.resolve(SAVED)))
+        .findFirst();
+  }
+
+  public String oldCardPlace() {
+    return path(OLD_CARD).toString();
+  }
+
+  public String place() {
+    return path(CURRENT).toString();
+  }
+
+  /** Returns the files of the newest copy by their paths in it. */
+  public Optional<Map<String, Content>> read() {
+    return newest().map(SettingsFolder::read);
+  }
+
+  private static Map<String, Content> read(Path copy) {
+    Map<String, Content> parts = new TreeMap<>();
+    try (Stream<Path> files = Files.walk(copy)) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        parts.put(copy.relativize(file).toString(), Content.of(Files.readAllBytes(file)));
+      }
+    } catch (IOException e) {
+      throw SeedFailure.reading(copy.toString(), e);
+    }
+    // macOS leaves that file in each folder that is looked at.
+    parts.keySet().removeIf(name -> name.equals(SAVED) || name.endsWith(".DS_Store"));
+    return parts;
+  }
+
+  /** Returns the day on which the copy last changed. */
+  public String day() {
+    return newest()
+        .flatMap(copy -> seed.related(copy.toString()).read(SAVED))
+        .map(text -> SafeText.text(text.text().split("T")[0]))
+        .orElse("");
+  }
+
+  /**
+   * Saves a copy, and keeps the one before it.
+   *
+   * @param isOtherCard true to keep that one until there is yet another card
+   */
+  public void save(Map<String, Content> parts, boolean isOtherCard, Instant now) {
+    seed.related(seed.nameOf(Seed.PI_SETTINGS)).make(Folder.Access.OWNER_ALONE);
+    folder("").make(Folder.Access.OWNER_ALONE);
+    try {
+      if (newest().equals(Optional.of(path(UNFINISHED)))) {
+        move(UNFINISHED, CURRENT);
+      }
+      delete(UNFINISHED);
+      parts.forEach((name, content) -> write(Path.of(UNFINISHED, name), content));
+      write(Path.of(UNFINISHED, SAVED), Content.of(now + "\n"));
+      if (Files.exists(path(CURRENT))) {
+        move(CURRENT, isOtherCard ? OLD_CARD : PREVIOUS);
+      }
+      move(UNFINISHED, CURRENT);
+    } catch (IOException e) {
+      throw SeedFailure.writing(place(), e);
+    }
+    if (isOtherCard) {
+      folder("").remove(STOLEN);
+    }
+  }
+
+  private void write(Path file, Content content) {
+    OwnersFolder parent = folder(file.getParent().toString());
+    parent.make(Folder.Access.OWNER_ALONE);
+    parent.replace(file.getFileName().toString(), content, Folder.Access.OWNER_ALONE);
+  }
+
+  private void move(String from, String to) throws IOException {
+    delete(to);
+    Files.move(path(from), path(to), StandardCopyOption.ATOMIC_MOVE);
+  }
+
+  private void delete(String copy) throws IOException {
+    if (Files.exists(path(copy))) {
+      try (Stream<Path> files = Files.walk(path(copy))) {
+        for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+          Files.delete(file);
+        }
+      }
+    }
+  }
+
+  /** Notes that the Pi was stolen, so that its copy is only used after a question. */
+  public void markStolen() {
+    if (newest().isPresent()) {
+      folder("").replace(STOLEN, Content.of(""), Folder.Access.OWNER_ALONE);
+    }
+  }
+
+  public boolean isStolen() {
+    return folder("").read(STOLEN).isPresent();
+  }
+
+  /** Returns the files of each copy of one host, or of all hosts. */
+  public static Stream<Map<String, Content>> copies(OwnersFolder seed, Optional<String> onlyHost) {
+    return onlyHost.map(List::of).orElseGet(() -> hosts(seed)).stream()
+        .map(host -> new SettingsFolder(seed, host))
+        .flatMap(folder -> Stream.of(CURRENT, PREVIOUS, OLD_CARD).map(folder::path))
+        .filter(Files::isDirectory)
+        .map(SettingsFolder::read);
+  }
+
+  private static List<String> hosts(OwnersFolder seed) {
+    File[] folders = new File(seed.place(), Seed.PI_SETTINGS).listFiles(File::isDirectory);
+    return folders == null ? List.of() : Stream.of(folders).map(File::getName).toList();
+  }
+}

@@ -1,0 +1,2 @@
+/** Creates and edits a seed on the owner's machine. */
+package io.github.etcdbootstrap.owner.seed;

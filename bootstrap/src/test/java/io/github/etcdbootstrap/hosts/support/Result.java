@@ -1,0 +1,46 @@
+package io.github.etcdbootstrap.hosts.support;
+
+import java.time.Duration;
+import java.util.List;
+
+/** The exit status and output of a command. */
+public record Result(List<String> command, int exit, String out, String err, Duration took) {
+  private static final String DO = "  do: ";
+
+  /**
+   * Returns this result if it has the expected exit status, and fails with all details otherwise.
+   */
+  public Result expect(int wanted) {
+    if (exit != wanted) {
+      throw new AssertionError("exit status %d, not %d, of %s".formatted(exit, wanted, this));
+    }
+    return this;
+  }
+
+  public List<String> lines() {
+    return out.lines().toList();
+  }
+
+  /** Returns the last line of the output, which has the result of a run and the next step. */
+  public String lastLine() {
+    return out.lines().reduce("", (before, line) -> line);
+  }
+
+  /** Returns the remedies that a refusal names. */
+  public List<String> advice() {
+    return err.lines()
+        .filter(line -> line.startsWith(DO))
+        .map(line -> line.substring(DO.length()).strip())
+        .toList();
+  }
+
+  public double seconds() {
+    return took.toMillis() / 1000.0;
+  }
+
+  @Override
+  public String toString() {
+    return "%s%n--- exit %d after %.1f s, out:%n%s--- err:%n%s---"
+        .formatted(String.join(" ", command), exit, seconds(), out, err);
+  }
+}

@@ -1,0 +1,158 @@
+package io.github.etcdbootstrap.scripts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.etcdbootstrap.core.program.Program;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * The script that gives K3s what Alpine lacks, on a server whose K3s has chosen legacy iptables.
+ */
+class K3sNeedsScriptTest {
+  private static final String AUX = "var/lib/rancher/k3s/data/abc/bin/aux/";
+  private static final String MOUNTS = "proc/self/mountinfo";
+  private static final String LOG = "var/log/k3s.log";
+  private static final String NFTABLES = "nftables in place of legacy iptables";
+
+  private ScriptHost host;
+  private Path script;
+
+  @BeforeEach
+  void aServerOfAnEarlierVersion(@TempDir Path folder) throws Exception {
+    host = new ScriptHost(folder);
+    script = host.put("k3s-needs", Program.k3sNeedsScript().content().text());
+    host.put("etc/init.d/k3s", "command_args=server\n");
+    host.put("etc/runlevels/default/crond", "");
+    host.put(MOUNTS, "21 1 179:2 / / rw,relatime - ext4 /dev/mmcblk0p2 rw\n");
+    host.command("mount", "sed -i 's/ - / shared:1 - /' " + host.root.resolve(MOUNTS));
+    host.command("modprobe", "true");
+    bringIptables(AUX);
+  }
+
+  private void bringIptables(String aux) throws IOException {
+    Path legacy = host.put(aux + "xtables-legacy-multi", "#!/bin/sh\ncat " + host.root + "/rules");
+    assertThat(legacy.toFile().setExecutable(true)).isTrue();
+    for (String name : new String[] {"iptables", "ip6tables-restore", "iptables-legacy-save"}) {
+      Files.createSymbolicLink(host.root.resolve(aux + name), legacy.getFileName());
+    }
+  }
+
+  private String run(String action) {
+    return host.run("sh %s %s".formatted(script, action));
+  }
+
+  private String link(String name) throws IOException {
+    return Files.readSymbolicLink(host.root.resolve(name)).toString();
+  }
+
+  private void runsWithOpenFiles(int limit) throws IOException {
+    host.put("run/openrc/options/k3s/child_pid", "20");
+    host.put("proc/20/status", "Name:\tk3s-server\nPPid:\t10\n");
+    host.put("proc/10/limits", "Max open files   %d   4096   files\n".formatted(limit));
+  }
+
+  @Test
+  void meetsAllNeedsOfAK3sThatHasNoRules() throws IOException {
+    assertThat(run("check").lines()).hasSize(4).allMatch(line -> line.startsWith("missing "));
+
+    assertThat(run("meet")).isEmpty();
+
+    assertThat(link(AUX + "iptables")).isEqualTo("xtables-nft-multi");
+    assertThat(link(AUX + "ip6tables-restore")).isEqualTo("xtables-nft-multi");
+    assertThat(link(AUX + "iptables-legacy-save")).isEqualTo("xtables-legacy-multi");
+    assertThat(host.root.resolve(MOUNTS)).content().contains("shared:1");
+  }
+
+  @Test
+  void keepsLegacyRulesUntilThePiHasRestarted() throws IOException {
+    Path rules = host.put("rules", ":KUBE-SERVICES - [0:0]\n");
+    runsWithOpenFiles(100);
+
+    assertThat(run("meet").lines())
+        .containsExactly("deferred " + NFTABLES, "deferred a higher limit of open files");
+    assertThat(run("start")).contains("export IPTABLES_MODE=legacy\n");
+    assertThat(link(AUX + "iptables")).isEqualTo("xtables-legacy-multi");
+
+    Files.delete(rules);
+    assertThat(run("start"))
+        .contains("export IPTABLES_MODE=nft\n")
+        .containsPattern("ulimit -n \\d+");
+    assertThat(link(AUX + "iptables")).isEqualTo("xtables-nft-multi");
+  }
+
+  @Test
+  void findsTheIptablesOfAnAgentWithAnotherDataFolder() throws IOException {
+    host.put("etc/init.d/k3s-agent", "command_args='agent --data-dir /mnt/ssd'\n");
+    bringIptables("mnt/ssd/data/abc/bin/aux/");
+
+    run("start");
+
+    assertThat(link("mnt/ssd/data/abc/bin/aux/iptables")).isEqualTo("xtables-nft-multi");
+  }
+
+  @Test
+  void staysWithLegacyIptablesOnAKernelWithoutNftables() throws IOException {
+    host.command("modprobe", "false");
+
+    assertThat(run("check")).doesNotContain(NFTABLES);
+    assertThat(run("start")).contains("IPTABLES_MODE=legacy");
+  }
+
+  @Test
+  void prefersTheIptablesOfK3sOnlyIfTheKernelRefusesTheOwners() throws IOException {
+    host.command("iptables", "true");
+    assertThat(run("start")).doesNotContain("PATH=");
+
+    host.command("iptables", "exit 3");
+    assertThat(run("start")).contains("/var/lib/rancher/k3s/data/current/bin/aux':$PATH");
+  }
+
+  @Test
+  void leavesWhatTheOwnerHasSet() throws IOException {
+    String own = "export IPTABLES_MODE=legacy\nrc_ulimit=\"-c 0 -n 100\"\n";
+    Path settings = host.put("etc/conf.d/k3s", own);
+    runsWithOpenFiles(100);
+
+    assertThat(run("meet")).isEmpty();
+
+    assertThat(run("start")).doesNotContain("IPTABLES_MODE");
+    assertThat(link(AUX + "iptables")).isEqualTo("xtables-legacy-multi");
+    assertThat(settings).hasContent(own);
+  }
+
+  @Test
+  void namesANeedThatItCannotMeet() throws IOException {
+    host.command("mount", "false");
+
+    assertThat(run("meet")).isEqualTo("missing / as a shared mount");
+  }
+
+  @Test
+  void rotatesOnlyALargeLogAndKeepsItsEnd() throws IOException {
+    Path log = host.put(LOG, "small\n");
+    run("");
+    assertThat(log).hasContent("small");
+
+    host.put(LOG, "x".repeat(11 << 20) + "\nlast\n");
+    run("");
+
+    assertThat(log).isEmptyFile();
+    assertThat(host.run("zcat %s.old.gz | tail -n 1".formatted(log))).isEqualTo("last");
+  }
+
+  @Test
+  void truncatesTheLogOnAFullCard() throws IOException {
+    Path log = host.put(LOG, "x".repeat(11 << 20));
+    host.command("gzip", "false");
+
+    run("");
+
+    assertThat(log).isEmptyFile();
+    assertThat(host.root.resolve(LOG + ".old.gz")).doesNotExist();
+  }
+}
