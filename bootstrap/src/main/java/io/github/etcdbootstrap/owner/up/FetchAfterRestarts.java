@@ -17,7 +17,8 @@ record FetchAfterRestarts(UpContext context, SystemRequest request, Clock clock)
     if (fleet.exit() == ExitCode.OK
         && request.isWanted()
         && request.work() != SystemRequest.Work.REPLACE) {
-      new FetchSettings(context, clock).from(fleet.survey().plus(context.surveyAgents()).hosts());
+      new FetchSettings(context, clock)
+          .from(fleet.survey().plus(context.search().surveyAgents()).hosts());
     }
     return fleet;
   }

@@ -13,7 +13,7 @@ import io.github.etcdbootstrap.owner.up.seed.SshLogins;
 import io.github.etcdbootstrap.owner.up.seed.TypedCommand;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
-import io.github.etcdbootstrap.owner.up.step.UpContext;
+import io.github.etcdbootstrap.owner.up.step.HostSearch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -66,7 +66,7 @@ class HostChoiceTest {
     UpSeed seed = new UpSeed(OwnersFolder.at(folder.toString()), null, "", Optional.empty());
     List<Destination> hosts = Stream.of(named).map(Destination::of).toList();
     TypedCommand line = new TypedCommand(List.of(), hosts, Duration.ZERO, new SuggestedCommand(""));
-    return UpContext.surveyAll(seed, line, this::look);
+    return HostSearch.surveyAll(seed, line, this::look);
   }
 
   @Test

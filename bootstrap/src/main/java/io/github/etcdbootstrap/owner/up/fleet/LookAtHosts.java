@@ -12,11 +12,11 @@ import io.github.etcdbootstrap.owner.up.step.UpContext;
 public record LookAtHosts(UpContext context) implements FleetStep {
   @Override
   public StepPlan plan(Fleet fleet) {
-    return StepPlan.nothing(fleet.with(context.look()));
+    return StepPlan.nothing(fleet.with(context.search().look()));
   }
 
   @Override
   public Fleet run(Fleet fleet) {
-    return fleet.with(context.look());
+    return fleet.with(context.search().look());
   }
 }

@@ -35,7 +35,7 @@ import java.util.stream.Stream;
 public record RemoveCluster(UpContext hosts, Clock clock) implements FleetStep {
   @Override
   public StepPlan plan(Fleet fleet) {
-    HostSurvey ofAgents = hosts.surveyAgents();
+    HostSurvey ofAgents = hosts.search().surveyAgents();
     HostSurvey survey = checked(fleet.survey(), ofAgents);
     if (!survey.missing().isEmpty()) {
       List<String> lines = missing(survey).toList();
@@ -47,7 +47,7 @@ public record RemoveCluster(UpContext hosts, Clock clock) implements FleetStep {
 
   @Override
   public Fleet run(Fleet fleet) {
-    return StepRefused.unless(remove(fleet.survey(), hosts.surveyAgents()), fleet);
+    return StepRefused.unless(remove(fleet.survey(), hosts.search().surveyAgents()), fleet);
   }
 
   private AgentList list() {

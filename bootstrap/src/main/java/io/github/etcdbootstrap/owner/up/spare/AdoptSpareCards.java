@@ -129,7 +129,7 @@ public record AdoptSpareCards(
             .toList();
     List<Destination> restarting =
         adopted.values().stream().map(AdoptSpareCards::loginOnNewCard).toList();
-    HostSurvey restarted = members(context.awaitRestart(restarting));
+    HostSurvey restarted = members(context.search().awaitRestart(restarting));
     // The reports of the other hosts are minutes old by now, above all their clocks.
     return new HostSurvey(fleet.hosts(), others).again().plus(restarted);
   }

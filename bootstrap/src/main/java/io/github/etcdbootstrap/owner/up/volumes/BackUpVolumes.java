@@ -39,7 +39,7 @@ public record BackUpVolumes(UpContext context, Optional<String> claim) implement
     K3sNodes nodes = K3sNodes.of(member(fleet));
     Map<LocalVolume, String> failed = new LinkedHashMap<>();
     volumes.forEach(volume -> failed.put(volume, "its Pi does not answer, or K3s names none"));
-    for (ReachedHost host : fleet.survey().plus(context.surveyAgents()).hosts()) {
+    for (ReachedHost host : fleet.survey().plus(context.search().surveyAgents()).hosts()) {
       Optional<String> node = nodes.node(host).map(K3sNode::name);
       List<LocalVolume> own =
           volumes.stream().filter(volume -> node.equals(Optional.of(volume.node()))).toList();

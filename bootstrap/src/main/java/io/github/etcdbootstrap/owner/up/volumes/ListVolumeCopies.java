@@ -21,7 +21,7 @@ public record ListVolumeCopies(UpContext context, Optional<String> claim) implem
   @Override
   public Fleet run(Fleet fleet) {
     Progress view = context.view();
-    List<ReachedHost> reached = fleet.survey().plus(context.surveyAgents()).hosts();
+    List<ReachedHost> reached = fleet.survey().plus(context.search().surveyAgents()).hosts();
     VolumeCopyTable list =
         VolumeCopyTable.of(
             context.seed(), context.seed().spec().orElseThrow().members(), reached, claim, view);

@@ -1,0 +1,145 @@
+package io.github.etcdbootstrap.owner.up.step;
+
+import io.github.etcdbootstrap.core.model.ClusterSpec;
+import io.github.etcdbootstrap.core.program.SystemClock;
+import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.owner.up.host.HostSurvey;
+import io.github.etcdbootstrap.owner.up.host.Progress;
+import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.seed.AgentList;
+import io.github.etcdbootstrap.owner.up.seed.Inventory;
+import io.github.etcdbootstrap.owner.up.seed.SshLogins;
+import io.github.etcdbootstrap.owner.up.seed.StartingHosts;
+import io.github.etcdbootstrap.owner.up.seed.TypedCommand;
+import io.github.etcdbootstrap.owner.up.seed.UpSeed;
+import io.github.etcdbootstrap.owner.up.ssh.Destination;
+import io.github.etcdbootstrap.owner.up.ssh.RemoteHosts;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/**
+ * Finds the hosts of a run, and connects to them.
+ *
+ * @param terminal true if the owner can be asked
+ */
+public record HostSearch(
+    UpSeed seed, TypedCommand line, RemoteHosts ssh, Progress view, boolean terminal) {
+  /** A Pi needs up to two minutes. */
+  private static final Duration START_TIMEOUT = Duration.ofMinutes(10);
+
+  /** Connects to the named hosts and to all members, and waits for those that are starting. */
+  public HostSurvey look() {
+    HostSurvey first = surveyAll(seed, line, this::look);
+    return new StartingHosts(seed, line.timeout(), new SystemClock(), view)
+        .await(first, this::lookAgain)
+        .distinct(seed.spec().isPresent());
+  }
+
+  private HostSurvey look(List<Destination> hosts) {
+    view.begin(hosts);
+    return HostSurvey.of(ssh, hosts, terminal, view);
+  }
+
+  /** Waits for hosts that start again with the card that was prepared for them. */
+  public HostSurvey awaitRestart(List<Destination> restarting) {
+    Problem why = new Problem("it has not started with its new settings", "switch it off and on");
+    List<HostSurvey.Missing> starting =
+        restarting.stream().map(to -> new HostSurvey.Missing(to, why, true)).toList();
+    view.begin(restarting);
+    return new StartingHosts(seed, START_TIMEOUT, new SystemClock(), view)
+        .await(
+            new HostSurvey(List.of(), starting),
+            (before, message) ->
+                new HostSurvey(before.hosts(), List.of())
+                    .plus(
+                        HostSurvey.of(
+                            ssh,
+                            before.missing().stream().map(HostSurvey.Missing::destination).toList(),
+                            terminal,
+                            view,
+                            message)));
+  }
+
+  /** Connects to all agents. */
+  public HostSurvey surveyAgents() {
+    return HostSurvey.of(
+        ssh, List.copyOf(new AgentList(seed.folder()).all().values()), terminal, view);
+  }
+
+  /** Tries again to connect to the hosts that did not answer before. */
+  private HostSurvey lookAgain(HostSurvey before, String message) {
+    List<Destination> starting =
+        before.missing().stream()
+            .filter(HostSurvey.Missing::mayBeStarting)
+            .map(HostSurvey.Missing::destination)
+            .toList();
+    List<HostSurvey.Missing> others =
+        before.missing().stream().filter(host -> !host.mayBeStarting()).toList();
+    Function<List<Destination>, HostSurvey> looking =
+        hosts -> HostSurvey.of(ssh, hosts, terminal, view, message);
+    HostSurvey named = looking.apply(starting.stream().filter(line.hosts()::contains).toList());
+    return surveyOthers(seed, line, new HostSurvey(before.hosts(), others).plus(named), looking);
+  }
+
+  /**
+   * Connects to the named hosts, and then to all other members, since every member has to learn of
+   * changes. The hosts may know members that are missing in the seed on this machine.
+   */
+  public static HostSurvey surveyAll(
+      UpSeed seed, TypedCommand line, Function<List<Destination>, HostSurvey> looking) {
+    HostSurvey named =
+        line.hosts().isEmpty() ? new HostSurvey(List.of(), List.of()) : looking.apply(line.hosts());
+    return surveyOthers(seed, line, named, looking);
+  }
+
+  private static HostSurvey surveyOthers(
+      UpSeed seed,
+      TypedCommand line,
+      HostSurvey first,
+      Function<List<Destination>, HostSurvey> looking) {
+    List<ReachedHost> hosts = new ArrayList<>(first.hosts());
+    List<HostSurvey.Missing> missing = new ArrayList<>(first.missing());
+    Set<Destination> visited = new HashSet<>();
+    hosts.forEach(host -> visited.add(host.destination()));
+    missing.forEach(host -> visited.add(host.destination()));
+    while (true) {
+      Optional<ClusterSpec> spec = seed.sync().newer(hosts).spec();
+      List<Destination> others = spec.map(s -> others(seed, s, hosts, visited)).orElse(List.of());
+      if (others.isEmpty()) {
+        return new HostSurvey(hosts, missing);
+      }
+      visited.addAll(others);
+      HostSurvey more = looking.apply(others);
+      missing.addAll(more.missing());
+      for (ReachedHost host : more.hosts()) {
+        if (Inventory.isNew(spec.get(), host)) {
+          missing.add(new HostSurvey.Missing(host.destination(), unknownHost(host, seed, line)));
+        } else {
+          hosts.add(host);
+        }
+      }
+    }
+  }
+
+  private static List<Destination> others(
+      UpSeed seed, ClusterSpec spec, List<ReachedHost> hosts, Set<Destination> visited) {
+    return spec.members().stream()
+        .filter(member -> hosts.stream().noneMatch(host -> Inventory.isMember(spec, host, member)))
+        .filter(member -> visited.stream().noneMatch(to -> to.leadsTo(member)))
+        .map(new SshLogins(seed.folder())::destinationOf)
+        .filter(to -> !visited.contains(to))
+        .toList();
+  }
+
+  /** Reports a host at a member's address that is another machine. It was not named to join. */
+  private static Problem unknownHost(ReachedHost host, UpSeed seed, TypedCommand line) {
+    return host.problem(
+        "this is %s, which is not a member in %s".formatted(host.name(), seed.inventoryFile()),
+        "to add it: " + line.next().with(host.login()));
+  }
+}
