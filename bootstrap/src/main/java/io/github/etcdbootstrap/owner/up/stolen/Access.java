@@ -3,8 +3,6 @@ package io.github.etcdbootstrap.owner.up.stolen;
 import io.github.etcdbootstrap.owner.up.login.StolenKeys;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Everything that lets somebody who has a copy of it in to the cluster or its Pis. A lockout ends
@@ -12,66 +10,58 @@ import java.util.stream.Stream;
  */
 enum Access {
   /** Removed by {@link StolenKeys}, whose script looks for them again at the end. */
-  SSH_KEYS("", RemainingAccess::sshKeys),
+  SSH_KEYS(RemainingAccess::sshKeys),
 
   /** Forgotten when the theft is reported, so that `up` trusts none of them. */
-  SPARE_CARDS("", RemainingAccess::spareCards),
+  SPARE_CARDS(RemainingAccess::spareCards),
 
   /** Replaced together with their CA. {@link OldKeys} offers the old ones to all members. */
-  ETCD_CERTIFICATES(".*-key\\.pem", RemainingAccess::none),
+  ETCD_CERTIFICATES(RemainingAccess::none),
 
   /**
    * Those of servers and agents are replaced by {@link K3sKeys}, which then reads the list of
    * accepted ones on each server. Those of `k3s token create` are deleted.
    */
-  K3S_TOKENS("k3s-token", RemainingAccess::k3sTokens),
+  K3S_TOKENS(RemainingAccess::k3sTokens),
 
   /**
    * Replaced by {@link K3sKeys}, which checks that each server uses the new ones. No kubeconfig and
    * no token of a service account from before is valid then.
    */
-  K3S_AUTHORITIES("kubeconfig(\\.old)?", RemainingAccess::k3sAuthorities),
+  K3S_AUTHORITIES(RemainingAccess::k3sAuthorities),
 
   /** Only the owner knows where such a secret comes from. */
-  K3S_SECRET_OPTIONS("", RemainingAccess::k3sOptions),
+  K3S_SECRET_OPTIONS(RemainingAccess::k3sOptions),
 
   /** Only the owner can choose another one. */
-  ALERT_ADDRESS("alert", RemainingAccess::alertAddress),
+  ALERT_ADDRESS(RemainingAccess::alertAddress),
 
   /** Each node has a new password before the keys of etcd are replaced. */
-  VOLUME_PASSWORDS("volume-keys", RemainingAccess::none),
+  VOLUME_PASSWORDS(RemainingAccess::none),
 
   /** Only the owner can change the login for his own place of the copies. */
-  VOLUME_STORE("volume-store", RemainingAccess::volumeStore),
+  VOLUME_STORE(RemainingAccess::volumeStore),
 
   /** The passwords and keys in the owner's own files on the Pis. */
-  PI_SETTINGS("pi-settings", RemainingAccess::piSettings),
+  PI_SETTINGS(RemainingAccess::piSettings),
 
   /** They may be the last backup, so only the owner deletes them. */
-  SNAPSHOTS("snapshots", RemainingAccess::snapshots),
+  SNAPSHOTS(RemainingAccess::snapshots),
 
   /** The passwords and keys of what runs in K3s. */
-  K3S_SECRETS("snapshots", RemainingAccess::k3sSecrets);
+  K3S_SECRETS(RemainingAccess::k3sSecrets);
 
-  private final Pattern files;
   private final Function<RemainingAccess, Optional<String>> rest;
 
   /**
-   * @param files matches the names of the seed's files that have it
    * @param rest returns what only the owner can do about it; empty if this run has made it useless,
    *     and proved that
    */
-  Access(String files, Function<RemainingAccess, Optional<String>> rest) {
-    this.files = Pattern.compile(files);
+  Access(Function<RemainingAccess, Optional<String>> rest) {
     this.rest = rest;
   }
 
   Optional<String> rest(RemainingAccess remaining) {
     return rest.apply(remaining);
-  }
-
-  /** Returns whether a file in the seed lets somebody in. */
-  static boolean isIn(String file) {
-    return Stream.of(values()).anyMatch(access -> access.files.matcher(file).matches());
   }
 }
