@@ -5,6 +5,7 @@ import io.github.etcdbootstrap.core.model.NodeConfig;
 import io.github.etcdbootstrap.core.model.SnapshotSchedule;
 import io.github.etcdbootstrap.core.port.Host;
 import io.github.etcdbootstrap.core.port.Layout;
+import io.github.etcdbootstrap.core.text.Age;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -87,10 +88,6 @@ public record SnapshotAge(
 
   public static String age(Instant taken, Instant now) {
     Duration age = Duration.between(taken, now);
-    long hours = Math.max(0, age.toHours());
-    if (hours == 0) {
-      return "less than an hour ago";
-    }
-    return hours < 48 ? hours + " h ago" : age.toDays() + " days ago";
+    return (age.toHours() < 1 ? "less than an hour" : Age.of(age)) + " ago";
   }
 }

@@ -1,6 +1,5 @@
 package io.github.etcdbootstrap.owner.up.host;
 
-import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -18,15 +17,5 @@ public final class TimeFormat {
             thisYear ? "d MMMM, HH:mm" : "d MMMM yyyy, HH:mm", Locale.ENGLISH)
         .withZone(here)
         .format(then);
-  }
-
-  /** Returns the duration in the largest unit of which it has at least two. */
-  public static String age(Duration since) {
-    if (since.toDays() >= 2) {
-      return since.toDays() + " days";
-    }
-    return since.toHours() >= 2
-        ? since.toHours() + " hours"
-        : Math.max(2, since.toMinutes()) + " minutes";
   }
 }

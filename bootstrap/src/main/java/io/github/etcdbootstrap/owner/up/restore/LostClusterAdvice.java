@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.owner.up.restore;
 import io.github.etcdbootstrap.core.model.Birth;
 import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.port.Refusal;
+import io.github.etcdbootstrap.core.text.Age;
 import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.owner.up.host.HostSnapshot;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
@@ -83,7 +84,7 @@ public record LostClusterAdvice(UpSeed seed, SuggestedCommand next, Instant now)
 
   private String state(Instant taken) {
     return "the state of %s, %s ago"
-        .formatted(TimeFormat.date(taken, now), TimeFormat.age(Duration.between(taken, now)));
+        .formatted(TimeFormat.date(taken, now), Age.of(Duration.between(taken, now)));
   }
 
   /** Prints the command if some members are left but none of them is healthy. */

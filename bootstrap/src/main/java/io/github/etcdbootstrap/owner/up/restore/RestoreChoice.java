@@ -4,6 +4,7 @@ import io.github.etcdbootstrap.core.model.FileNameTime;
 import io.github.etcdbootstrap.core.port.Folder;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
+import io.github.etcdbootstrap.core.text.Age;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.owner.files.ImportedDatabase;
@@ -49,8 +50,7 @@ public record RestoreChoice(
             .formatted(from);
       }
       Duration since = Duration.between(when.get(), now);
-      String span =
-          since.isNegative() ? "since" : "in the %s since".formatted(TimeFormat.age(since));
+      String span = since.isNegative() ? "since" : "in the %s since".formatted(Age.of(since));
       return "the state of %s; everything written %s is lost"
           .formatted(TimeFormat.date(when.get(), now), span);
     }

@@ -1,11 +1,11 @@
 package io.github.etcdbootstrap.owner.up.spare;
 
 import io.github.etcdbootstrap.core.model.Member;
+import io.github.etcdbootstrap.core.text.Age;
 import io.github.etcdbootstrap.owner.up.host.K3sNodes;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
-import io.github.etcdbootstrap.owner.up.host.TimeFormat;
 import io.github.etcdbootstrap.owner.up.seed.MacAddresses;
 import java.time.Duration;
 import java.time.Instant;
@@ -62,7 +62,7 @@ record SparePrompt(
             last ->
                 ("%s has been silent for %s. If it is only off, switch it on: its volumes are newer"
                         + " than the copies.")
-                    .formatted(member.name(), TimeFormat.age(Duration.between(last, now))))
+                    .formatted(member.name(), Age.of(Duration.between(last, now))))
         .orElse("%s does not answer. If it is only off, switch it on.".formatted(member.name()));
   }
 }

@@ -1,6 +1,7 @@
 package io.github.etcdbootstrap.owner.up.volumes;
 
 import io.github.etcdbootstrap.core.k3s.LocalVolume;
+import io.github.etcdbootstrap.core.text.Age;
 import io.github.etcdbootstrap.core.text.Parse;
 import io.github.etcdbootstrap.owner.up.host.TimeFormat;
 import java.time.Duration;
@@ -105,7 +106,7 @@ record VolumeCopy(
             TimeFormat.date(taken, now),
             isInFuture(taken, now)
                 ? "by a clock that was wrong"
-                : TimeFormat.age(Duration.between(taken, now)) + " ago");
+                : Age.of(Duration.between(taken, now)) + " ago");
   }
 
   /** Returns a sentence that warns of this copy; nothing for a good one. */

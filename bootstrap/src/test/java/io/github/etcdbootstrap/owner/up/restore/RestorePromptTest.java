@@ -31,7 +31,7 @@ class RestorePromptTest extends RestoreDecisionFixture {
         .asString()
         .startsWith(
             "The etcd cluster \"k3s-edge\" is running. This restores the state of 21 December, ")
-        .endsWith("; everything written in the 9 hours since is lost.");
+        .endsWith("; everything written in the 9 h since is lost.");
 
     assertThat(isConfirmed(survey(3), YESTERDAY, true, true)).isFalse();
     assertThat(said()).contains("To continue, type the name of the cluster, k3s-edge:");

@@ -275,7 +275,7 @@ class AdoptSpareCardsTest {
 
     assertThat(view.said)
         .contains(
-            "pi-3 has been silent for 2 hours. If it is only off, switch it on: its volumes are"
+            "pi-3 has been silent for 2 h. If it is only off, switch it on: its volumes are"
                 + " newer than the copies.");
   }
 
