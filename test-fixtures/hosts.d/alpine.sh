@@ -15,7 +15,7 @@ dress_as_alpine() ( # ROOT
 )
 
 make_folders() {
-    mkdir -p dev proc sys run mnt root home opt srv media etc/conf.d etc/local.d etc/profile.d
+    mkdir -p dev proc sys run mnt root home opt srv media etc/conf.d etc/local.d etc/logrotate.d etc/profile.d
     mkdir -p etc/network/if-{down,post-down,pre-up,up}.d
     mkdir -p usr/local/{bin,lib,share} var/{lib,log,cache,spool,tmp,empty}
     chmod 700 root
