@@ -6,6 +6,7 @@ import static io.github.etcdbootstrap.core.model.CertificateFiles.keyOf;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.port.Folder;
 import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.core.text.Shell;
 import java.security.KeyPair;
 import java.security.PrivateKey;
 import java.util.Optional;
@@ -33,13 +34,26 @@ public record AuthorityFolder(Folder folder, Passphrase passphrase) {
     return PemFile.of(folder, CA);
   }
 
+  boolean hasKey() {
+    return folder.read(KEY).isPresent();
+  }
+
+  /** Returns the problem that the CA's key is in this file of the seed. */
+  BadInput keyBelongsHere(String file) {
+    return new BadInput(
+        file + " is the CA's key, which must not be in the seed: that is copied to hosts",
+        "move it out, then run again: mkdir -p -m 700 %s && mv %s %s"
+            .formatted(
+                Shell.quote(folder.place()), Shell.quote(file), Shell.quote(folder.nameOf(KEY))));
+  }
+
   /**
    * Returns the authority of this certificate.
    *
    * @throws BadInput if its key is missing or cannot be used
    */
   Authority open(PemFile certificate) {
-    if (PemFile.of(folder, KEY).isEmpty()) {
+    if (!hasKey()) {
       BadInput.throwIfAny(
           new CertificateSearch(folder).key(KEY, certificate.leaf()).stream().toList());
     }
@@ -78,7 +92,7 @@ public record AuthorityFolder(Folder folder, Passphrase passphrase) {
     if (!folder.add(file, content, access)) {
       throw new BadInput(
           folder.nameOf(file) + " was created by another run at the same time",
-          "run again when the other run has ended");
+          "run again when the other run has finished");
     }
   }
 

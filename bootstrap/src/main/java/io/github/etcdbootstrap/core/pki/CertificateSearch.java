@@ -1,5 +1,7 @@
 package io.github.etcdbootstrap.core.pki;
 
+import static io.github.etcdbootstrap.core.model.CertificateFiles.SHARED_SERVER;
+
 import io.github.etcdbootstrap.core.model.CertificateFiles;
 import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.model.Content;
@@ -19,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Finds a missing certificate or key by its content, whatever its file is called. */
@@ -33,6 +36,10 @@ public record CertificateSearch(SmallFiles files) {
   private record Candidate(String name, PemFile pem, Optional<EmbeddedPem> field) {
     Optional<X509Certificate> certificate() {
       return PemFile.leaf(pem.content()).or(() -> PemFile.certificate(pem.content()));
+    }
+
+    boolean isPemFile() {
+      return field.isEmpty() && pem.content().text().contains("-----BEGIN ");
     }
 
     boolean isKeyOf(X509Certificate certificate) {
@@ -50,6 +57,10 @@ public record CertificateSearch(SmallFiles files) {
     String certificate = missing.replaceFirst("-key\\.pem$", ".pem");
     if (missing.equals(CertificateFiles.CA)) {
       return authority();
+    }
+    Optional<Problem> shared = shared(certificate, spec, self);
+    if (shared.isPresent()) {
+      return shared;
     } else if (missing.equals(certificate)) {
       return find(missing, spec, self)
           .map(
@@ -68,6 +79,66 @@ public record CertificateSearch(SmallFiles files) {
         .flatMap(leaf -> key(missing, leaf));
   }
 
+  /**
+   * Returns one problem for all the missing files that the same certificate can stand in for, if
+   * this file is among them. It is the same for each of these files.
+   */
+  private Optional<Problem> shared(String missing, ClusterSpec spec, Member self) {
+    Optional<Candidate> source =
+        find(missing, spec, self)
+            .filter(found -> files.read(missing).isEmpty() && found.isPemFile());
+    Optional<Candidate> key =
+        source.flatMap(Candidate::certificate).flatMap(this::keyOf).filter(Candidate::isPemFile);
+    if (key.isEmpty()) {
+      return Optional.empty();
+    }
+    List<String> names =
+        spec.members().stream()
+            .flatMap(
+                member ->
+                    absent(spec, member).filter(name -> find(name, spec, member).equals(source)))
+            .map(name -> name.replaceFirst("\\.pem$", ""))
+            .distinct()
+            .toList();
+    if (names.size() < 2) {
+      return Optional.empty();
+    }
+    String folder = files.nameOf(CertificateFiles.CA).replaceFirst("[^/]*$", "");
+    UnaryOperator<String> inFolder =
+        name -> Shell.quote("./" + files.nameOf(name).substring(folder.length()));
+    return Optional.of(
+        new Problem(
+            "%s can serve as %d missing certificates, but each needs a file of its own"
+                .formatted(SafeText.text(source.get().name), names.size()),
+            ("copy it and its key: (cd %s && for n in %s; do cp -p %s $n.pem"
+                    + " && install -m 600 %s $n-key.pem; done)")
+                .formatted(
+                    Shell.quote(folder),
+                    String.join(" ", names),
+                    inFolder.apply(source.get().name),
+                    inFolder.apply(key.get().name))));
+  }
+
+  /** Returns the certificates that a member lacks, unless their keys are there. */
+  private Stream<String> absent(ClusterSpec spec, Member member) {
+    return Stream.of(
+            spellings(spec, member, ".pem"),
+            Stream.concat(spellings(spec, member, "-server.pem"), Stream.of(SHARED_SERVER)),
+            Stream.of(CertificateFiles.CLIENT))
+        .map(Stream::toList)
+        .filter(
+            names ->
+                names.stream()
+                    .flatMap(name -> Stream.of(name, CertificateFiles.keyOf(name)))
+                    .allMatch(name -> files.read(name).isEmpty()))
+        .map(names -> names.get(0));
+  }
+
+  private static Stream<String> spellings(ClusterSpec spec, Member member, String ending) {
+    return Stream.of(member.name().value(), spec.fullName(member.name()))
+        .map(name -> name + ending);
+  }
+
   /** Returns the problem that the CA certificate is there under another name than ca.pem. */
   Optional<Problem> authority() {
     return candidates()
@@ -78,10 +149,16 @@ public record CertificateSearch(SmallFiles files) {
 
   /** Returns the problem that the key of this certificate is there under another name. */
   Optional<Problem> key(String missing, X509Certificate certificate) {
-    return candidates()
-        .filter(found -> found.isKeyOf(certificate))
-        .findFirst()
-        .map(found -> problem(missing, found, "that key"));
+    return keyOf(certificate).map(found -> problem(missing, found, "that key"));
+  }
+
+  /** Returns the name of the file that has the key of this certificate. */
+  Optional<String> keyFile(X509Certificate certificate) {
+    return keyOf(certificate).filter(Candidate::isPemFile).map(Candidate::name);
+  }
+
+  private Optional<Candidate> keyOf(X509Certificate certificate) {
+    return candidates().filter(found -> found.isKeyOf(certificate)).findFirst();
   }
 
   private Optional<Candidate> find(String missing, ClusterSpec spec, Member self) {
@@ -98,7 +175,27 @@ public record CertificateSearch(SmallFiles files) {
         .filter(found -> found.certificate().filter(fits).isPresent())
         .min(
             Comparator.comparing(
-                found -> found.name.contains("server") != missing.contains("server")));
+                found -> found.name.contains("server") != missing.contains("server")))
+        .or(() -> forAll(spec));
+  }
+
+  /**
+   * Returns the certificate that guides for cfssl make for peers, servers and clients alike, even
+   * if it is called server.pem. A seed in which a member has a certificate of its own has none.
+   */
+  private Optional<Candidate> forAll(ClusterSpec spec) {
+    Predicate<X509Certificate> servesAll =
+        leaf ->
+            isForClients(leaf)
+                && spec.members().stream().allMatch(member -> covers(leaf, spec, member));
+    boolean hasOwn =
+        spec.members().stream()
+            .flatMap(member -> spellings(spec, member, ".pem"))
+            .anyMatch(name -> files.read(name).isPresent());
+    return candidates()
+        .filter(found -> !hasOwn && !AuthorityFolder.isAuthority(found.pem.content()))
+        .filter(found -> found.certificate().filter(servesAll).isPresent())
+        .findFirst();
   }
 
   private static boolean covers(X509Certificate leaf, ClusterSpec spec, Member member) {
@@ -115,9 +212,10 @@ public record CertificateSearch(SmallFiles files) {
   private boolean isInUse(String name, ClusterSpec spec) {
     Stream<String> members =
         spec.members().stream()
-            .flatMap(member -> Stream.of(member.name().value(), spec.fullName(member.name())))
-            .flatMap(member -> Stream.of(member + ".pem", member + "-server.pem"));
-    return Stream.concat(Stream.of(CertificateFiles.CLIENT, "server.pem"), members)
+            .flatMap(
+                member ->
+                    Stream.of(".pem", "-server.pem").flatMap(end -> spellings(spec, member, end)));
+    return Stream.concat(Stream.of(CertificateFiles.CLIENT, SHARED_SERVER), members)
         .map(files::nameOf)
         .anyMatch(files.nameOf(name)::equals);
   }

@@ -10,6 +10,7 @@ import io.github.etcdbootstrap.core.port.Clock;
 import io.github.etcdbootstrap.core.port.Folder;
 import io.github.etcdbootstrap.core.port.RefusedChange;
 import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.core.text.Problem;
 import java.security.KeyPair;
 import java.security.PublicKey;
 import java.time.Duration;
@@ -47,27 +48,46 @@ public record Issuance(
     }
     Instant now = IssuingClock.now(clock);
     Authority opened =
-        ca.map(file -> authority.open(file).validAt(now))
+        ca.map(file -> open(file, spec, profiles).validAt(now))
             .orElseGet(() -> newAuthority(spec.cluster(), now));
     List<SeedPair> pairs = permittedPairs(spec, opened, incomplete, now);
-    pairs.forEach(pair -> nameOwnersCertificate(spec, pair.profile()));
+    for (Problem found : underOtherNames(spec, pairs.stream().map(SeedPair::profile).toList())) {
+      log.accept(
+          "warning: %s. A new one is issued; to use yours, put it and its key in place of the new files"
+              .formatted(found.cause()));
+    }
     issue(spec, opened, pairs, false, now);
   }
 
-  /** Warns if the seed has a member's missing certificate under another name. */
-  private void nameOwnersCertificate(ClusterSpec spec, Profile profile) {
-    spec.members().stream()
-        .filter(
-            member ->
-                profile.role() == Role.PEER && profile.hosts().contains(member.address().value()))
-        .filter(member -> seed.read(profile.file()).isEmpty())
+  /** Opens the authority. Without its key, the seed itself may have what is needed. */
+  private Authority open(PemFile ca, ClusterSpec spec, List<Profile> profiles) {
+    if (!authority.hasKey()) {
+      Optional<String> misplaced =
+          Optional.of(keyOf(CA))
+              .filter(name -> seed.read(name).isPresent())
+              .or(() -> new CertificateSearch(seed).keyFile(ca.leaf()));
+      if (misplaced.isPresent()) {
+        throw authority.keyBelongsHere(seed.nameOf(misplaced.get()));
+      }
+      BadInput.throwIfAny(underOtherNames(spec, profiles));
+    }
+    return authority.open(ca);
+  }
+
+  /** Returns the members' missing certificates that the seed has under other names. */
+  private List<Problem> underOtherNames(ClusterSpec spec, List<Profile> profiles) {
+    return profiles.stream()
+        .filter(profile -> profile.role() == Role.PEER && seed.read(profile.file()).isEmpty())
         .flatMap(
-            member -> new CertificateSearch(seed).inPlaceOf(profile.file(), spec, member).stream())
-        .forEach(
-            found ->
-                log.accept(
-                    "warning: %s. A new one is issued; to use yours, put it and its key in place of the new files"
-                        .formatted(found.cause())));
+            profile ->
+                spec.members().stream()
+                    .filter(member -> profile.hosts().contains(member.address().value()))
+                    .map(
+                        member ->
+                            new CertificateSearch(seed).inPlaceOf(profile.file(), spec, member)))
+        .flatMap(Optional::stream)
+        .distinct()
+        .toList();
   }
 
   /**
@@ -79,7 +99,7 @@ public record Issuance(
     Optional<PemFile> ca = caCertificate();
     List<SeedPair> incomplete = incomplete(ca, spec, profiles);
     if (!incomplete.isEmpty()) {
-      ca.ifPresent(authority::open);
+      ca.ifPresent(file -> open(file, spec, profiles));
     }
     return incomplete.stream()
         .map(
@@ -111,7 +131,7 @@ public record Issuance(
     StagedPair.finishAll(seed, profiles);
     List<SeedPair> existing = pairs(Optional.of(ca), spec, profiles);
     Instant now = IssuingClock.now(clock);
-    Authority opened = renewed(authority.open(ca), spec, now);
+    Authority opened = renewed(open(ca, spec, profiles), spec, now);
     List<SeedPair> pairs = permittedPairs(spec, opened, existing, now);
     boolean isRenewed = !opened.file().equals(ca);
     if (isRenewed) {
@@ -126,7 +146,7 @@ public record Issuance(
     PemFile ca = caCertificate().orElseThrow();
     StagedPair.finishAll(seed, profiles);
     Instant now = IssuingClock.now(clock);
-    Authority opened = authority.open(ca).validAt(now);
+    Authority opened = open(ca, spec, profiles).validAt(now);
     issue(
         spec,
         opened,
@@ -265,7 +285,7 @@ public record Issuance(
     if (!seed.add(file, PrivateKeys.pem(pair.getPrivate()), Folder.Access.OWNER_ALONE)) {
       throw new BadInput(
           seed.nameOf(file) + " was created by another run at the same time",
-          "run again when the other run has ended");
+          "run again when the other run has finished");
     }
     return pair.getPublic();
   }

@@ -130,7 +130,7 @@ public record SeedCertificates(
     String server = require(servers(names), "server certificate");
     require(List.of(CLIENT), "client certificate");
     requireFile(CA, "CA certificate");
-    BadInput.throwIfAny(problems);
+    BadInput.throwIfAny(new LinkedHashSet<>(problems));
     return new CertificateFiles(peer, server);
   }
 

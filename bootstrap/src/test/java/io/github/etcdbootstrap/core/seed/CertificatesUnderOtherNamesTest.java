@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.core.seed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.github.etcdbootstrap.core.model.CertificateFiles;
 import io.github.etcdbootstrap.core.model.ClusterSpec;
@@ -11,12 +12,15 @@ import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.pki.CertificateCheck;
 import io.github.etcdbootstrap.core.pki.HostCertificates;
 import io.github.etcdbootstrap.core.port.Certificates;
+import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Json;
+import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.owner.seed.SeedMakerFixture;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -74,6 +78,60 @@ class CertificatesUnderOtherNamesTest extends SeedMakerFixture {
     Files.delete(seed.resolve("x-k3s-m-1.pem"));
 
     assertThat(check()).contains("x-k3s-m-1.pem is missing\n");
+  }
+
+  /** Leaves ca.pem, and one certificate under this name that serves all members and clients. */
+  private void keepOneForAll(String certificate, String key) throws IOException {
+    for (Member member : spec.members()) {
+      Files.delete(seed.resolve(member.name() + "-server.pem"));
+      Files.delete(seed.resolve(member.name() + "-server-key.pem"));
+    }
+    // A server.pem that does not fit is issued again, for all members.
+    Files.copy(seed.resolve("client.pem"), seed.resolve("server.pem"));
+    Files.copy(seed.resolve("client-key.pem"), seed.resolve("server-key.pem"));
+    make(TWO);
+    for (String name : List.of("x-k3s-m-1", "x-k3s-m-2", "client")) {
+      Files.delete(seed.resolve(name + ".pem"));
+      Files.delete(seed.resolve(name + "-key.pem"));
+    }
+    move("server.pem", certificate);
+    move("server-key.pem", key);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "etcd.pem, etcd-key.pem",
+    "server.pem, server-key.pem",
+    "kubernetes.crt, kubernetes.key",
+    "-my cert.pem, key"
+  })
+  void oneCertificateForAllTakesOneCommand(String certificate, String key) throws Exception {
+    keepOneForAll(certificate, key);
+
+    List<Problem> problems = catchThrowableOfType(BadInput.class, this::find).problems();
+
+    assertThat(problems).hasSize(1);
+    Files.delete(top.resolve("ca/ca-key.pem"));
+    assertThatThrownBy(() -> make(TWO)).hasMessage(problems.get(0).toString());
+    String command = problems.get(0).remedy().split(": ", 2)[1];
+    assertThat(new ProcessBuilder("sh", "-c", command).start().waitFor()).isZero();
+    assertThat(check()).isEqualTo("[]");
+    assertThat(make(TWO)).as("all members, without the CA's key").isEqualTo(spec);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"ca-key.pem", "root.key"})
+  void theKeyOfTheAuthorityIsMovedOutOfTheSeed(String name) throws Exception {
+    Files.move(top.resolve("ca/ca-key.pem"), seed.resolve(name));
+    Files.delete(seed.resolve("client.pem"));
+
+    String remedy =
+        catchThrowableOfType(BadInput.class, () -> make(TWO)).problems().get(0).remedy();
+
+    assertThat(new ProcessBuilder("sh", "-c", remedy.split(": ", 2)[1]).start().waitFor()).isZero();
+    make(TWO);
+    assertThat(seed.resolve("client.pem")).exists();
+    assertThat(seed.resolve(name)).doesNotExist();
   }
 
   @Test
