@@ -107,6 +107,19 @@ public record ConfKey(
       dangerous bool 3.6.0 skip-client-san-verification: anybody's address could pass for a peer's
       """;
 
+  /** How an owner gets what one of the program's keys is usually set for. */
+  static final Map<String, String> INSTEAD =
+      Map.of(
+          "data-dir", "another folder for the data goes into `data-dir` in cluster.yml",
+          "name", "a member gets its name from `members` in cluster.yml",
+          "initial-cluster", "the members come from `members` in cluster.yml",
+          "listen-client-urls",
+              "clients reach each member at its address in cluster.yml, on port 2379",
+          "advertise-client-urls", "one name for all members goes into `service` in cluster.yml",
+          "listen-metrics-urls",
+              "Prometheus can scrape each member at https://ADDRESS:2379/metrics, with ca.pem,"
+                  + " client.pem and client-key.pem from the seed");
+
   static final Map<String, ConfKey> ALL = parse(TABLE);
   private static final Map<String, ConfKey> SECURITY = parse(SECURITY_TABLE);
 
@@ -165,6 +178,11 @@ public record ConfKey(
         .filter(key -> key.role == Role.OWNER && key.isIn(version))
         .map(ConfKey::name)
         .toList();
+  }
+
+  /** Returns what to do about this key in a place where the owner may not set it. */
+  public String remedy() {
+    return INSTEAD.containsKey(name) ? "remove it: " + INSTEAD.get(name) : "remove it";
   }
 
   public boolean isIn(EtcdVersion version) {

@@ -45,7 +45,8 @@ public record TemplateLint(
   /** The program's keys that the owner may rely on, and what to know if one has another value. */
   private static final Map<String, String> RELIED_ON =
       Map.of(
-          "data-dir", "another folder for the data goes into `data-dir` in cluster.yml",
+          "data-dir", ConfKey.INSTEAD.get("data-dir"),
+          "listen-metrics-urls", ConfKey.INSTEAD.get("listen-metrics-urls"),
           "wal-dir", "etcd's log stays in the folder of its data",
           "allowed-cn", "every certificate of the CA is accepted",
           "allowed-hostname", "every certificate of the CA is accepted");

@@ -244,7 +244,7 @@ public record ClusterFile(YamlFields fields) {
       tuning.problem(
           name, "is unknown to etcd " + version, hint + "remove it: etcd would silently ignore it");
     } else if (key.get().role() != ConfKey.Role.OWNER) {
-      tuning.problem(name, "cannot be set here: " + key.get().why(), "remove it");
+      tuning.problem(name, "cannot be set here: " + key.get().why(), key.get().remedy());
     } else if (!key.get().isIn(version)) {
       String since = ": " + key.get().since() + " has it";
       tuning.problem(name, "is unknown to etcd " + version + since, "remove it");

@@ -50,6 +50,15 @@ class ClusterFileTuningTest {
   }
 
   @Test
+  void saysHowPrometheusGetsTheMetrics() {
+    assertThat(problems("tuning:\n  listen-metrics-urls: http://0.0.0.0:2381\n" + GOOD))
+        .extracting(Problem::remedy)
+        .singleElement()
+        .asString()
+        .contains("https://ADDRESS:2379/metrics", "client.pem");
+  }
+
+  @Test
   void requiresAnElectionTimeoutOfFiveHeartbeats() {
     assertThat(problems("tuning:\n  heartbeat-interval: 500\n  election-timeout: 2000\n" + GOOD))
         .containsExactly(
