@@ -1,4 +1,4 @@
-# cluster.yml: the inventory that all nodes share. Copy it into the seed and change it; an unknown
+# cluster.yml: the members and settings that all nodes share. Copy it into the seed and change it; an unknown
 # key is an error.
 
 # The first part of the cluster's token.

@@ -42,7 +42,7 @@ certificates() {
     bad  'certs: DER'                      2 "$usb/server.pem is binary"                             as_der server.pem
     bad  'certs: a folder'                 2 "$usb/server.pem is not a file"                            in_place_of server.pem folder
     bad  'certs: a FIFO'                   2 "$usb/ca.pem is not a file"                                in_place_of ca.pem fifo
-    bad  'certs: a broken link'             2 "$usb/client.pem is a link that leads nowhere"         in_place_of client.pem dangling
+    bad  'certs: a broken link'             2 "$usb/client.pem is a broken link"         in_place_of client.pem dangling
     bad  'certs: 2 MB'                     2 "$usb/ca.pem is larger than 1 MiB"                      in_place_of ca.pem large
     bad  'certs: an I/O error'             1 "$usb/x-k3s-m-1-key.pem: .*Input/output error" io_error x-k3s-m-1-key.pem
     bad  'certs: two faults, both reported' 2 "$me-key.pem is not the key${nl}$usb/client.pem is valid from 2020-" two_certificates_wrong

@@ -3,11 +3,11 @@
 
 unfit_hosts() {
     local nl=$'\n'
-    both 'host: not in the inventory'      2 'this host is guest with 192.168.7.20 .eth0.: neither its name nor an address is in the inventory' host_is guest 192.168.7.20
-    both 'host: not root'                  2 "etcd-bootstrap is not running as root${nl}run it as root"              not_root
+    both 'host: not in the inventory'      2 'this host, guest with 192.168.7.20 .eth0., matches no single member: neither its name nor any of its addresses is in cluster.yml' host_is guest 192.168.7.20
+    both 'host: not root'                  2 "etcd-bootstrap is not running as root${nl}run it as root: put doas or sudo before the command"              not_root
     bad  'host: no OpenRC'                 2 'this machine does not run OpenRC'                       no_openrc
     bad  'host: a name of another host'    2 'the name x-k3s-m-2.edge.huatai.me belongs to another host: here it resolves to 192.168.7.99, but cluster.yml says 192.168.7.12' names_are 192.168.7.99
-    bad  'host: an old line in /etc/hosts' 2 'a line of yours in /etc/hosts has 192.168.7.99 for x-k3s-m-2.edge.huatai.me, but cluster.yml says 192.168.7.12' old_line_in_hosts
+    bad  'host: an old line in /etc/hosts' 2 'a line in /etc/hosts has 192.168.7.99 for x-k3s-m-2.edge.huatai.me, but cluster.yml says 192.168.7.12' old_line_in_hosts
     bad  'host: /etc/hosts is too large'   2 '/etc/hosts is larger than 1 MiB, so the members. block cannot be written there' hosts_are_many
     bad  'host: port 2379 is taken'        2 'port 2379, .* is taken by nc .PID [0-9]+.'               port_taken 2379
     bad  'host: /etc is read-only'         2 'the file system at /etc is read-only, but .*/etc/'                                   read_only /etc
@@ -19,8 +19,8 @@ unfit_hosts() {
     bad  'release: the tarball is cut short' 1 "could not be downloaded: file:///media/usb/etcd-v.*: ends too early, after 5000000 bytes" release_damaged tarball_cut
     [[ $class != ci ]] || return 0
     bad  'host: the name of another member' 2 'its name says x-k3s-m-2, its address says x-k3s-m-1'   host_is x-k3s-m-2 192.168.7.11
-    bad  'host: another address'           2 'its name is in the inventory, but its address is not 192.168.7.11' host_is x-k3s-m-1 192.168.7.20
-    bad  'host: no address'                2 'this host is guest with no address'                     host_is guest ''
+    bad  'host: another address'           2 'its name is in cluster.yml, but its address is not 192.168.7.11' host_is x-k3s-m-1 192.168.7.20
+    bad  'host: no address'                2 'this host, guest with no address'                     host_is guest ''
     bad  'host: no interface is up'        2 "with no address${nl}do: bring its network up"           no_interface
     bad  'host: two interfaces, two members' 2 "its addresses match two members${nl}192.168.7.12 .eth1." second_interface
     bad  'host: a wrong name and a bad certificate, both reported' 2 "its name says x-k3s-m-2${nl}client.pem is valid from 2020-" wrong_name_and_certificate

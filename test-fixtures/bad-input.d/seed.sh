@@ -21,11 +21,11 @@ no_seed() {
     bad  'an extra argument'               2 'error: .*now'                                           arguments_are apply now
     bad  'seed: a folder called cluster.yml' 2 '/media/usb/cluster.yml is not a file'                   in_place_of cluster.yml folder
     bad  'seed: a FIFO called cluster.yml' 2 '/media/usb/cluster.yml is not a file'                     in_place_of cluster.yml fifo
-    bad  'seed: cluster.yml is a broken link' 2 '/media/usb/cluster.yml is a link that leads nowhere'                   in_place_of cluster.yml dangling
+    bad  'seed: cluster.yml is a broken link' 2 '/media/usb/cluster.yml is a broken link'                   in_place_of cluster.yml dangling
     bad  'seed: cluster.yml links out of the seed' 2 '/media/usb/cluster.yml is a link that leads out of'     in_place_of cluster.yml outward
     bad  'seed: cluster.yml with an I/O error' 1 '/media/usb/cluster.yml cannot be read: Input/output error' io_error cluster.yml
     bad  'seed: birth.yml is a folder'     2 '/media/usb/birth.yml is not a file'                       in_place_of birth.yml folder
-    bad  'alert: an incomplete address'    2 '/media/usb/alert:1 is a web address without its beginning' alert_is 'ntfy.sh/topic\n'
+    bad  'alert: an incomplete address'    2 '/media/usb/alert:1 is a web address without https://' alert_is 'ntfy.sh/topic\n'
     bad  'seed: members is a file'         2 '/media/usb/members is not a folder'                       in_place_of members file
 }
 

@@ -160,7 +160,7 @@ class CommandLineTest {
     assertThat(ran.exit()).isEqualTo(2);
     assertThat(ran.err())
         .endsWith(
-            "which reads it from ~/.ssh/config\n  do: leave it out, after: printf '%s\\n' ''"
+            "ssh reads them from ~/.ssh/config\n  do: leave it out, and first run: printf '%s\\n' ''"
                 + " 'Host 10.0.0.1 10.0.0.2' '  "
                 + setting
                 + "' >>~/.ssh/config\n");

@@ -4,6 +4,8 @@ import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.model.Ownership;
 import io.github.etcdbootstrap.core.port.Host;
 import io.github.etcdbootstrap.core.port.HostFailure;
+import io.github.etcdbootstrap.core.text.Remedy;
+import io.github.etcdbootstrap.core.text.Shell;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -107,7 +109,9 @@ final class AccountFiles {
       return Integer.parseInt(name);
     }
     throw new HostFailure(
-        "there is no " + kind + " " + name + " in " + file, "create it, then run again");
+        "there is no " + kind + " " + name + " in " + file,
+        Remedy.here(
+            "create it, then run again: ", "add%s -S %s".formatted(kind, Shell.quote(name))));
   }
 
   /**
@@ -126,15 +130,20 @@ final class AccountFiles {
     return lines;
   }
 
+  /** Alpine's adduser and addgroup keep the previous file under its name with a dash. */
+  private static String restore(HostPath file) {
+    return "move it away, and restore Alpine's backup (cp %1$s- %1$s); then run again"
+        .formatted(file);
+  }
+
   private String text(HostPath file) {
     Path real = root.follow(file);
     try {
       if (Files.exists(real) && !Files.isRegularFile(real)) {
         // Reading a pipe could wait for ever.
-        throw new HostFailure(file + " is not a file", "restore it, then run again");
+        throw new HostFailure(file + " is not a file", restore(file));
       } else if (Files.size(real) > HostOnDisk.LARGEST_CONTENT) {
-        throw new HostFailure(
-            file + " is too large for a list of accounts", "restore it, then run again");
+        throw new HostFailure(file + " is too large for a list of accounts", restore(file));
       }
       return Files.readString(real, StandardCharsets.ISO_8859_1);
     } catch (NoSuchFileException e) {

@@ -136,7 +136,7 @@ public final class Commands {
               + limit.toSeconds()
               + " s"
               + lastLine(output),
-          "find out why it hangs, then run again");
+          "run that command by hand to see why it hangs, then run again");
     }
     return new Outcome(description, exit, output.out(), output.err());
   }

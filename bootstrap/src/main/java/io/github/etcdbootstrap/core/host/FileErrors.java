@@ -105,7 +105,7 @@ public final class FileErrors {
     return reason.contains("Input/output");
   }
 
-  private static String reason(IOException e) {
+  public static String reason(IOException e) {
     if (e instanceof NoSuchFileException) {
       return "no such file or folder";
     } else if (e instanceof AccessDeniedException) {

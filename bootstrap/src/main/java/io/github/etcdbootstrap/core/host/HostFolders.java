@@ -181,7 +181,7 @@ public class HostFolders {
 
   public final void removeLeftover(HostPath path) {
     if (!isLeftover(path.parent(), path.name())) {
-      throw new IllegalArgumentException("not left by a run that was cut: " + path);
+      throw new IllegalArgumentException("not left by an interrupted run: " + path);
     } else if (isInUse(path)) {
       return;
     }

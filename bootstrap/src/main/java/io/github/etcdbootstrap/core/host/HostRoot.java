@@ -40,7 +40,9 @@ public final class HostRoot {
         continue;
       }
       if (++links > MAX_LINKS) {
-        throw new HostFailure(path + ": its links form a loop", "remove the wrong link");
+        throw new HostFailure(
+            path + ": its links form a loop",
+            "find the link that points back (`ls -l` shows each target), and remove it");
       }
       String target =
           FileErrors.doing("reading a link", next, next, Files::readSymbolicLink).toString();

@@ -48,7 +48,10 @@ final class Mounts {
         table
             .find(root.pathOf(nearest))
             .orElseThrow(
-                () -> new HostFailure(mountinfo + " has no mount for " + path, "see `mount`"));
+                () ->
+                    new HostFailure(
+                        mountinfo + " has no mount for " + path,
+                        "check that /proc is mounted, and that `mount` lists the disk of that folder; then run again"));
     Mounts mounts = new Mounts(root, sys, table);
     mounts.add(line, 0);
     Optional<Path> serial = mounts.serialFile();

@@ -141,8 +141,8 @@ record SupervisedProcesses(
     if (!Processes.waitFor(() -> remaining.get().isEmpty(), exitMillis)
         && !Processes.terminate(remaining, TERM_MILLIS, KILL_MILLIS)) {
       throw new HostFailure(
-          "processes of the service " + service + " do not end: " + remaining.get(),
-          "look at them with ps; one in state D waits for a disk; restart the host");
+          "processes of the service " + service + " do not exit: " + remaining.get(),
+          "check them with ps: state D means that a process is waiting for a disk; restart the host");
     }
   }
 

@@ -97,7 +97,7 @@ public record InstallLine(String release, List<String> arguments, boolean isTher
     } else if (text.matches("v?\\d+\\.\\d+\\.\\d+")) {
       String minor = text.replaceFirst("^v?(\\d+\\.\\d+).*", "v$1");
       throw new BadInput(
-          option + SafeText.text(typed) + " does not say which build of K3s",
+          option + SafeText.text(typed) + " lacks the build number of K3s",
           "add it as on https://github.com/k3s-io/k3s/releases, such as +k3s1; or write %s for the newest"
               .formatted(minor));
     }

@@ -57,7 +57,7 @@ public final class AlertAddress {
     if (found.isEmpty()) {
       throw new BadInput(
           source + " contains no address for alerts",
-          "give one line: a web address such as https://ntfy.sh/TOPIC, a mail address, or a command"
+          "write one line: a web address such as https://ntfy.sh/TOPIC, a mail address, or a command"
               + " that begins with /");
     }
     return Content.of(found + "\n");
@@ -131,8 +131,7 @@ public final class AlertAddress {
       return new BadInput(
           where + " is not a mail address", "write it alone, such as me@example.org");
     } else if (address.matches("[a-z0-9-]+(\\.[a-z0-9-]+)+(:[0-9]+)?(/\\S*)?")) {
-      return new BadInput(
-          where + " is a web address without its beginning", "write https:// before it");
+      return new BadInput(where + " is a web address without https://", "write https:// before it");
     }
     return new BadInput(
         where + " is neither a web address, nor a mail address, nor a command",

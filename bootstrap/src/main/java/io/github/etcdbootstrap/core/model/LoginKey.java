@@ -121,7 +121,7 @@ public record LoginKey(String options, String type, String encoded, String comme
     } else if (type.equals("ssh-dss")) {
       return problem(
           place + " is a DSA key, which ssh no longer accepts",
-          "make another: ssh-keygen -t ed25519");
+          "generate another: ssh-keygen -t ed25519");
     } else if (isCut()) {
       return problem(place + " has a key that is cut short", "copy all of it: it is one long line");
     } else if (isDamaged()) {

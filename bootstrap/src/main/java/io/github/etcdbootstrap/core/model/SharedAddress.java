@@ -47,7 +47,7 @@ public record SharedAddress(IpAddress address) {
                 new BadInput(
                     "%s: \"%s\" is not an IPv4 address"
                         .formatted(source, SafeText.text(text, LONGEST)),
-                    "give one free address in the network of the Pis, such as 192.168.7.50"));
+                    "choose one free address in the network of the Pis, such as 192.168.7.50"));
   }
 
   public Content toContent() {

@@ -120,7 +120,7 @@ final class EncryptedKey {
     }
     throw new BadInput(
         file.name() + " cannot be decrypted with this passphrase",
-        "give the passphrase that it was encrypted with");
+        "run again with the passphrase that it was encrypted with; if that is lost, replace the CA: etcd-bootstrap certs rotate --passphrase");
   }
 
   /** Returns the decrypted key, or empty if this is not its passphrase. */

@@ -23,6 +23,8 @@ public interface Passphrase {
    * @throws BadInput if no passphrase was given
    */
   default char[] forExistingKey(String file) {
-    throw new BadInput(file + " is encrypted with a passphrase", "give the passphrase");
+    throw new BadInput(
+        file + " is encrypted with a passphrase",
+        "pass it with --passphrase-file FILE, or run this on a terminal, which asks for it");
   }
 }

@@ -104,15 +104,17 @@ record HttpDownload(Proxies proxies, DownloadLimits limits) {
     try {
       URI next = from.resolve(location);
       if ("https".equals(from.getScheme()) && "http".equals(next.getScheme())) {
-        throw new PermanentFailure("redirects from https to http: " + SafeText.uri(location));
+        throw new PermanentFailure(
+            "redirects from https to http, which is not followed since it is not secure: "
+                + SafeText.uri(location));
       }
       if (String.valueOf(next.getScheme()).matches("https?") && next.getRawAuthority() != null) {
         return next;
       }
     } catch (IllegalArgumentException e) {
-      throw new PermanentFailure("redirects to nowhere: " + SafeText.uri(location), e);
+      throw new PermanentFailure("redirects to an invalid address: " + SafeText.uri(location), e);
     }
-    throw new PermanentFailure("redirects to nowhere: " + SafeText.uri(location));
+    throw new PermanentFailure("redirects to an invalid address: " + SafeText.uri(location));
   }
 
   private HttpURLConnection ask(URI uri, long offset) throws IOException {

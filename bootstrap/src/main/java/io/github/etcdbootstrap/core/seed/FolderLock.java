@@ -34,7 +34,7 @@ public record FolderLock(Path file, Optional<FileChannel> held) implements AutoC
     }
     throw new HostFailure(
         folder + ": another run is creating or renewing its files",
-        "wait until it has ended, then run again");
+        "wait until it has finished, then run again");
   }
 
   private static boolean isOurs(FileChannel channel) throws IOException {

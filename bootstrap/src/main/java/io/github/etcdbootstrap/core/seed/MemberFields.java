@@ -77,7 +77,7 @@ record MemberFields(YamlFields names, List<Member> members) {
     } else if (!isOneHost(address.get().inet())) {
       names.problem(
           key,
-          "has " + address.get() + ", which is not an address at which others can reach one host",
+          "has " + address.get() + ", which is not the address of a single host",
           "write the host's own IPv4 or IPv6 address");
       return Optional.empty();
     }

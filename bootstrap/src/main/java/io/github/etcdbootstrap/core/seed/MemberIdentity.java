@@ -56,11 +56,11 @@ public record MemberIdentity(Member member, Optional<String> note) {
 
   private static String disagreement(List<Member> byName, List<Member> byAddress) {
     if (byName.isEmpty() && byAddress.isEmpty()) {
-      return "neither its name nor an address is in the inventory";
+      return "neither its name nor any of its addresses is in cluster.yml";
     } else if (byName.isEmpty() || byAddress.contains(byName.get(0))) {
       return "its addresses match two members";
     } else if (byAddress.isEmpty()) {
-      return "its name is in the inventory, but its address is not " + byName.get(0).address();
+      return "its name is in cluster.yml, but its address is not " + byName.get(0).address();
     }
     return "its name says %s, its address says %s"
         .formatted(byName.get(0).name(), byAddress.get(0).name());
@@ -77,9 +77,10 @@ public record MemberIdentity(Member member, Optional<String> note) {
             .map(m -> m.name() + " " + m.address())
             .collect(Collectors.joining(", "));
     String correct =
-        "correct the host or %s, whose members are %s".formatted(ClusterSpec.FILE, inventory);
+        "correct this host's name or address, or %s, whose members are %s"
+            .formatted(ClusterSpec.FILE, inventory);
     return new BadInput(
-        "this host is %s with %s: %s"
+        "this host, %s with %s, matches no single member: %s"
             .formatted(identity.hostname(), host.isEmpty() ? "no address" : host, why),
         host.isEmpty()
             ? Remedy.here("bring its network up (", "rc-service networking restart")

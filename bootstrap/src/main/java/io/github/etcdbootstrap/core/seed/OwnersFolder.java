@@ -47,7 +47,9 @@ public final class OwnersFolder implements Folder {
     try {
       Path folder = Path.of(path).toAbsolutePath().normalize();
       if (path.isBlank()) {
-        throw new BadInput("the name of a folder is empty", "name one");
+        throw new BadInput(
+            "an option that takes a folder got an empty name",
+            "name the folder, or leave the option out");
       } else if (Files.exists(folder) && !Files.isDirectory(folder)) {
         throw new BadInput(
             SafeText.text(path) + " is not a folder",

@@ -157,8 +157,7 @@ record SeedFiles(Path folder, HostPath shown, Linker linker, boolean mayWrite) {
       return Optional.of(real);
     } catch (NoSuchFileException e) {
       if (Files.isSymbolicLink(path)) {
-        throw new BadInput(
-            shown.child(name) + " is a link that leads nowhere", "put the file itself there");
+        throw new BadInput(shown.child(name) + " is a broken link", "put the file itself there");
       }
       if (!Files.isDirectory(folder)) {
         throw SeedFailure.reading(shown.value(), e);

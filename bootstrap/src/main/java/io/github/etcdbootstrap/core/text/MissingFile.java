@@ -43,7 +43,7 @@ public final class MissingFile {
     } else if (CONTENT.matcher(typed).matches()) {
       return Optional.of(
           new Problem(
-              option + "has a key itself, not the name of its file",
+              option + "needs the name of a file, but got the key itself",
               "save it as a new file, and pass that"));
     } else if (windows.matches()) {
       String mounted =
@@ -52,7 +52,7 @@ public final class MissingFile {
                   windows.group(1).toLowerCase(Locale.ROOT), windows.group(2).replace('\\', '/'));
       return Optional.of(
           new Problem(
-              name + " is a path of Windows",
+              name + " is a Windows path",
               "in WSL write " + Shell.quote(SafeText.text(mounted, 300))));
     } else if (REMOTE.matcher(typed).matches()) {
       return Optional.of(

@@ -62,9 +62,8 @@ final class MeetingServer implements AutoCloseable {
       return new ServerSocket(at.getPort(), 0, at.getAddress());
     } catch (IOException e) {
       throw new HostFailure(
-          place
-              + ", where the other new members look for this host, cannot be opened: "
-              + NetworkErrors.describe(e),
+          "cannot listen on %s for the other new members: %s"
+              .formatted(place, NetworkErrors.describe(e)),
           "stop the program that listens there (`netstat -ltnp` shows it), then run again",
           e);
     }

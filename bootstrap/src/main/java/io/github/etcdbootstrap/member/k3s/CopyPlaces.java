@@ -43,13 +43,13 @@ record CopyPlaces(List<Member> members, Function<String, Optional<String>> value
   private String roomOn(String member) {
     String note = values.apply(DELETED + member).orElse("");
     if (!note.matches("[0-9]{1,15} [0-9]{1,11} [0-9]{1,11}")) {
-      return "no room comes back on %s by itself: delete something there, or give it a larger card"
+      return "no space will be freed on %s by itself: delete something there, or give it a larger card"
           .formatted(member);
     }
     String[] numbers = note.split(" ");
     LocalDate first = day(numbers[1]);
     LocalDate last = day(numbers[2]);
-    return "%s keeps deleted copies for 30 days, against thieves: %s of room come back %s"
+    return "%s keeps deleted copies for 30 days, so that a thief cannot erase them: %s will be freed %s"
         .formatted(
             member,
             SafeText.mebibytesNeeded(Long.parseLong(numbers[0])),

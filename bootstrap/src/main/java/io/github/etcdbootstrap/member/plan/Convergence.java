@@ -119,7 +119,7 @@ public record Convergence(World world, Supplier<Plan> planner) {
       if (change.leavesTrace() && lastMade.contains(change)) {
         throw new HostFailure(
             "this change was undone: " + change.describe(),
-            "something else on this host undoes it: find out what and stop it, then run this"
+            "another program on this host undoes it, such as a cron job or Ansible: stop that, then run this"
                 + " again");
       }
     }

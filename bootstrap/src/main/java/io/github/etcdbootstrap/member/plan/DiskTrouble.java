@@ -44,7 +44,7 @@ public final class DiskTrouble {
     } else if (mount.freeBytes() < Layout.ROOM_FOR_WAL) {
       return Optional.of(
           new Problem(
-              "the disk of %s is nearly full, and etcd stops when it is full: free %s"
+              "the disk of %s is nearly full: %s left, and etcd stops when none is"
                   .formatted(mount.point(), SafeText.mebibytes(mount.freeBytes())),
               "delete what nobody needs, then run etcd-bootstrap. The largest folders:"
                   + " du -xm %s | sort -n | tail".formatted(mount.point())));

@@ -25,7 +25,9 @@ import java.util.stream.Collectors;
 /** Checks the host before anything is changed, and reports all problems together. */
 public final class Preflight {
   private static final Problem NOT_ROOT =
-      new Problem("etcd-bootstrap is not running as root", "run it as root");
+      new Problem(
+          "etcd-bootstrap is not running as root",
+          "run it as root: put doas or sudo before the command");
 
   private Preflight() {}
 
@@ -98,7 +100,7 @@ public final class Preflight {
       problems.add(
           new Problem(
               "/etc/passwd has no user root: it is damaged or unreadable",
-              "restore it: Alpine keeps the previous one in /etc/passwd-"));
+              "restore it from Alpine's backup: cp /etc/passwd- /etc/passwd"));
     }
     problems.addAll(facts.certificates().problems());
     problems.addAll(networkProblems);
@@ -123,7 +125,7 @@ public final class Preflight {
     if (!lines.isEmpty()) {
       return Optional.of(
           new Problem(
-              "a line of yours in %s has %s for %s, but cluster.yml says %s"
+              "a line in %s has %s for %s, but cluster.yml says %s"
                   .formatted(Layout.HOSTS, describe(lines), name, member.address()),
               "delete that line, or correct the address in cluster.yml"));
     } else if (found.isEmpty()) {
@@ -218,7 +220,7 @@ public final class Preflight {
         problems.add(
             new Problem(
                 "%s is %s, expected %s".formatted(path, describe(kind), expected),
-                "see what it is, move it away, then run again"));
+                "move it away (`ls -ld` shows what it is), then run again"));
       }
     }
 

@@ -87,7 +87,11 @@ record ImageCheck(HostRoot root, Host image) {
         .map(HostPath::of)
         .filter(file -> Files.exists(root.follow(file)))
         .filter(file -> !Files.isRegularFile(root.follow(file)))
-        .map(file -> new Problem(file + " is not a file", "restore it, then run again"));
+        .map(
+            file ->
+                new Problem(
+                    file + " is not a file",
+                    "move it away and put a plain file there, or install Alpine on the card again; then run again"));
   }
 
   /**

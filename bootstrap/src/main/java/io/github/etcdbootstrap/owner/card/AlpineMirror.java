@@ -69,7 +69,7 @@ public final class AlpineMirror {
             "--mirror %s is not an https URL".formatted(SafeText.uri(url)),
             "name one such as https://"
                 + OFFICIAL
-                + ": over http, anybody on the way could change Alpine and its checksum");
+                + ": over http, anybody in between could change Alpine and its checksum");
     try {
       if (base.startsWith("https://") && new URI(base).getHost() != null) {
         return base;

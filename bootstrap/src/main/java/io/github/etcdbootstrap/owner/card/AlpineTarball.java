@@ -114,7 +114,7 @@ public final class AlpineTarball {
     } catch (IOException | InvalidPathException e) {
       throw new BadInput(
           file
-              + " is damaged, or is no tarball: "
+              + " is damaged, or is not a tarball: "
               + SafeText.text(Objects.toString(e.getMessage(), "it ends too early")),
           NAME_IT);
     }

@@ -54,7 +54,7 @@ public record CardNetwork(
         nameServers.isEmpty() && old ? router.stream().toList() : nameServers;
     if (resolvers.isEmpty()) {
       throw new BadInput(
-          address + ": in an IPv6 network no name server can be guessed",
+          address + ": the name server of an IPv6 network cannot be guessed",
           "name it, such as your router: --dns ADDRESS");
     }
     return new CardNetwork(cable, address, alone.prefix, router, List.copyOf(resolvers));
@@ -101,7 +101,7 @@ public record CardNetwork(
     InetAddress inet = address.inet();
     if (inet.isLoopbackAddress() || inet.isMulticastAddress() || inet.isLinkLocalAddress()) {
       throw new BadInput(
-          address + " is not an address at which others reach a host",
+          address + " is not the address of a single host",
           "choose a free address in your network, outside the range that your router assigns");
     }
     if (!subnet().hasRoomForHosts()) {
@@ -120,7 +120,7 @@ public record CardNetwork(
   private void requireRouter(IpAddress router) {
     if (router.equals(address)) {
       throw new BadInput(
-          address + " is the router's address, too",
+          address + " is also the router's address",
           "choose another one for this host, or name your router: --gateway ADDRESS");
     }
     boolean isNear = router.inet().isLinkLocalAddress() && router.isV4() == address.isV4();

@@ -63,7 +63,7 @@ final class LoginKeyText {
   Problem withoutAny() {
     if (!keys.isEmpty()) {
       return new Problem(
-          source + ": lets nobody log in: each key is for one command (command=…)",
+          source + ": allows no login: each key is restricted to one command (command=…)",
           "add one without it: `up` logs in with it");
     }
     String remedy = "name a file such as ~/.ssh/id_ed25519.pub";

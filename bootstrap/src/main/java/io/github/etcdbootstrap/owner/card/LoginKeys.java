@@ -73,8 +73,8 @@ public record LoginKeys(List<LoginKey> keys, List<Problem> leftOut) {
         keys,
         leftOut,
         new Problem(
-            "there is no ssh key in %s, and the agent has none".formatted(folder),
-            "make one: ssh-keygen -t ed25519; or name a public one: --key FILE"));
+            "there is no ssh key in %s or in your ssh agent".formatted(folder),
+            "generate one: ssh-keygen -t ed25519; or name a public one: --key FILE"));
   }
 
   /**
@@ -149,7 +149,7 @@ public record LoginKeys(List<LoginKey> keys, List<Problem> leftOut) {
     if (text.contains("PuTTY-User-Key-File")) {
       return Optional.of(
           new Problem(
-              file + " is a key of PuTTY, which ssh cannot use",
+              file + " is a PuTTY key, which ssh cannot use",
               "export it for OpenSSH in PuTTYgen, and pass its public key with --key FILE"));
     } else if (text.contains("PRIVATE KEY")) {
       return Optional.of(

@@ -37,7 +37,8 @@ public record TypedHost(MemberName name, Optional<IpAddress> address, Optional<I
             .replaceAll("\\s*=\\s*", "=");
     if (plain.indexOf('=') != plain.lastIndexOf('=')) {
       throw new BadInput(
-          SafeText.text(typed) + " are several hosts", "prepare one card after the other");
+          SafeText.text(typed) + " names several hosts, but a card is for one",
+          "prepare one card after the other");
     }
     Matcher matcher = FORM.matcher(plain);
     if (!matcher.matches()) {
@@ -74,7 +75,8 @@ public record TypedHost(MemberName name, Optional<IpAddress> address, Optional<I
           () ->
               new BadInput(
                   "%s has no address in %s".formatted(name, seed),
-                  "add it, for example x-k3s-m-1=192.168.7.11"));
+                  "add a free address of your network: etcd-bootstrap card %s=ADDRESS"
+                      .formatted(name)));
     }
     Member typed = new Member(known.map(Member::name).orElse(name), address.get());
     for (ListedHost other : listed) {

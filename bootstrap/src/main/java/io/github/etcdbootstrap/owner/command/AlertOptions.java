@@ -43,7 +43,7 @@ final class AlertOptions {
     if (console == null) {
       throw new BadInput(
           "--alert asks where to send messages, but there is no terminal to ask on",
-          "give it with --alert-file FILE, or --alert-file - from a pipe");
+          "pass it with --alert-file FILE, or --alert-file - from a pipe");
     }
     char[] typed =
         console.readPassword(

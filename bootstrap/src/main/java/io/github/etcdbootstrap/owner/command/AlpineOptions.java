@@ -43,7 +43,9 @@ final class AlpineOptions {
    */
   BootMedium withAlpine(MountedCard card, OwnersFolder seed, Console console) {
     if (file.isPresent() && mirror.isPresent()) {
-      throw new BadInput("--alpine and --mirror both say where Alpine comes from", "leave one out");
+      throw new BadInput(
+          "--alpine cannot be combined with --mirror: both say where Alpine comes from",
+          "leave one out");
     }
     if (card instanceof BlankCard blank) {
       return write(blank, seed, console);

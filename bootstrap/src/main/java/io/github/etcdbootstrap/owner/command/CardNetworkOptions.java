@@ -88,7 +88,7 @@ final class CardNetworkOptions {
   AssignedNetwork assigned() {
     if (prefix.isPresent() || gateway.isPresent() || !nameServers.isEmpty()) {
       throw new BadInput(
-          "--spare: your router assigns the address, with all that belongs to it",
+          "--spare: a spare card gets all its network settings from your router",
           "leave out --prefix, --gateway and --dns");
     }
     return new AssignedNetwork(wired(cable.orElse(CardSettings.USUAL_CABLE)));

@@ -35,7 +35,7 @@ public final class HostCommands {
       return new SystemRequest(Work.UPDATE, JobCommand.value(release), Optional.empty());
     }
     throw new BadInput(
-        "%s is no release of Alpine such as 3.23".formatted(SafeText.text(release)),
+        "%s is not a release of Alpine, such as 3.23".formatted(SafeText.text(release)),
         meant.matches()
             ? "pass the release alone: " + meant.group(1)
             : "leave it out to update all Pis to the newest packages of their release");

@@ -44,7 +44,7 @@ final class OptionRules {
     for (List<String> pair : CONFLICTS) {
       if (names.containsAll(pair)) {
         throw new BadInput(
-            "%s does not go together with %s".formatted(pair.get(0), pair.get(1)),
+            "%s cannot be combined with %s".formatted(pair.get(0), pair.get(1)),
             "leave one of the two out");
       }
     }
@@ -71,8 +71,7 @@ final class OptionRules {
               .filter(value -> !value.isBlank())
               .anyMatch(value -> Destination.of(value).host().equalsIgnoreCase(removed.host()))) {
         throw new BadInput(
-            "--remove does not go together with %s for the same host"
-                .formatted(option.longestName()),
+            "--remove cannot be combined with %s for the same host".formatted(option.longestName()),
             "leave one of the two out");
       }
     }
@@ -82,7 +81,7 @@ final class OptionRules {
     for (String name : names) {
       if (!OF_CLUSTER_REMOVAL.contains(name)) {
         throw new BadInput(
-            "--remove without a host removes the whole cluster, and does not go together with "
+            "--remove without a host removes the whole cluster, and cannot be combined with "
                 + name,
             "to remove one host or agent, name it: --remove HOST; otherwise leave one of the two out");
       }

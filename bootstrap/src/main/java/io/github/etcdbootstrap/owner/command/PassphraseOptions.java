@@ -94,7 +94,7 @@ final class PassphraseOptions implements Passphrase {
     if (console == null) {
       throw new BadInput(
           "the CA's key needs a passphrase, but there is no terminal to ask on",
-          "give it with --passphrase-file FILE, or in the variable " + VARIABLE);
+          "pass it with --passphrase-file FILE, or in the variable " + VARIABLE);
     }
     char[] answer = console.readPassword("%s", words);
     return checked("the passphrase", answer == null ? "" : String.valueOf(answer));

@@ -81,8 +81,8 @@ public final class SeedInitCommand extends Subcommand implements Callable<Intege
   public Integer call() {
     if (options.seed.isPresent()) {
       throw new BadInput(
-          "--seed names an existing seed",
-          "name the folder: --dir " + SafeText.uri(options.seed.get()));
+          "`seed init` takes the folder of the new seed with --dir, not with --seed",
+          "write instead: --dir " + SafeText.uri(options.seed.get()));
     }
     try (Console console = new Console(options.colors())) {
       make(console);
@@ -148,7 +148,7 @@ public final class SeedInitCommand extends Subcommand implements Callable<Intege
     if (whole.isPresent()) {
       if (isAny || !members.isEmpty()) {
         throw new BadInput(
-            "--from %s already defines the cluster; other options do so as well"
+            "--from %s defines the whole cluster, so it cannot be combined with options that do too"
                 .formatted(SafeText.uri(from)),
             "leave --cluster, --member, --domain and --service out, or --from");
       }

@@ -44,10 +44,11 @@ public final class SshOptions {
         hosts.isEmpty()
             ? "leave it out, and write into ~/.ssh/config, below a line `Host` with the addresses of the Pis: "
                 + String.join("; ", settings)
-            : "leave it out, after: printf '%%s\\n' '' %s %s >>~/.ssh/config"
+            : "leave it out, and first run: printf '%%s\\n' '' %s %s >>~/.ssh/config"
                 .formatted(Shell.quote("Host " + hosts), lines);
     return Optional.of(
-        new BadInput("`up` takes no option of ssh, which reads it from ~/.ssh/config", remedy));
+        new BadInput(
+            "`up` does not take ssh's options: ssh reads them from ~/.ssh/config", remedy));
   }
 
   /** Returns the command that gives the named key to the ssh agent; empty if none is named. */

@@ -107,7 +107,7 @@ public final class UpCommand extends FleetCommand {
     boolean hasQuestion = jobs().stream().anyMatch(Job::asks) || installsK3s;
     if (yes && !hasQuestion && maker.next().state().isEmpty()) {
       throw new BadInput(
-          "--yes has no question to answer: `up` takes it with --k3s, and after `certs rotate`",
+          "--yes is not needed: `up` asks only with --k3s, and after `certs rotate`",
           "leave it out");
     }
   }
@@ -125,7 +125,9 @@ public final class UpCommand extends FleetCommand {
 
   private static Copies copies(String typed) {
     String cause = "--volume-copies %s: expected %s".formatted(SafeText.text(typed), Copies.WORDS);
-    return Copies.read(typed).orElseThrow(() -> new BadInput(cause, "type one of these words"));
+    return Copies.read(typed)
+        .orElseThrow(
+            () -> new BadInput(cause, "type one of these words, such as --volume-copies on"));
   }
 
   private K3sRequest k3sRequest() {

@@ -51,7 +51,8 @@ public final class ImportedHosts {
     String text = SavedText.of(source, content.bytes());
     if (text.lines().anyMatch(line -> line.startsWith("-----BEGIN "))) {
       throw new BadInput(
-          source + " is a key or a certificate, not a table of hosts", "name another file");
+          source + " is a key or a certificate, not a table of hosts",
+          "name a file with lines such as: 192.168.7.11 x-k3s-m-1");
     }
     ImportedHosts imported = new ImportedHosts(source);
     YamlInventory yaml = new YamlInventory(source, text);

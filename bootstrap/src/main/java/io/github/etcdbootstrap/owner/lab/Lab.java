@@ -165,7 +165,7 @@ public final class Lab {
                           member.member.address(),
                           member.member.name(),
                           listener.describeProcess()),
-                  "end it; if it belongs to a lab in another folder, end that lab"));
+                  "stop that program; if it belongs to a lab in another folder, stop that lab with Ctrl-C"));
         }
       }
     }

@@ -119,13 +119,13 @@ public record LabFolder(Path folder, RunLock lock) implements AutoCloseable {
     if (!folder.toString().matches("[A-Za-z0-9/._+@:=-]+")) {
       throw new BadInput(
           SafeText.text(folder.toString()) + " has spaces or other unusual characters in its name",
-          "name another folder with --dir, of letters, digits and ._+@:=-");
+          "use --dir with a path that has only letters, digits and ._+@:=-");
     }
     OptionalInt own = new Processes(Path.of("/proc")).uidOf(ProcessHandle.current().pid());
     int owner = (Integer) Files.getAttribute(folder, "unix:uid");
     if (own.isPresent() && own.getAsInt() != owner) {
       throw new BadInput(
-          folder + " belongs to another user (number " + owner + ")",
+          folder + " belongs to another user (UID " + owner + ")",
           "name a folder of your own with --dir");
     }
     // The order matters: a lab that is just starting creates its lock before anything else.
@@ -199,7 +199,8 @@ public record LabFolder(Path folder, RunLock lock) implements AutoCloseable {
       Optional<Integer> members, Optional<String> tarball, Clock clock, Consumer<String> said) {
     if (members.filter(n -> !COUNTS.contains(n)).isPresent()) {
       throw new BadInput(
-          "--members " + members.get() + ": expected 1, 3, 5 or 7", "give one of these");
+          "--members " + members.get() + ": expected 1, 3, 5 or 7",
+          "pass one of these numbers, such as --members 3");
     }
     // A wrong file is reported before anything is created.
     Optional<Tarball> release = tarball.map(Tarball::read);

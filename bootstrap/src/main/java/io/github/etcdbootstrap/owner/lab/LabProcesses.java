@@ -130,8 +130,8 @@ record LabProcesses(Path pidFile, Path releases, Path runner, List<String> confi
   void end() {
     if (!Processes.terminate(this::kept, TERM_MILLIS, KILL_MILLIS)) {
       throw new HostFailure(
-          "processes of %s do not end: %s".formatted(releases, pids()),
-          "look at them with ps; one in state D waits for a disk");
+          "processes of %s do not exit: %s".formatted(releases, pids()),
+          "check them with ps: state D means that a process is waiting for a disk");
     }
     Supplier<List<Running>> watchers = () -> find(arguments -> arguments.contains(WATCHER));
     if (!Processes.waitFor(() -> watchers.get().isEmpty(), WATCHER_MILLIS)) {

@@ -53,7 +53,11 @@ public record EditedClusterFile(String file, Content old) {
                 : line.matcher(text).replaceFirst("$0\n$1" + plain),
         text -> ClusterFile.read(file, text).members().equals(wanted),
         new BadInput(
-            file + ": " + member.getKey() + " could not be added to the members", BY_HAND + added));
+            file
+                + ": "
+                + member.getKey()
+                + " could not be added to the members, since this program cannot edit the layout of this file",
+            BY_HAND + added));
   }
 
   /**
@@ -76,7 +80,10 @@ public record EditedClusterFile(String file, Content old) {
         },
         text -> ClusterFile.read(file, text).members().equals(wanted),
         new BadInput(
-            file + ": " + member + " could not be removed from the members",
+            file
+                + ": "
+                + member
+                + " could not be removed from the members, since this program cannot edit the layout of this file",
             "delete its line there yourself"));
   }
 
@@ -105,7 +112,8 @@ public record EditedClusterFile(String file, Content old) {
                         && after.version().equals(version)
                         && after.sums().equals(wanted)),
         new BadInput(
-            file + ": the version of etcd could not be changed",
+            file
+                + ": the version of etcd could not be changed, since this program cannot edit the layout of this file",
             BY_HAND + new EtcdSection("").withVersion(version).withSums(wanted).text().strip()));
   }
 
@@ -127,7 +135,8 @@ public record EditedClusterFile(String file, Content old) {
                 text,
                 after -> after.version().equals(before.version()) && after.sums().equals(wanted)),
         new BadInput(
-            file + ": the published checksum of etcd could not be added",
+            file
+                + ": the published checksum of etcd could not be added, since this program cannot edit the layout of this file",
             "write it there yourself, as `etcd.sha256.%s`: %s".formatted(architecture, sum)));
   }
 

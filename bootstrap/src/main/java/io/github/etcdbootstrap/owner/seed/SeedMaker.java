@@ -111,7 +111,7 @@ public record SeedMaker(
       if (existing.isEmpty()) {
         birth.create(spec);
         folder.add(ClusterSpec.FILE, inventory, Folder.Access.ALL);
-        log.accept(folder.nameOf(ClusterSpec.FILE) + ": the inventory");
+        log.accept(folder.nameOf(ClusterSpec.FILE) + ": the members and settings");
       } else if (!birth.exists()) {
         birth.createUnless(mayRun, spec);
       } else {
@@ -267,7 +267,7 @@ public record SeedMaker(
     if (folder.holds(authority) || authority.holds(folder)) {
       throw new BadInput(
           authority.place() + " is inside the seed, or the seed is inside it",
-          "keep the CA key in another place: it must not be copied to hosts");
+          "leave --ca-dir out, or name a folder outside the seed: the CA key must not be copied to hosts");
     }
   }
 

@@ -142,7 +142,7 @@ class InstallLineTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "1.34.2 | stable | '' | --k3s-version 1.34.2 does not say which build of K3s",
+        "1.34.2 | stable | '' | --k3s-version 1.34.2 lacks the build number of K3s",
         "one.two | stable | '' | --k3s-version one.two is neither a version nor a channel of K3s",
         "| latst | '' | --k3s-channel latst is neither a version nor a channel of K3s",
         "| stable;id | '' | --k3s-channel stable;id is neither a version nor a channel of K3s",

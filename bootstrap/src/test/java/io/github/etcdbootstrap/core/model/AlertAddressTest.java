@@ -46,8 +46,8 @@ class AlertAddressTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "ntfy.sh/secret | is a web address without its beginning | write https:// before it",
-        "192.168.7.2:8080/secret | is a web address without its beginning | write https://",
+        "ntfy.sh/secret | is a web address without https:// | write https:// before it",
+        "192.168.7.2:8080/secret | is a web address without https:// | write https://",
         "ftp://secret/ | is not an address that begins with https:// | use the one at which",
         "ntfy://secret/topic | is not an address that begins with https:// | use the one at which",
         "https:///secret | is a web address without a valid host | write it such as https://USER",

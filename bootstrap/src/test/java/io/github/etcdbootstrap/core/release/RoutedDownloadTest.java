@@ -38,9 +38,9 @@ class RoutedDownloadTest extends HostileDownloads {
     staging.clear();
     assertFails("redirects more than 10 times", redirect("/11"));
     assertFails("redirects more than 10 times", redirect("/bad"));
-    assertFails("redirects to nowhere: http://[", redirect("http://["));
-    assertFails("redirects to nowhere: http:///x", redirect("http:///x"));
-    assertFails("redirects to nowhere: ftp://x/", redirect("ftp://x/"));
+    assertFails("redirects to an invalid address: http://[", redirect("http://["));
+    assertFails("redirects to an invalid address: http:///x", redirect("http:///x"));
+    assertFails("redirects to an invalid address: ftp://x/", redirect("ftp://x/"));
     assertFails(
         "cannot be requested: port out of range:99999", redirect("http://127.0.0.1:99999/"));
   }
@@ -48,11 +48,12 @@ class RoutedDownloadTest extends HostileDownloads {
   @Test
   void redirectsToFilesOrFromHttpsToHttpAreRefused() throws IOException {
     URI file = Files.write(temp.resolve("good.tar.gz"), GOOD).toUri();
-    assertFails("redirects to nowhere: " + file, redirect(file.toString()));
+    assertFails("redirects to an invalid address: " + file, redirect(file.toString()));
 
     URI tls = URI.create("https://a/x");
     assertThatThrownBy(() -> HttpDownload.next(tls, "http://b/y"))
-        .hasMessage("redirects from https to http: http://b/y");
+        .hasMessage(
+            "redirects from https to http, which is not followed since it is not secure: http://b/y");
     assertThat(HttpDownload.next(tls, "//b/y")).isEqualTo(URI.create("https://b/y"));
     assertThat(HttpDownload.next(URI.create("http://a/x"), "https://b/y"))
         .isEqualTo(URI.create("https://b/y"));

@@ -139,7 +139,7 @@ class FolderSeedTest {
         .hasMessageContaining(folder + "/ca.pem is a link that leads out of the seed");
     assertThatThrownBy(() -> seed.list("members")).isInstanceOf(BadInput.class);
     assertThatThrownBy(() -> seed.put("members/x", FIRST)).isInstanceOf(BadInput.class);
-    assertThatThrownBy(() -> seed.read("nowhere.yml")).hasMessageContaining("leads nowhere");
+    assertThatThrownBy(() -> seed.read("nowhere.yml")).hasMessageContaining("is a broken link");
     assertThat(seed.read("inside.yml")).isPresent();
     assertThat(outside.resolve("x")).doesNotExist();
   }

@@ -46,9 +46,9 @@ class MemberIdentityTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "alpine    | 10.0.0.7                   | neither its name nor an address is in the"
-            + " inventory",
-        "x-k3s-m-1 | 10.0.0.7                   | its name is in the inventory, but its address is"
+        "alpine    | 10.0.0.7                   | neither its name nor any of its"
+            + " addresses is in cluster.yml",
+        "x-k3s-m-1 | 10.0.0.7                   | its name is in cluster.yml, but its address is"
             + " not 192.168.7.11",
         "x-k3s-m-1 | 192.168.7.12               | its name says x-k3s-m-1, its address says"
             + " x-k3s-m-2",
@@ -63,7 +63,7 @@ class MemberIdentityTest {
     assertThatThrownBy(() -> MemberIdentity.of(ExampleCluster.spec(), identity))
         .isInstanceOf(BadInput.class)
         .hasMessage(
-            ("this host is %s with %s: %s\n  correct the host or cluster.yml, "
+            ("this host, %s with %s, matches no single member: %s\n  correct this host's name or address, or cluster.yml, "
                         + Phrases.WHOSE_MEMBERS_ARE
                         + " ")
                     .formatted(hostname, addresses.replaceAll("(?=,|$)", " (eth0)"), why)
@@ -89,8 +89,7 @@ class MemberIdentityTest {
     Host.Identity identity = host("x-k3s-m-1", "127.0.0.1", "::1");
 
     assertThatThrownBy(() -> MemberIdentity.of(ExampleCluster.spec(), identity))
-        .hasMessageContaining(
-            "this host is x-k3s-m-1 with no address: its name is in the inventory")
+        .hasMessageContaining("this host, x-k3s-m-1 with no address, matches no single member: its name is in cluster.yml")
         .hasMessageContaining("bring its network up (rc-service networking restart");
   }
 

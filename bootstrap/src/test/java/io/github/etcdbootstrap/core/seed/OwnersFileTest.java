@@ -18,7 +18,7 @@ class OwnersFileTest {
       delimiter = '|',
       value = {
         "https://me:secret@github.invalid/me.keys|--key https://github.invalid/… is a web address",
-        "ssh-ed25519 AAAAC3Nza me@laptop|--key has a key itself",
+        "ssh-ed25519 AAAAC3Nza me@laptop|--key needs the name of a file",
         "C:\\Users\\me\\id.pub|in WSL write /mnt/c/Users/me/id.pub",
         "nas:/keys/me.pub|a path on another machine"
       })

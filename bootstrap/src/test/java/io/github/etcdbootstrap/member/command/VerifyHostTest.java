@@ -29,8 +29,7 @@ class VerifyHostTest extends ReadOnlyCommandFixture {
     assertThat(full.exit()).isEqualTo(1);
     assertThat(full.out())
         .contains(
-            "disk of /var/lib/etcd: the disk of / is nearly full, and etcd stops when it is full:"
-                + " free 12 MiB\n");
+            "disk of /var/lib/etcd: the disk of / is nearly full: 12 MiB left, and etcd" + " stops when none is\n");
     assertThat(full.err()).contains("  do: delete what nobody needs");
 
     setDisk(false, 1L << 30);

@@ -284,9 +284,8 @@ class PeerMeetingTest {
       assertThatThrownBy(() -> meet(2))
           .isInstanceOf(HostFailure.class)
           .hasMessage(
-              HOSTS.members.get(1).address()
-                  + ":2380, where the other new members look for this host, cannot be opened:"
-                  + " Address already in use");
+              "cannot listen on %s:2380 for the other new members: Address already in use"
+                  .formatted(HOSTS.members.get(1).address()));
     }
   }
 

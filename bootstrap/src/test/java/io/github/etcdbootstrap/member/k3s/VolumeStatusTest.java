@@ -122,8 +122,8 @@ class VolumeStatusTest {
           elsewhere    | @09 | trouble: 401     |
           elsewhere    | @07 | trouble: 401     | your own store has had no copies from pi for two days: 401
           elsewhere    | no  | trouble: 401     | your own store has had no copies from pi for two days: 401
-          192.168.7.12 | @07 | full: true       | x-k3s-m-2 keeps deleted copies for 30 days, against thieves: 3 M
-          192.168.7.12 | @07 | full: true       | of room come back from 2026-02-01 to 2026-02-08
+          192.168.7.12 | @07 | full: true       | x-k3s-m-2 keeps deleted copies for 30 days, so that a thief cannot erase them: 3 M
+          192.168.7.12 | @07 | full: true       | will be freed from 2026-02-01 to 2026-02-08
           192.168.7.12 | @10 | damageFound: @10 | copies of pi on x-k3s-m-2 were damaged, and are repaired
           192.168.7.12 | @10 | damageFound: @03 |
           192.168.7.12 | no  | damaged: true    | the copies of pi on x-k3s-m-2 are damaged, and not repaired

@@ -38,7 +38,8 @@ class PreflightTest {
     Host.Identity identity = aBareHost().notRoot().facts().identity();
     assertThatThrownBy(() -> Preflight.requireRoot(identity))
         .isInstanceOf(BadInput.class)
-        .hasMessage("etcd-bootstrap is not running as root\n  run it as root");
+        .hasMessage(
+            "etcd-bootstrap is not running as root\n  run it as root: put doas or sudo before the command");
     Preflight.requireRoot(aBareHost().facts().identity());
   }
 
@@ -110,7 +111,7 @@ class PreflightTest {
         192.168.7.96 not-x-k3s-m-3.edge.huatai.me
         """;
     String problem =
-        "a line of yours in /etc/hosts has 192.168.7.98, 192.168.7.99 for"
+        "a line in /etc/hosts has 192.168.7.98, 192.168.7.99 for"
             + " x-k3s-m-2.edge.huatai.me, but cluster.yml says 192.168.7.12";
 
     assertThat(

@@ -50,7 +50,7 @@ class AlpineTarballTest {
   void refusesOtherFiles() throws IOException {
     assertRefused(top, "is not a file");
     assertRefused(Files.createFile(top.resolve("alpine-rpi.img.gz")), "is a disk image");
-    assertRefused(Files.writeString(top.resolve("page.tar.gz"), "<html>"), "is no tarball");
+    assertRefused(Files.writeString(top.resolve("page.tar.gz"), "<html>"), "is not a tarball");
     assertRefused(TestTarball.in(top, "3.14.2"), "for which there is no Java 17");
 
     Map<String, String> files = TestTarball.files("3.22.1");

@@ -36,16 +36,16 @@ class CardNetworkTest {
 
   @ParameterizedTest
   @CsvSource({
-    "192.168.7.1, , , is the router's address",
+    "192.168.7.1, , , is also the router's address",
     "192.168.7.0, , , a whole network",
     "192.168.7.255, , , a whole network",
     "192.168.7.11, 31, , expected a network of 8 to 30 bits",
     "192.168.7.11, 0, , expected a network of 8 to 30 bits",
     "192.168.7.11, , 192.168.8.1, is not in the network",
     "192.168.7.11, , fd00::1, is not in the network",
-    "127.0.0.5, , , is not an address at which others reach a host",
-    "224.0.0.5, , , is not an address at which others reach a host",
-    "fd00::11, , , no name server can be guessed",
+    "127.0.0.5, , , is not the address of a single host",
+    "224.0.0.5, , , is not the address of a single host",
+    "fd00::11, , , the name server of an IPv6 network cannot be guessed",
   })
   void reportsInvalidSettings(String address, Integer prefix, String gateway, String cause) {
     assertThatThrownBy(() -> of(address, prefix, gateway))

@@ -161,7 +161,7 @@ class LoginKeysTest {
     LoginKeys keys = in(options + MINE + "\n" + backup + "\n#" + STICK);
     assertThat(keys.lines()).containsExactly(options + MINE, backup);
     assertThat(keys).hasToString("me@laptop");
-    assertThatThrownBy(() -> in(backup)).hasMessageContaining("lets nobody log in");
+    assertThatThrownBy(() -> in(backup)).hasMessageContaining("allows no login");
   }
 
   @ParameterizedTest

@@ -57,7 +57,7 @@ class TypedHostTest {
     "pi_3=192.168.7.13, is not a host name",
     "pi-3=192.168.7.333, not an IPv4 or IPv6 address",
     "pi-3=pi@192.168.7.13, is not a name with an address",
-    "pi-3=192.168.7.13 pi-4=192.168.7.14, are several hosts",
+    "pi-3=192.168.7.13 pi-4=192.168.7.14, names several hosts, but a card is for one",
     "pi-3 pi-4, is not a name with an address",
   })
   void reportsInvalidHosts(String typed, String cause) {

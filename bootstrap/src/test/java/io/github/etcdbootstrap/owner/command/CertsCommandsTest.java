@@ -232,7 +232,7 @@ class CertsCommandsTest {
               "error: "
                   + seed
                   + ": another run is creating or renewing its files\n"
-                  + "  do: wait until it has ended, then run again\n");
+                  + "  do: wait until it has finished, then run again\n");
     }
     other.close();
     assertThat(contents()).isEqualTo(before);

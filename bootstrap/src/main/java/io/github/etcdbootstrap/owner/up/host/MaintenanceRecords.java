@@ -78,7 +78,7 @@ public record MaintenanceRecords(Map<String, SystemNote> all) {
     }
     member.requireSuccess(
         member.etcdctl("put %s \"%s\"".formatted(Shell.quote(note.key()), note.value())),
-        "the cluster takes no note about " + note.machine(),
+        "the cluster could not record the state of " + note.machine(),
         "run the same command again");
     Map<String, SystemNote> changed = new LinkedHashMap<>(all);
     changed.put(note.machine(), note);

@@ -158,7 +158,7 @@ public record ReachedHost(Destination destination, RemoteHost remote, HostReport
   public Problem withoutJava() {
     return new Problem(
         "its package mirror has no Java 17, 21 or 25",
-        "choose another mirror: %s setup-apkrepos -1; or write a newer image of Alpine to its card"
+        "choose another mirror: %s setup-apkrepos -1; or write a newer Alpine image to its card"
             .formatted(remote.rootCommand()));
   }
 

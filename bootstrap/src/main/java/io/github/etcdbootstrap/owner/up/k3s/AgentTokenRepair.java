@@ -101,7 +101,7 @@ record AgentTokenRepair(UpSeed seed, K3sNodes nodes, Progress view) {
     if (found.size() > 1 && !running.isEmpty()) {
       Problem problem =
           new Problem(
-              "K3s has different tokens for agents on %s, and ends there at its next start"
+              "K3s has different tokens for agents on %s, and will fail there at its next start"
                   .formatted(logins(running)),
               "give --agent-token the same value on all of them, then run the same command again");
       return Optional.of(new Fault(servers, List.of(), Optional.empty(), Optional.of(problem)));

@@ -1,5 +1,6 @@
 package io.github.etcdbootstrap.owner.up.k3s;
 
+import io.github.etcdbootstrap.core.host.FileErrors;
 import io.github.etcdbootstrap.core.host.OutputListener;
 import io.github.etcdbootstrap.core.k3s.InstallLine;
 import io.github.etcdbootstrap.core.k3s.K3sVersion;
@@ -116,7 +117,9 @@ public record K3sFiles(OwnersFolder folder) {
     try {
       write(name, new DigestOutputStream(OutputStream.nullOutputStream(), digest));
     } catch (IOException e) {
-      throw new BadInput(shown(name) + " cannot be read", "make it readable to yourself");
+      throw new BadInput(
+          shown(name) + " cannot be read: " + FileErrors.reason(e),
+          "check its owner and mode with `ls -l`, or download it again");
     }
     return Sha256.finish(digest);
   }

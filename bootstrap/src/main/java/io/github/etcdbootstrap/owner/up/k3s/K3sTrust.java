@@ -96,8 +96,8 @@ public record K3sTrust(
     for (ReachedHost host : same) {
       view.say(
           host.problem(
-              "K3s was restarted, but its old process has not ended",
-              "end it, then run the same command again: %1$s killall k3s-server; %1$s %2$s"
+              "K3s was restarted, but its old process has not exited",
+              "stop it, then run the same command again: %1$s killall k3s-server; %1$s %2$s"
                   .formatted(host.remote().rootCommand(), RESTART)));
     }
     return same.isEmpty();

@@ -126,8 +126,7 @@ public record RenewK3sCertificates(UpSeed seed, Progress view, Instant now) {
             () ->
                 Optional.of(
                         host.problem(
-                            "its clock is not set, so K3s cannot renew its certificates, which end"
-                                + " soon",
+                            "its clock is not set, so K3s cannot renew its certificates, which expire soon",
                             "set it, then run `up` again: %s date -u -s @%d"
                                 .formatted(host.remote().rootCommand(), now.getEpochSecond())))
                     .filter(any -> host.isBehind(now)));
@@ -177,7 +176,7 @@ public record RenewK3sCertificates(UpSeed seed, Progress view, Instant now) {
 
   private static Problem notRenewed(ReachedHost host, K3sService k3s) {
     return host.problem(
-        "K3s was restarted, but its certificates still end on " + k3s.certificate().end(),
+        "K3s was restarted, but its certificates still expire on " + k3s.certificate().end(),
         "renew them by hand, then run `up` again: %1$s sh -c 'rc-service %2$s stop; k3s certificate rotate; rc-service %2$s start'"
             .formatted(host.remote().rootCommand(), k3s.name()));
   }

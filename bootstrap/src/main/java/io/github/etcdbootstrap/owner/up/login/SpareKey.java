@@ -1,6 +1,7 @@
 package io.github.etcdbootstrap.owner.up.login;
 
 import io.github.etcdbootstrap.core.host.Commands;
+import io.github.etcdbootstrap.core.host.FileErrors;
 import io.github.etcdbootstrap.core.model.LoginKey;
 import io.github.etcdbootstrap.core.seed.OwnersFile;
 import io.github.etcdbootstrap.core.text.BadInput;
@@ -50,7 +51,7 @@ record SpareKey(ReachedHost host, List<LoginKey> stolen) {
             .orElse("");
     String named =
         view.ask(
-                "You log in with a stolen key yourself, so another one has to be let in first.\n"
+                "You log in with a stolen key yourself, so another one has to be authorized first.\n"
                     + "Name its .pub file%s:".formatted(usual))
             .strip();
     if (!named.isEmpty()) {
@@ -96,7 +97,7 @@ record SpareKey(ReachedHost host, List<LoginKey> stolen) {
                         "name a file such as ~/.ssh/id_ed25519.pub"));
     key.problem(named).ifPresent(problem -> BadInput.throwIfAny(List.of(problem)));
     if (stolen.stream().anyMatch(other -> other.key().equals(key.key()))) {
-      throw new BadInput(named + " is a stolen key", "name another one, or let `up` make it");
+      throw new BadInput(named + " is a stolen key", "name another one, or let `up` generate one");
     }
     return key;
   }
@@ -107,11 +108,11 @@ record SpareKey(ReachedHost host, List<LoginKey> stolen) {
           file.getParent(),
           PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
     } catch (IOException e) {
-      throw new BadInput(file.getParent() + " cannot be made", "make it, then run this again");
+      throw FileErrors.of("creating", file.getParent(), e);
     }
     Commands.ofUser(System.getenv())
         .run(SHORT, "ssh-keygen", "-q", "-t", type(file).orElseThrow(), "-N", "", "-f", "" + file)
-        .orFail("make a key yourself, then run the same command again and name it");
+        .orFail("generate a key with ssh-keygen, then run the same command again and name it");
     return read(file).orElseThrow();
   }
 
@@ -119,12 +120,12 @@ record SpareKey(ReachedHost host, List<LoginKey> stolen) {
   Problem problem(ReachedHost closed, Optional<LoginKey> added) {
     return added.isEmpty()
         ? closed.problem(
-            "lets this machine in only with a stolen ssh key, so that was not removed",
-            "run `up` on a terminal: it lets in another key first")
+            "accepts this machine only with a stolen ssh key, so that key was not removed",
+            "run `up` on a terminal: it authorizes another key first")
         : closed.problem(
-            "lets in the key %s, but your ssh does not use it; no key was removed"
+            "accepts the key %s, but your ssh does not use it; no key was removed"
                 .formatted(added.get()),
-            "name its private file in ~/.ssh/config (IdentityFile FILE), then run the same command"
+            "name its private key in ~/.ssh/config (IdentityFile FILE), then run the same command"
                 + " again");
   }
 }

@@ -106,7 +106,7 @@ public record StolenKeys(Folder seed, Progress view, boolean terminal) {
                 card ->
                     view.say(
                         new Problem(
-                            "the card that was prepared for %s may let in a stolen ssh key"
+                            "the card that was prepared for %s may accept a stolen ssh key"
                                 .formatted(card.host().name()),
                             "prepare it again: etcd-bootstrap card " + card.host().name())));
   }

@@ -91,7 +91,7 @@ public final class Restore {
           // replaced.
           throw new HostFailure(
               "the restore reported success, but no host shows the restored cluster",
-              "see what is wrong there, then run it again");
+              "check `etcd-bootstrap status` for the cause, then run it again");
         }
         return new Restored(current, List.of(result));
       }

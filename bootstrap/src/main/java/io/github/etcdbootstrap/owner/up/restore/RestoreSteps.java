@@ -162,7 +162,7 @@ record RestoreSteps(SeedSnapshots here, ClusterSpec spec, Progress view, Instant
     if (host.again().report().runsEtcd()) {
       throw new HostFailure(
           host.login() + ": etcd was stopped, but is still running",
-          "see what is wrong there, then run it again");
+          "check `etcd-bootstrap status` for the cause, then run it again");
     }
   }
 

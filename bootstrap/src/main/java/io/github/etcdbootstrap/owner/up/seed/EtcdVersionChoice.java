@@ -88,7 +88,7 @@ public record EtcdVersionChoice(UpSeed seed, Optional<EtcdVersion> typed) {
   public Optional<String> note(ClusterSpec made, SeedChanges changes) {
     boolean recommended = made.version().equals(PinnedReleases.load().recommended());
     return Optional.of(
-            "etcd: %s%s.\n  To take another one: etcd-bootstrap up --etcd VERSION"
+            "etcd: %s%s.\n  To use another one: etcd-bootstrap up --etcd VERSION"
                 .formatted(made.version(), recommended ? ", the recommended release" : ""))
         .filter(any -> typed.isEmpty() && changes.version().isEmpty());
   }

@@ -75,7 +75,7 @@ public record AdmitReturnedHosts(UpSeed seed, Progress view, SuggestedCommand ne
         "its old keys cannot be deleted",
         "give it a new card");
     view.say(
-        "%s: left the cluster before that got another CA, and gets new keys. If somebody else has had it, better give it a new card"
+        "%s: left the cluster before that got another CA, and gets new keys. If somebody else has had it, give it a new card instead"
             .formatted(host.login()));
     if (host.report().runsK3s()) {
       view.say(

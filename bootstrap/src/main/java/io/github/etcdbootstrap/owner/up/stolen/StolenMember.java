@@ -53,7 +53,7 @@ record StolenMember(UpContext context, Member member) {
 
   private static BadInput unknown(UpContext context, ClusterSpec spec, String typed) {
     return new BadInput(
-        "%s is not a member in %s, which has %s, and no agent"
+        "%s is not a member in %s, which has %s, and is not an agent either"
             .formatted(
                 typed,
                 context.seed().inventoryFile(),
@@ -87,7 +87,7 @@ record StolenMember(UpContext context, Member member) {
         ? Optional.empty()
         : Optional.of(
             Refusal.stands(
-                "without %s only %d of %d members are healthy, which is no majority"
+                "without %s only %d of %d members are healthy, which is not a majority"
                     .formatted(member.name(), healthy, members),
                 "switch on the others, then run this again",
                 "if they are gone too, first start the cluster again without them: "

@@ -85,7 +85,7 @@ record MachineRestart(
       context
           .view()
           .say(
-              "warning: another member has failed, so etcd and K3s stand still. Switch %s on now"
+              "warning: another member has failed, so etcd and K3s are down. Switch %s on now"
                   .formatted(machine.name()));
     }
     return isOut;
@@ -168,11 +168,11 @@ record MachineRestart(
     if (k3s.isEmpty()) {
       return;
     }
-    context.view().step(machine.destination(), "waiting for its node of K3s");
+    context.view().step(machine.destination(), "waiting for its K3s node");
     // K3s may still be starting, so the earlier report tells where its files are.
     ReachedHost host =
         new ReachedHost(after.destination(), after.host().remote(), machine.host().report());
     new K3sInstallScript(context.view(), "waiting for K3s", "", k3s.get().name())
-        .require(host, Optional.empty(), "its node of K3s is not ready after the restart");
+        .require(host, Optional.empty(), "its K3s node is not ready after the restart");
   }
 }

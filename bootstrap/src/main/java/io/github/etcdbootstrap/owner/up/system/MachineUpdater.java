@@ -134,7 +134,7 @@ record MachineUpdater(
               .problem(
                   "the connection was lost during its update, which goes on there until it has"
                       + " restarted",
-                  "wait some minutes, then run the same command again"));
+                  "wait a few minutes, then run the same command again"));
     }
   }
 
@@ -150,7 +150,7 @@ record MachineUpdater(
           machine()
               .host()
               .problem(
-                  "it was not restarted, since its ssh server lets nobody in after the update: "
+                  "it was not restarted, since its ssh server rejects all logins after the update: "
                       + e.problem().cause(),
                   "repair the ssh server at the machine itself, then run the same command again"));
     }

@@ -112,7 +112,7 @@ record Machines(List<Machine> all) {
                       machine
                           .host()
                           .problem(
-                              "no K3s server runs that could let pods in again", "run `up` again")))
+                              "no K3s server runs that could uncordon the node", "run `up` again")))
           .open();
     }
   }
@@ -133,7 +133,7 @@ record Machines(List<Machine> all) {
                 .map(
                     node ->
                         new Problem(
-                            "the node %s of K3s is not ready".formatted(node.name()),
+                            "the K3s node %s is not ready".formatted(node.name()),
                             "run `up` to repair it")),
             all.stream()
                 .filter(Machines::isCopying)
@@ -142,7 +142,7 @@ record Machines(List<Machine> all) {
                         one.host()
                             .problem(
                                 "volumes of K3s are being copied or restored there",
-                                "run the same command again when that has ended")))
+                                "run the same command again when that has finished")))
         .flatMap(problems -> problems)
         .findFirst();
   }

@@ -105,9 +105,9 @@ record NodeDrainer(List<ReachedHost> servers, String node) {
             "it was not restarted, since %s"
                 .formatted(
                     pods.isEmpty()
-                        ? "its pods did not leave: " + SafeText.text(end, 300)
+                        ? "it could not be drained: " + SafeText.text(end, 300)
                         : "these pods did not leave in time: " + pods),
-            "see what keeps them, such as a disruption budget that needs another replica, then run"
+            "find out what blocks them, such as a disruption budget that needs another replica, then run"
                 + " the same command again");
   }
 
@@ -121,7 +121,7 @@ record NodeDrainer(List<ReachedHost> servers, String node) {
       try {
         server.requireSuccess(
             server.remote().run(SHORT, line("open")),
-            "K3s does not let pods in again on " + node,
+            "K3s does not uncordon " + node,
             "run `up` again");
         return;
       } catch (HostFailure e) {

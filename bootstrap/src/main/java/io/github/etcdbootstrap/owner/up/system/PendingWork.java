@@ -106,7 +106,7 @@ record PendingWork(
       case RESTART -> "restart";
       case OFF -> "switch off, and wait until it is on again";
       case REPLACE -> "copy its volumes once more, and switch it off for a new card";
-      case NONE -> "let pods in again";
+      case NONE -> "uncordon";
     };
   }
 }

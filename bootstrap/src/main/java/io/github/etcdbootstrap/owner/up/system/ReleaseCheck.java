@@ -34,7 +34,7 @@ record ReleaseCheck(
             host.problem(
                 "it runs Alpine %s, which can only be updated to %s"
                     .formatted(current, current.next()),
-                "take one release after the other: host update " + current.next()));
+                "update one release at a time: host update " + current.next()));
   }
 
   /** Returns the problem if apk would install another release, or packages of another one. */

@@ -64,7 +64,7 @@ record RequestedRestarts(Instant since, Map<String, String> boots) {
                 .collect(Collectors.joining());
     member.requireSuccess(
         member.etcdctl("put %s \"%d%s\"".formatted(KEY, since.getEpochSecond(), machines)),
-        "the cluster takes no note about the restarts",
+        "the restarts could not be recorded in the cluster",
         "run the same command again");
   }
 

@@ -158,7 +158,7 @@ final class RollingUpdate {
                     .host()
                     .problem(
                         "nothing would start these pods again elsewhere: " + on.getValue(),
-                        "delete them, or let a Deployment make them, then run the same command"
+                        "delete them, or run them from a Deployment, then run the same command"
                             + " again"))
         .toList();
   }

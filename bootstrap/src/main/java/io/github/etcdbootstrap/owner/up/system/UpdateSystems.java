@@ -211,7 +211,7 @@ public record UpdateSystems(UpContext context, SystemRequest request, boolean ye
             .toList();
     if (meant.isEmpty()) {
       throw new BadInput(
-          "%s is none of the machines of this cluster that answer"
+          "%s is not a Pi of this cluster, or does not answer"
               .formatted(request.only().orElseThrow()),
           "switch it on, or name one of these: "
               + machines.all().stream().map(Machine::name).collect(Collectors.joining(", ")));

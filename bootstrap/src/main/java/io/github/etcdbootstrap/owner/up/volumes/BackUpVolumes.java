@@ -73,7 +73,7 @@ public record BackUpVolumes(UpContext context, Optional<String> claim) implement
         copied.stream().filter(volume -> claim.map(volume.claim()::equals).orElse(true)).toList();
     if (wanted.isEmpty() && claim.isPresent()) {
       throw new BadInput(
-          SafeText.text(claim.get()) + " is none of the volumes that are copied",
+          SafeText.text(claim.get()) + " is not among the volumes that are copied",
           "pass one that `status` shows; one that was made by hand needs `also` in volumes.yml");
     }
     return wanted;

@@ -53,7 +53,7 @@ record CopyList(List<VolumeCopy> all, Map<String, String> failed) {
   /** Names the stores that failed, with their reasons. */
   String failures() {
     return failed.entrySet().stream()
-        .map(store -> "no copies from %s: %s".formatted(store.getKey(), store.getValue()))
+        .map(store -> "the store %s cannot be read: %s".formatted(store.getKey(), store.getValue()))
         .collect(Collectors.joining("; "));
   }
 

@@ -86,6 +86,6 @@ public record LastCopy(ReachedHost host) {
     return new HostFailure(
         host.problem(
             "it was not switched off, since its volumes have no good last copy: " + why,
-            "fix that, then run the same command again. On a terminal it asks whether to go on without"));
+            "fix that, then run the same command again. On a terminal it asks whether to continue without it"));
   }
 }

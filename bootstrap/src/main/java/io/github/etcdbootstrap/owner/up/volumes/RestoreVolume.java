@@ -49,7 +49,8 @@ public record RestoreVolume(
             .orElseThrow(
                 () ->
                     new HostFailure(
-                        "no volume is restored, since no server of K3s is up", "repair it first"));
+                        "no volume is restored, since no server of K3s is up",
+                        "repair the cluster with `up`, then run the same command again"));
     LocalVolume volume = find(ListedVolumes.of(server), wanted.get().claim());
     K3sNode node = nodeOf(volume, nodes);
     EarlierVolume earlier =

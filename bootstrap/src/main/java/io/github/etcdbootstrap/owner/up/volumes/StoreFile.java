@@ -117,7 +117,9 @@ record StoreFile(String place, Map<String, String> variables, List<String> ignor
               "mount it on each Pi, and name the folder, such as /mnt/nas"));
     } else if (place.matches("(?i)https?://.*")) {
       return Optional.of(
-          new Problem("the URL lacks the kind of server", "write rest: or s3: in front of it"));
+          new Problem(
+              "the URL does not say which kind of server it is",
+              "write rest: or s3: in front of it"));
     } else if (place.startsWith("/") || URL.matcher(place).matches()) {
       return Optional.empty();
     }

@@ -101,7 +101,7 @@ class RenewK3sCertificatesTest {
 
     assertThat(renew()).isEqualTo(ExitCode.FAILED);
     assertThat(String.join("\n", view.said))
-        .contains("K3s was restarted, but its certificates still end on 2027-02-04T08:00:00Z");
+        .contains("K3s was restarted, but its certificates still expire on 2027-02-04T08:00:00Z");
   }
 
   /** Nothing warns of an agent's certificate, so it must not end before those of the servers. */

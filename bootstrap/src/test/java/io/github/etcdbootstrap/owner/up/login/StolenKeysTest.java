@@ -92,7 +92,7 @@ class StolenKeysTest {
         .filteredOn(said -> said.contains("was prepared for"))
         .singleElement()
         .asString()
-        .contains("x-k3s-m-6 may let in a stolen ssh key", "card x-k3s-m-6");
+        .contains("x-k3s-m-6 may accept a stolen ssh key", "card x-k3s-m-6");
   }
 
   private static void issue(PreparedCards cards, int host, String login) {

@@ -50,7 +50,7 @@ class RestartSystemsTest extends SystemsFixture {
         new SystemRequest(Work.OFF, Optional.empty(), Optional.of(Destination.of("x-k3s-m-9")));
     assertThatThrownBy(() -> run(unknown))
         .isInstanceOf(BadInput.class)
-        .hasMessageContaining("x-k3s-m-9 is none of the machines");
+        .hasMessageContaining("x-k3s-m-9 is not a Pi of this cluster");
   }
 
   /** The first machine had restarted before the command was interrupted. */

@@ -71,7 +71,7 @@ class OwnStoreTest {
     "local:s3cret, :1: the place is neither",
     "~/s3cret, :1: the place is neither",
     "nas:/s3cret, :1: the place is neither",
-    "https://a:s3cret@nas/, :1: the URL lacks",
+    "https://a:s3cret@nas/, :1: the URL does not say",
     "rest:http://a:s3cret@127.0.0.1:8000/, :1: the place is on each Pi",
     "sftp:root@localhost:/s3cret, :1: the place is on each Pi",
     "rclone:/root/s3cret, :1: the place is on each Pi",
