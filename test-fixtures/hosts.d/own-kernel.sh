@@ -70,7 +70,7 @@ write_memory() {
     done
     mkdir "$merged/usr/local/sbin"
     cp "$folder/programs"/{copy-modloop,lbu,setup-disk,uname} "$merged/usr/local/sbin"
-    cp "$folder/programs"/{apk,openrc} "$merged/sbin"
+    cp --remove-destination "$folder/programs"/{apk,openrc} "$merged/sbin"
     mkdir -p "$merged/usr/share/udhcpc"
     cp "$folder/programs/default.script" "$merged/usr/share/udhcpc"
     modules=$(echo /usr/lib/uml/modules/*/kernel)
