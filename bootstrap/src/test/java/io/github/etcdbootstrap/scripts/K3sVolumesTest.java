@@ -11,6 +11,7 @@ import java.security.MessageDigest;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -264,6 +265,30 @@ class K3sVolumesTest {
       Files.deleteIfExists(host.file("etc/rancher/k3s/k3s.yaml"));
       Files.delete(host.file("var/lib/etcd-bootstrap/volumes/listed"));
     }
+  }
+
+  @Test
+  void notesTheDiskOfEachVolumeAndKeepsItWhileTheDiskIsAway() throws Exception {
+    host.put("srv/byhand/file", "");
+    Files.createDirectories(host.file("disk/films"));
+    host.list(host.path() + " a/db x-k3s-m-3", "/srv/byhand a/wiki x-k3s-m-3 by-hand");
+    run();
+    assertThat(calls("backup")).isNotEmpty().allMatch(call -> call.contains(",disk=/ "));
+    assertThat(host.report().disks()).isEqualTo(Map.of(host.path(), "/", "/srv/byhand", "/"));
+
+    host.list("/disk/films a/films x-k3s-m-3 by-hand", "/gone a/gone x-k3s-m-3 by-hand");
+    run();
+    Map<String, String> onDisk = Map.of("/disk/films", root + "/disk");
+    assertThat(host.report().disks()).as("in the next hour").isEqualTo(onDisk);
+    assertThat(host.text("annotated")).contains("/disk/films");
+
+    host.put("proc/self/mountinfo", VolumeHost.CARD);
+    run("copy");
+    assertThat(host.report().disks()).isEqualTo(onDisk);
+
+    host.put("disk/films/file", "");
+    run();
+    assertThat(host.report().disks()).isEqualTo(Map.of("/disk/films", "/"));
   }
 
   @Test

@@ -19,17 +19,21 @@ import java.util.stream.Stream;
  * @param written the bytes that the last night's copies have added
  * @param trouble what went wrong with the host or its stores; empty if nothing
  * @param stores the places for its copies; none in the reports of earlier versions
+ * @param disks the mount point of the disk of each volume's folder, `/` for the card. This includes
+ *     volumes that are not copied; the reports of earlier versions have none
  */
 public record VolumeReport(
     Optional<Instant> tried,
     long written,
     String trouble,
     List<Store> stores,
-    List<Volume> volumes) {
+    List<Volume> volumes,
+    Map<String, String> disks) {
   /** The name of the annotation. */
   static final String ANNOTATION = "etcd-bootstrap/volumes";
 
-  static final VolumeReport NONE = new VolumeReport(Optional.empty(), 0, "", List.of(), List.of());
+  static final VolumeReport NONE =
+      new VolumeReport(Optional.empty(), 0, "", List.of(), List.of(), Map.of());
 
   /**
    * A place for copies.
@@ -95,7 +99,8 @@ public record VolumeReport(
           written.matches("[0-9]{1,18}") ? Long.parseLong(written) : 0,
           text(report, "trouble"),
           entries(report, "stores").map(VolumeReport::store).toList(),
-          entries(report, "volumes").map(VolumeReport::volume).toList());
+          entries(report, "volumes").map(VolumeReport::volume).toList(),
+          disks(report));
     } catch (BadInput e) {
       return NONE;
     }
@@ -105,6 +110,14 @@ public record VolumeReport(
     return report.entries().get(name) instanceof Yaml.Sequence list
         ? list.items().stream().filter(Yaml.Mapping.class::isInstance).map(Yaml.Mapping.class::cast)
         : Stream.empty();
+  }
+
+  private static Map<String, String> disks(Yaml.Mapping report) {
+    Map<String, String> disks = new LinkedHashMap<>();
+    if (report.entries().get("disks") instanceof Yaml.Mapping noted) {
+      noted.entries().keySet().forEach(folder -> disks.put(folder, text(noted, folder)));
+    }
+    return disks;
   }
 
   private static Store store(Yaml.Mapping store) {

@@ -75,6 +75,7 @@ import io.github.etcdbootstrap.owner.up.system.UpdateSystems;
 import io.github.etcdbootstrap.owner.up.volumes.BackUpVolumes;
 import io.github.etcdbootstrap.owner.up.volumes.EnableVolumeBackups;
 import io.github.etcdbootstrap.owner.up.volumes.ListVolumeCopies;
+import io.github.etcdbootstrap.owner.up.volumes.NoteVolumeDisks;
 import io.github.etcdbootstrap.owner.up.volumes.ReadOwnStore;
 import io.github.etcdbootstrap.owner.up.volumes.RestoreMissingVolumes;
 import io.github.etcdbootstrap.owner.up.volumes.RestoreVolume;
@@ -188,6 +189,7 @@ record UpSteps(UpContext context, AlpineInstallation alpine, OwnersFolder work, 
         new ShareTimeZone(OwnersTimeZone.ofThisMachine()),
         ifAnswered(
             "setting up the copies of volumes", new EnableVolumeBackups(context, mayTurnCopiesOn)),
+        ifAnswered("noting the disks of volumes", new NoteVolumeDisks(context)),
         new RestoreVolume(context, options.job(VolumeRestoreJob.class), options.yes(), clock));
   }
 

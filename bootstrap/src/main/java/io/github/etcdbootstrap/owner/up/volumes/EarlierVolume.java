@@ -70,7 +70,7 @@ public record EarlierVolume(
    */
   public int restore(K3sNode node, Optional<LocalDate> day, boolean yes) {
     List<Offer> offers = offers(node, day);
-    requireDisk(offers.get(0).list);
+    requireDisk(node, offers.get(0).list);
     List<Pod> pods = pods();
     Optional<Pod> alone = pods.stream().filter(pod -> !pod.hasController).findFirst();
     if (alone.isPresent()) {
@@ -160,13 +160,13 @@ public record EarlierVolume(
                 + (all.isEmpty() ? "" : "; or " + choose));
   }
 
-  private void requireDisk(CopyList list) {
+  private void requireDisk(K3sNode node, CopyList list) {
+    Optional<String> disk = new VolumeDisks(seed.folder(), node).of(volume, list, clock.now());
     if (new VolumeFolders(host)
         .lacking(List.of(volume)).stream()
             .anyMatch(
                 gap ->
-                    (gap.isMissing() || gap.isUnmounted())
-                        && gap.mayBeOnAbsentDisk(list, clock.now()))) {
+                    (gap.isMissing() || gap.isUnmounted()) && gap.absentDisk(disk).isPresent())) {
       throw new HostFailure(
           host.problem(
               "%s seems to be on a disk that is not mounted: %s"

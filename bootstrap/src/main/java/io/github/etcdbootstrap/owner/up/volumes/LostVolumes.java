@@ -3,12 +3,12 @@ package io.github.etcdbootstrap.owner.up.volumes;
 import io.github.etcdbootstrap.core.host.OutputListener;
 import io.github.etcdbootstrap.core.k3s.K3sNode;
 import io.github.etcdbootstrap.core.k3s.LocalVolume;
-import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.model.NodeFile;
 import io.github.etcdbootstrap.core.port.Clock;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
@@ -63,20 +63,18 @@ public record LostVolumes(
    */
   public void restore(ReachedHost host, K3sNode node, List<LocalVolume> listed) {
     VolumeFolders folders = new VolumeFolders(host);
-    List<Gap> gaps =
-        folders.lacking(
-            listed.stream()
-                .filter(volume -> !volume.claim().isEmpty() && volume.folder().startsWith("/"))
-                .filter(volume -> volume.node().equals(node.name()) || volume.node().isEmpty())
-                .toList());
+    List<Gap> gaps = folders.lacking(of(node, listed));
     if (gaps.isEmpty()) {
       return;
     }
     NodeStores stores = new NodeStores(seed, members, host, node.name(), view);
     CopyList copies = wasCopied(node) ? copies(stores, node) : CopyList.NONE;
     Instant now = clock.now();
-    List<Gap> lost = gaps.stream().filter(gap -> isLost(gap, node, copies)).toList();
-    askAboutDisks(host, lost.stream().filter(gap -> gap.mayBeOnAbsentDisk(copies, now)).toList());
+    VolumeDisks disks = new VolumeDisks(seed.folder(), node);
+    Function<Gap, Optional<String>> diskOf = gap -> disks.of(gap.volume(), copies, now);
+    List<Gap> lost =
+        gaps.stream().filter(gap -> isLost(gap, diskOf.apply(gap), node, copies)).toList();
+    askAboutDisks(host, lost, diskOf);
     List<LocalVolume> withoutCopy = new ArrayList<>();
     Map<LocalVolume, String> failed = new LinkedHashMap<>();
     for (LocalVolume volume : lost.stream().map(Gap::volume).toList()) {
@@ -108,13 +106,21 @@ public record LostVolumes(
     keys().replaceIfLost(node.name());
   }
 
+  /** Returns the volumes that have a claim, and are on this node or may be. */
+  static List<LocalVolume> of(K3sNode node, List<LocalVolume> listed) {
+    return listed.stream()
+        .filter(volume -> !volume.claim().isEmpty() && volume.folder().startsWith("/"))
+        .filter(volume -> volume.node().equals(node.name()) || volume.node().isEmpty())
+        .toList();
+  }
+
   /**
    * Returns false if nothing shows that this host ever had files there: a volume may be empty, and
    * one without a node may be in use on another host. An empty mount point shows nothing.
    */
-  private boolean isLost(Gap gap, K3sNode node, CopyList copies) {
+  private boolean isLost(Gap gap, Optional<String> disk, K3sNode node, CopyList copies) {
     LocalVolume volume = gap.volume();
-    boolean mayBeMountPoint = volume.isByHand() && gap.mayBeOnAbsentDisk(copies, clock.now());
+    boolean mayBeMountPoint = volume.isByHand() && gap.absentDisk(disk).isPresent();
     return !volume.node().isEmpty() && (gap.isMissing() || mayBeMountPoint)
         || copies.all().stream().anyMatch(copy -> copy.isOf(volume))
         || copies.reported(node, volume, clock.now()).isPresent();
@@ -169,18 +175,37 @@ public record LostVolumes(
   }
 
   /** Names the volumes of disks that are not mounted, and goes on only if the owner says so. */
-  private void askAboutDisks(ReachedHost host, List<Gap> gaps) {
-    if (!gaps.isEmpty()) {
-      requireAnswer(
-          "%s: these volumes seem to be on another disk, which is not mounted:\n%s"
-              .formatted(host.login(), table(gaps.stream().map(Gap::volume), LocalVolume::folder)),
-          "If there is no such disk any more, they can go on the card. For that, type",
-          CARD,
-          host.problem(
-              "K3s was not started, because a disk with its volumes is not mounted",
-              "mount it there, and add it to /etc/fstab. Then run the same command again. On a"
-                  + " terminal it asks whether the volumes may go on the card"));
+  private void askAboutDisks(
+      ReachedHost host, List<Gap> gaps, Function<Gap, Optional<String>> diskOf) {
+    Map<LocalVolume, String> away = new LinkedHashMap<>();
+    List<String> unknown = new ArrayList<>();
+    for (Gap gap : gaps) {
+      Optional<String> disk = diskOf.apply(gap);
+      Optional<String> reason = gap.absentDisk(disk);
+      reason.ifPresent(why -> away.put(gap.volume(), gap.volume().folder() + "\n    " + why));
+      if (reason.isPresent() && disk.isEmpty() && !gap.isUnmounted()) {
+        unknown.add(Shell.quote(gap.volume().folder()));
+      }
     }
+    if (away.isEmpty()) {
+      return;
+    }
+    String remedy =
+        "mount it there, and add it to /etc/fstab. Then run the same command again. On a terminal"
+            + " it asks whether the volumes may go on the card";
+    if (!unknown.isEmpty()) {
+      String create = Shell.quote("mkdir -p -m 777 " + String.join(" ", unknown));
+      remedy +=
+          ". If those whose disk was never noted were on the card, create their folders first: %s %s"
+              .formatted(host.remote().rootCommand(), create);
+    }
+    requireAnswer(
+        "%s: these volumes may be on another disk, which is not mounted:\n%s"
+            .formatted(host.login(), table(away.keySet().stream(), away::get)),
+        "If there is no such disk any more, they can go on the card. For that, type",
+        CARD,
+        host.problem(
+            "K3s was not started, because a disk with its volumes may be missing", remedy));
   }
 
   private void askToBeginEmpty(ReachedHost host, Map<LocalVolume, String> failed) {
@@ -251,15 +276,5 @@ public record LostVolumes(
     view.say(
         "%1$s %2$s. To restore that: etcd-bootstrap volume restore %1$s --from %3$s"
             .formatted(volume.claim(), what, copy.day()));
-  }
-
-  /** Names the folders on a host that K3s no longer knows, as after a restore of older data. */
-  public void tellOfUnlisted(ReachedHost host, HostPath storage, List<LocalVolume> listed) {
-    List<String> folders = new VolumeFolders(host).unlisted(storage, listed);
-    if (!folders.isEmpty()) {
-      view.say(
-          "warning: %s: K3s no longer knows these volumes. Their files stay until you delete them:\n  %s"
-              .formatted(host.login(), String.join("\n  ", folders)));
-    }
   }
 }

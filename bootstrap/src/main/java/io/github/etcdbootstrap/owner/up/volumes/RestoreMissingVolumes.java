@@ -15,8 +15,10 @@ import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.UnplannedStep;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -32,13 +34,10 @@ public record RestoreMissingVolumes(UpContext context, Clock clock) implements U
     boolean isRestored =
         fleet.changes().restored().isPresent() && !fleet.usable().isEmpty()
             || members.stream().anyMatch(host -> host.report().hasStoppedK3s());
-    if (!isRestored) {
+    if (!isRestored || members.isEmpty()) {
       return fleet;
     }
     K3sNodes nodes = K3sNodes.ofAny(members);
-    if (nodes.all().isEmpty()) {
-      return fleet;
-    }
     List<LocalVolume> listed = ListedVolumes.of(members.get(0));
     LostVolumes volumes =
         new LostVolumes(
@@ -48,16 +47,35 @@ public record RestoreMissingVolumes(UpContext context, Clock clock) implements U
             clock,
             members);
     for (ReachedHost host : Stream.concat(members.stream(), agents(listed).stream()).toList()) {
+      tellOfUnlisted(host, nodes, listed);
       Optional<K3sNode> node = nodes.node(host);
       if (node.isPresent() && (host.report().hasStoppedK3s() || K3sService.on(host).isPresent())) {
         volumes.restore(host, node.get(), listed);
-        volumes.tellOfUnlisted(host, K3sNode.storage(nodes.all()), listed);
       }
     }
     return fleet;
   }
 
-  /** Returns the agents that answer, and names the volumes of the others. */
+  /** Names the volumes that are newer than the backup. The host may be newer than it, too. */
+  private void tellOfUnlisted(ReachedHost host, K3sNodes nodes, List<LocalVolume> listed) {
+    K3sNode node = nodes.node(host).orElse(K3sNode.named(host.name().toLowerCase(Locale.ROOT)));
+    Set<String> noted = new VolumeDisks(context.seed().folder(), node).inSeed().keySet();
+    List<String> folders =
+        new VolumeFolders(host).unlisted(K3sNode.storage(nodes.all()), listed, noted);
+    if (!folders.isEmpty()) {
+      context
+          .view()
+          .say(
+              """
+              warning: %s: K3s no longer knows these volumes. Their files stay until you delete them:
+                %s
+                To use one again, make its claim again, and move its files into the new folder.\
+              """
+                  .formatted(host.login(), String.join("\n  ", folders)));
+    }
+  }
+
+  /** Returns the agents that answer, and names the others. */
   private List<ReachedHost> agents(List<LocalVolume> listed) {
     Map<String, Destination> agents = new AgentList(context.seed().folder()).all();
     HostSurvey survey =
@@ -69,7 +87,13 @@ public record RestoreMissingVolumes(UpContext context, Clock clock) implements U
               .filter(volume -> off.destination().equals(agents.get(volume.node())))
               .map(LocalVolume::claim)
               .toList();
-      if (!claims.isEmpty()) {
+      if (claims.isEmpty()) {
+        context
+            .view()
+            .say(
+                "warning: %s does not answer; it may have volumes that K3s no longer knows"
+                    .formatted(off.destination().login()));
+      } else {
         context
             .view()
             .say(

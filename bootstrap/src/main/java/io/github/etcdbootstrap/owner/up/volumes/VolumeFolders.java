@@ -5,8 +5,8 @@ import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.ssh.NoAnswer;
-import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -55,8 +55,30 @@ record VolumeFolders(ReachedHost host) {
       done
       """;
 
-  private static final String PROVISIONED =
-      "for parent; do ls -d \"$parent\"/pvc-*_*_* 2>/dev/null; done; true";
+  /** Prints each folder that exists, the mount point of its disk, and `files` or `empty`. */
+  private static final String PLACES =
+      """
+      points=$(awk '{ gsub(/\\\\040/, " ", $2); print $2 }' /proc/mounts)
+      for folder; do
+        [ -d "$folder" ] || continue
+        point=$(readlink -f "$folder") state=empty
+        [ "$(stat -c %d "$folder/")" != "$(stat -c %d /)" ] || point=
+        while [ "$point" ] && ! echo "$points" | grep -qxF "$point"; do point=${point%/*}; done
+        [ -z "$(ls -A "$folder")" ] || state=files
+        printf '%s\\t%s\\t%s\\n' "$folder" "${point:-/}" $state
+      done
+      """;
+
+  /**
+   * Prints the folders of `local-path` in these parents, and those in the list that `k3s-volumes`
+   * last got from K3s. Only that list knows the volumes that were made by hand.
+   */
+  private static final String FORMER =
+      """
+      for parent; do ls -d "$parent"/pvc-*_*_*; done 2>/dev/null
+      jq -r '.[].folder' /var/lib/etcd-bootstrap/volumes/listed 2>/dev/null
+      true
+      """;
 
   /** dropbear accepts a command of 9,000 bytes at most. */
   private static final int FOLDERS_PER_COMMAND = 20;
@@ -75,33 +97,47 @@ record VolumeFolders(ReachedHost host) {
       boolean isUnmounted,
       List<String> mountPoints) {
     /**
-     * Returns true if the volume was on a disk that is not mounted now, or may have been. Its
-     * copies tell, or those of the volumes beside it. Without any, only K3s' own folder counts as
-     * the card.
+     * Returns why this volume must not be put here, if its disk is away or may be.
+     *
+     * @param noted the mount point of the disk on which it lay; empty if that is unknown
      */
-    boolean mayBeOnAbsentDisk(CopyList copies, Instant now) {
-      String parent = parentOf(volume.folder());
-      Optional<String> disk =
-          Stream.concat(
-                  copies.ranked(copy -> copy.isOf(volume), now).stream(),
-                  copies
-                      .ranked(
-                          copy -> !volume.isByHand() && parentOf(copy.folder()).equals(parent), now)
-                      .stream())
-              .map(VolumeCopy::disk)
-              .filter(point -> !point.isEmpty())
-              .findFirst();
-      boolean wasOnCard =
-          disk.map("/"::equals).orElse(volume.folder().startsWith("/var/lib/rancher/"));
-      // The mount point of the absent disk may itself be on another disk.
-      boolean isDiskGone =
-          !wasOnCard && disk.filter(point -> !mountPoints.contains(point)).isPresent();
-      return isUnmounted || isDiskGone || isOnCard && !wasOnCard;
+    Optional<String> absentDisk(Optional<String> noted) {
+      if (isUnmounted) {
+        return Optional.of("/etc/fstab or a link leads to a disk that is not there");
+      } else if (noted.isEmpty()) {
+        // An owner who has created the folder has said where it belongs.
+        return isOnCard && isMissing ? Optional.of("its disk was never noted") : Optional.empty();
+      }
+      String disk = noted.get();
+      if (disk.equals(VolumeDisks.CARD)) {
+        return Optional.empty();
+      } else if (!mountPoints.contains(disk)) {
+        return Optional.of("it was on the disk at " + disk);
+      }
+      return isOnCard
+          ? Optional.of("%s is mounted, but the link that led there is missing".formatted(disk))
+          : Optional.empty();
     }
   }
 
-  private static String parentOf(String folder) {
+  /**
+   * A folder that exists.
+   *
+   * @param disk the mount point of its file system
+   */
+  record Place(String folder, String disk, boolean hasFiles) {}
+
+  static String parentOf(String folder) {
     return folder.substring(0, folder.lastIndexOf('/') + 1);
+  }
+
+  /** Returns the disks of those of these folders that exist. */
+  List<Place> places(List<String> folders) {
+    return ask(PLACES, folders.stream()).stream()
+        .map(line -> line.split("\t"))
+        .filter(fields -> fields.length == 3 && folders.contains(fields[0]))
+        .map(fields -> new Place(fields[0], fields[1], fields[2].equals("files")))
+        .toList();
   }
 
   /** Returns those of these volumes whose folder is missing, empty or half restored. */
@@ -146,15 +182,24 @@ record VolumeFolders(ReachedHost host) {
     }
   }
 
-  /** Returns the folders of `local-path` that belong to none of the volumes that K3s lists. */
-  List<String> unlisted(HostPath storage, List<LocalVolume> listed) {
+  /**
+   * Returns the folders that have files of a volume, but belong to none of those that K3s lists.
+   *
+   * @param noted folders that are known to have been volumes
+   */
+  List<String> unlisted(HostPath storage, List<LocalVolume> listed, Collection<String> noted) {
     List<String> folders = listed.stream().map(LocalVolume::folder).toList();
     Stream<String> parents =
-        folders.stream().map(folder -> parentOf(folder).replaceFirst("/$", ""));
-    return ask(PROVISIONED, Stream.concat(Stream.of(storage.value()), parents)).stream()
-        .filter(folder -> folder.startsWith("/") && !folders.contains(folder))
-        .filter(folder -> !folder.matches(".*\\.before-\\d{8}T\\d{6}Z"))
-        .toList();
+        Stream.concat(folders.stream(), noted.stream())
+            .map(folder -> parentOf(folder).replaceFirst("/$", ""));
+    List<String> found = ask(FORMER, Stream.concat(Stream.of(storage.value()), parents));
+    List<String> former =
+        Stream.concat(found.stream(), noted.stream())
+            .map(folder -> folder.replaceAll("/+", "/"))
+            .filter(folder -> folder.startsWith("/") && !folders.contains(folder))
+            .filter(folder -> !folder.matches(".*\\.before-\\d{8}T\\d{6}Z"))
+            .toList();
+    return places(former).stream().filter(Place::hasFiles).map(Place::folder).toList();
   }
 
   private List<String> ask(String script, Stream<String> folders) {

@@ -41,6 +41,9 @@ final class FakeStores implements RemoteHost {
 
   final List<String> mountPoints = new ArrayList<>(List.of("/"));
 
+  /** The host's answer about the disks of its folders. */
+  String places = "";
+
   /** The lines of each node's list. */
   final Map<String, String> lists = new HashMap<>(Map.of("x-k3s-m-3", ""));
 
@@ -67,13 +70,11 @@ final class FakeStores implements RemoteHost {
   static K3sNode reporting(int day) {
     String report =
         "{\"volumes\":[{\"claim\":\"home/photos\",\"good\":\"2026-11-%02dT12:00:00Z\"}]}";
-    return new K3sNode(
-        "x-k3s-m-3",
-        "",
-        Optional.empty(),
-        List.of(),
-        true,
-        VolumeReport.read(report.formatted(day)));
+    return withReport(report.formatted(day));
+  }
+
+  static K3sNode withReport(String json) {
+    return new K3sNode("x-k3s-m-3", "", Optional.empty(), List.of(), true, VolumeReport.read(json));
   }
 
   ReachedHost reached() {
@@ -109,6 +110,8 @@ final class FakeStores implements RemoteHost {
     } else if (line.contains("mkdir -p -m 777")) {
       Stream.of(folders(line)).forEach(folder -> done.add("create " + folder));
       return outcome(0, "");
+    } else if (line.contains("state=files")) {
+      return FakeRemote.framed(line, any -> outcome(0, places));
     } else if (line.contains("ls -A")) {
       return FakeRemote.framed(line, this::look);
     }

@@ -29,6 +29,9 @@ class LostVolumesTest {
   private static final LocalVolume ON_SSD =
       new LocalVolume("x-k3s-m-3", "home/films", "/mnt/ssd/pvc-2_home_films", false);
 
+  private static final LocalVolume BY_HAND =
+      new LocalVolume("x-k3s-m-3", "home/wiki", "/srv/byhand", true);
+
   @TempDir private Path folder;
   private final FakeStores host = new FakeStores();
   private final RecordedProgress view = new RecordedProgress();
@@ -194,6 +197,65 @@ class LostVolumesTest {
     host.mountPoints.add("/mnt/ssd");
     restore(ON_SSD);
     assertThat(host.changes()).containsExactly(restored(ON_SSD, 22));
+  }
+
+  @Test
+  void aVolumeWithoutCopiesGoesWhereItsNodeHasNotedIt() {
+    node = FakeStores.withReport("{\"disks\":{\"/srv/byhand\":\"/srv\"}}");
+    refuses("it was on the disk at /srv", BY_HAND);
+    host.mountPoints.add("/srv");
+    refuses("the link that led there is missing", BY_HAND);
+
+    node = FakeStores.withReport("{\"disks\":{\"/srv/byhand\":\"/\"}}");
+    host.copy(PHOTOS, 22, "good");
+    restore(BY_HAND, PHOTOS);
+    assertThat(host.changes()).containsExactly(restored(PHOTOS, 22), "create /srv/byhand");
+  }
+
+  @Test
+  void aCopyFromAnotherDiskOutweighsANoteOfTheCard() {
+    node = FakeStores.withReport("{\"disks\":{\"%s\":\"/\"}}".formatted(ON_SSD.folder()));
+    host.copy(ON_SSD, 22, "good", FakeStores.FIRST, "/mnt/ssd");
+    refuses("it was on the disk at /mnt/ssd", ON_SSD);
+  }
+
+  @Test
+  void upNotesTheDisksOfANodeThatMakesNoCopies() {
+    note("/srv/byhand\t/srv\tfiles");
+    note("/srv/byhand\t/\tempty");
+    note("");
+    refuses("it was on the disk at /srv", BY_HAND);
+
+    note("/srv/byhand\t/\tfiles");
+    restore(BY_HAND);
+    assertThat(host.changes()).containsExactly("create /srv/byhand");
+
+    node = FakeStores.withReport("{\"disks\":{\"/srv/byhand\":\"/\"}}");
+    note("");
+    assertThat(folder.resolve("volume-disks")).doesNotExist();
+  }
+
+  private void note(String places) {
+    host.places = places;
+    NoteVolumeDisks.note(seed.folder(), host.reached(), node, List.of(BY_HAND));
+  }
+
+  @Test
+  void anUnknownDiskIsAnsweredWithoutATerminalByCreatingTheFolder() {
+    assertThatThrownBy(() -> restore(BY_HAND))
+        .isInstanceOfSatisfying(
+            HostFailure.class,
+            failure ->
+                assertThat(failure.problem().remedy()).endsWith("'mkdir -p -m 777 /srv/byhand'"));
+    assertThat(said()).contains("its disk was never noted");
+
+    host.gaps.put(BY_HAND.folder(), "empty unmounted");
+    refuses("/etc/fstab or a link", BY_HAND);
+
+    host.gaps.put(BY_HAND.folder(), "empty card");
+    host.copy(PHOTOS, 22, "good", FakeStores.FIRST, "");
+    restore(BY_HAND, PHOTOS);
+    assertThat(host.changes()).containsExactly(restored(PHOTOS, 22));
   }
 
   @Test
