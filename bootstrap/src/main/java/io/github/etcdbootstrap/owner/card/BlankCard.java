@@ -33,7 +33,7 @@ public final class BlankCard implements MountedCard {
   static final String MARKER = "etcd-bootstrap.unfinished";
 
   /** Files that Windows, macOS and Linux desktops leave on an empty drive. */
-  private static final Pattern SYSTEM_FILE =
+  static final Pattern SYSTEM_FILE =
       Pattern.compile(
           "(?i)\\._.*|\\.Trash(es|-\\d+)?|\\.fseventsd|\\.Spotlight-.*|\\.DS_Store"
               + "|\\.TemporaryItems|System Volume Information|\\$RECYCLE\\.BIN");
@@ -84,7 +84,9 @@ public final class BlankCard implements MountedCard {
 
   /** Returns why Alpine must not be written here, or why a Pi would not boot it. */
   Optional<Problem> problem() {
-    if (drive.format().equals(Drive.UNKNOWN)) {
+    if (drive.isInternal()) {
+      return drive.internalProblem();
+    } else if (drive.format().equals(Drive.UNKNOWN)) {
       return drive.problem(
           "is a drive of Windows, and powershell.exe does not say which format it has",
           "write alpine-rpi-…-aarch64.img.gz to the card with Raspberry Pi Imager, and mount it"
@@ -96,10 +98,8 @@ public final class BlankCard implements MountedCard {
     if (!files.isEmpty()) {
       return drive.problem(
           "is not empty: it has " + SafeText.text(String.join(", ", files)), Drive.ERASE);
-    } else if (drive.partitions() > 1) {
-      // `up` erases the whole card without a question, with whatever the other ones contain.
-      return drive.problem(
-          "is only one of %d partitions on its disk".formatted(drive.partitions()), Drive.ERASE);
+    } else if (drive.sharingProblem().isPresent()) {
+      return drive.sharingProblem();
     } else if (drive.isReadOnly()) {
       return drive.problem("is mounted read-only", BootMedium.UNLOCK);
     } else if (!Files.isWritable(folder)) {

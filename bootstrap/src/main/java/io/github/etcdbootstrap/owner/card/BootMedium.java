@@ -55,6 +55,13 @@ public record BootMedium(Path folder, String release) implements MountedCard {
    */
   private static final String BESIDE = "._";
 
+  /** The names in the top folder of Alpine's image. The script `install` has the same list. */
+  private static final Pattern OF_ALPINE =
+      Pattern.compile(
+          "(?i)apks|boot|cache|efi|firmware|overlays|\\.alpine-release|.*\\.apkovl\\.tar\\.gz.*"
+              + "|.*\\.dtb|bootcode\\.bin|fixup.*\\.dat|start.*\\.elf|(cmdline|config|usercfg)\\.txt"
+              + "|lost\\+found");
+
   private static final byte[] APPLE_DOUBLE = {0, 5, 22, 7};
   private static final int LARGEST = 1 << 20;
 
@@ -102,6 +109,15 @@ public record BootMedium(Path folder, String release) implements MountedCard {
   @Override
   public String describe() {
     return place() + host().map(" for "::concat).orElse("");
+  }
+
+  /** Returns the names of what the owner has put beside Alpine's files. */
+  List<String> ownersFiles() {
+    return FileErrors.reading(folder, folder, HostFolders::names).stream()
+        .filter(name -> !OF_ALPINE.matcher(name).matches() && !name.equals(TEMPORARY))
+        .filter(name -> !BlankCard.SYSTEM_FILE.matcher(name).matches())
+        .sorted()
+        .toList();
   }
 
   /** Checks that a host will start from this card with an overlay of this program. */

@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param partition its entry in the partition table; empty if it is not in a partition
  * @param partitions the number of partitions on its disk
  * @param size its size in bytes
+ * @param isInternal true if its disk is built into this machine. A card in a built-in reader is not
  */
 record Drive(
     Path folder,
@@ -21,7 +22,8 @@ record Drive(
     Optional<Partition> partition,
     int partitions,
     long size,
-    boolean isReadOnly) {
+    boolean isReadOnly,
+    boolean isInternal) {
   static final String FAT = "FAT";
   static final String EXFAT = "exFAT";
 
@@ -29,8 +31,8 @@ record Drive(
   static final String UNKNOWN = "";
 
   static final String ERASE =
-      "if it is the card, and you need nothing on it, choose Erase in Raspberry Pi Imager, and plug"
-          + " it back in";
+      "if it is the Pi's card or SSD, and you need nothing on it, choose Erase in Raspberry Pi"
+          + " Imager, and plug it back in";
 
   /** Returns why a Pi does not boot from this drive, whatever files it has. */
   Optional<Problem> bootProblem() {
@@ -47,6 +49,24 @@ record Drive(
           "rename the card in your file manager, for example to ALPINE, and plug it back in");
     }
     return Optional.empty();
+  }
+
+  /** Returns a problem if this is a disk of this machine. Nobody is told to erase that. */
+  Optional<Problem> internalProblem() {
+    if (!isInternal) {
+      return Optional.empty();
+    }
+    return problem(
+        "is on a disk that is built into this machine",
+        "plug in the Pi's card, or connect its SSD by USB");
+  }
+
+  /** Returns a problem if it shares its disk, all of which `up` erases without a question. */
+  Optional<Problem> sharingProblem() {
+    if (partitions <= 1) {
+      return Optional.empty();
+    }
+    return problem("is only one of %d partitions on its disk".formatted(partitions), ERASE);
   }
 
   /** Returns a problem whose cause begins with this drive. */

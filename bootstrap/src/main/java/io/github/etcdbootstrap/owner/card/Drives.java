@@ -38,6 +38,19 @@ record Drives(Commands commands, Path devices) {
   private static final Pattern PARTITION_TYPE =
       Pattern.compile("\\b(?:PARTTYPE=\"|PART_ENTRY_TYPE=\"|Partition Type: +)(\\w[\\w -]*)");
 
+  /** A disk that cannot be unplugged, as lsblk prints its bus. A card has the bus mmc or usb. */
+  private static final Pattern INTERNAL_ON_LINUX =
+      Pattern.compile("TRAN=\"(nvme|s?ata|sas)\" HOTPLUG=\"0\"");
+
+  /** The same from diskutil. The card in a Mac's own reader is internal too, but removable. */
+  private static final Pattern INTERNAL_ON_MACOS =
+      Pattern.compile("(?s)Device Location: +Internal.*Removable Media: +Fixed");
+
+  private static final String ASK_WINDOWS_FOR_BUS =
+      "(Get-Partition -DriveLetter %s | Get-Disk).BusType";
+
+  private static final String INTERNAL_ON_WINDOWS = "NVMe|S?ATA|SAS|RAID";
+
   /** The types that WSL shows for all drives of Windows. */
   private static final Set<String> WINDOWS = Set.of("9p", "drvfs", "virtiofs");
 
@@ -57,14 +70,19 @@ record Drives(Commands commands, Path devices) {
 
   /** A line of the mount table, with the size of its file system. */
   record Mount(Path folder, String source, String type, long size, boolean isReadOnly) {
-    Drive drive(String format, String label, Optional<Partition> partition, int partitions) {
+    Drive drive(
+        String format,
+        String label,
+        Optional<Partition> partition,
+        int partitions,
+        boolean isInternal) {
       String known =
           switch (format.toLowerCase(Locale.ROOT)) {
             case "vfat", "msdos", "fat", "fat32", "fuse.fusefat" -> Drive.FAT;
             case "exfat" -> Drive.EXFAT;
             default -> format;
           };
-      return new Drive(folder, known, label, partition, partitions, size, isReadOnly);
+      return new Drive(folder, known, label, partition, partitions, size, isReadOnly, isInternal);
     }
 
     String name() {
@@ -103,16 +121,26 @@ record Drives(Commands commands, Path devices) {
     String device = isLifs ? lifs.group(2) : mount.source().replaceFirst(".*/", "");
     Optional<Partition> partition = partition(device);
     int partitions = partitions(device);
+    boolean isInternal = partition.isPresent() && isInternal(device);
     String listed = mount.source().startsWith("/dev/") ? list(mount.source()) : "";
     Matcher format = FORMAT.matcher(listed);
     if (format.find()) {
       Matcher label = LABEL.matcher(listed);
       return mount.drive(
-          format.group(1), label.find() ? label.group(1) : "", partition, partitions);
+          format.group(1), label.find() ? label.group(1) : "", partition, partitions, isInternal);
     }
     // The folder is named after the label. macOS adds a number if that name is taken.
     String label = mount.name().replaceFirst(" \\d$", "");
-    return mount.drive(isLifs ? lifs.group(1) : mount.type(), label, partition, partitions);
+    return mount.drive(
+        isLifs ? lifs.group(1) : mount.type(), label, partition, partitions, isInternal);
+  }
+
+  /** Returns true if a partition is known to be on a built-in disk. Only an eMMC has boot0. */
+  private boolean isInternal(String device) {
+    String path = "/dev/" + device;
+    return Files.exists(devices.resolve(device.replaceFirst("p?\\d+$", "boot0")))
+        || INTERNAL_ON_LINUX.matcher(ask("lsblk", "-snPo", "TRAN,HOTPLUG", path)).find()
+        || INTERNAL_ON_MACOS.matcher(ask("diskutil", "info", path)).find();
   }
 
   /**
@@ -156,15 +184,18 @@ record Drives(Commands commands, Path devices) {
         mount.source().matches("[A-Za-z]:\\\\?") ? mount.source().substring(0, 1) : mount.name();
     Matcher answer = WINDOWS_ANSWER.matcher(askWindows(ASK_WINDOWS, letter));
     if (!answer.matches()) {
-      return mount.drive(Drive.UNKNOWN, "", Optional.empty(), 1);
+      return mount.drive(Drive.UNKNOWN, "", Optional.empty(), 1, false);
     }
     // PowerShell starts slowly, and only a drive with FAT can be used.
     Optional<Partition> partition =
         answer.group(1).startsWith(Drive.FAT)
             ? Optional.of(partitionOfWindows(letter))
             : Optional.empty();
+    boolean isInternal =
+        answer.group(1).contains(Drive.FAT)
+            && askWindows(ASK_WINDOWS_FOR_BUS, letter).matches(INTERNAL_ON_WINDOWS);
     return mount.drive(
-        answer.group(1), answer.group(3), partition, Integer.parseInt(answer.group(2)));
+        answer.group(1), answer.group(3), partition, Integer.parseInt(answer.group(2)), isInternal);
   }
 
   private Partition partitionOfWindows(String letter) {

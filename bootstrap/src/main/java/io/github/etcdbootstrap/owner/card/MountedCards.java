@@ -50,7 +50,8 @@ public final class MountedCards {
     Found found = new Found(new ArrayList<>(), new ArrayList<>());
     for (Path folder : places()) {
       if (hasAlpine(folder)) {
-        bootProblem(folder)
+        driveProblem(folder)
+            .or(() -> filesProblem(BootMedium.of(folder)))
             .ifPresentOrElse(found.unusable()::add, () -> found.cards().add(BootMedium.of(folder)));
       } else {
         drives.apply(folder).filter(Drive::mayBeCard).ifPresent(drive -> add(drive, found));
@@ -98,15 +99,36 @@ public final class MountedCards {
    * Checks the drive of a folder that has Alpine's files. A folder that is not on a card passes:
    * its files may be copied to one later.
    */
-  private Optional<Problem> bootProblem(Path folder) {
+  private Optional<Problem> driveProblem(Path folder) {
     return drives
         .apply(folder)
         .filter(drive -> drive.mayBeCard() || drive.partition().isPresent())
-        .flatMap(Drive::bootProblem);
+        .flatMap(drive -> drive.internalProblem().or(drive::bootProblem).or(drive::sharingProblem));
+  }
+
+  /** Returns why a drive with Alpine and other files is only taken if the owner names it. */
+  private static Optional<Problem> filesProblem(BootMedium medium) {
+    List<String> files = medium.ownersFiles();
+    if (files.isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new Problem(
+            "%s has files besides Alpine's, which `up` would erase: %s"
+                .formatted(medium.place(), SafeText.text(String.join(", ", files))),
+            "move them away; or, if you do not need them, name it: --to "
+                + Shell.quote(medium.place())));
+  }
+
+  /** Returns what the owner should know about the card that is prepared. */
+  public List<String> warnings(MountedCard card) {
+    Optional<Problem> files =
+        card instanceof BootMedium medium ? filesProblem(medium) : Optional.empty();
+    return Stream.concat(files.map(Problem::cause).stream(), typeWarning(card).stream()).toList();
   }
 
   /** Returns a warning if this machine does not say whether a Pi boots from a card's partition. */
-  public Optional<String> warning(MountedCard card) {
+  private Optional<String> typeWarning(MountedCard card) {
     return drives
         .apply(Path.of(card.place()))
         .flatMap(Drive::partition)
@@ -126,7 +148,7 @@ public final class MountedCards {
   public MountedCard at(String place) {
     Path folder = folder(place);
     if (hasAlpine(folder)) {
-      BadInput.throwIfAny(bootProblem(folder).stream().toList());
+      BadInput.throwIfAny(driveProblem(folder).stream().toList());
       return BootMedium.of(folder);
     }
     BlankCard card =

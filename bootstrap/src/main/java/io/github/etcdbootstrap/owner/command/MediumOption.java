@@ -34,7 +34,7 @@ final class MediumOption {
     if (console.isTerminal()) {
       confirmOverwrite(card, host, console::result, Console::answer);
     }
-    mounted.warning(card).ifPresent(console::warning);
+    mounted.warnings(card).forEach(console::warning);
     return card;
   }
 
@@ -74,7 +74,8 @@ final class MediumOption {
       throw new BadInput(
           "no card is mounted here",
           System.getenv("WSL_DISTRO_NAME") == null
-              ? "plug the card in, and open it in your file manager; or name its folder: --to FOLDER"
+              ? "plug the card in, and open it in your file manager; or name its folder: --to FOLDER."
+                  + " A new SSD needs Erase in Raspberry Pi Imager first"
               : "plug the card in, and mount its drive, such as D: sudo mkdir -p /mnt/d; sudo mount"
                   + " -t drvfs D: /mnt/d");
     }

@@ -126,6 +126,43 @@ class BlankCardTest {
     assertThat(found.unusable()).singleElement().asString().startsWith(large + " (31.9 GB) has");
   }
 
+  @ParameterizedTest
+  @CsvSource({"FAT, false", "FAT, true", "exFAT, false"})
+  void neverTakesADiskOfTheLaptop(String format, boolean hasAlpine) throws IOException {
+    if (hasAlpine) {
+      card().write(alpine, QUIET);
+    }
+    drives.mountInternal(PLACE, format);
+    assertThat(drives.cards().search().cards()).isEmpty();
+    assertThatThrownBy(this::card)
+        .hasMessageContaining("is built into this machine")
+        .hasMessageNotContaining("Erase");
+  }
+
+  @Test
+  void refusesADiskWithAlpineAndAnotherPartition() throws IOException {
+    card().write(alpine, QUIET);
+    drives.mount(PLACE, Drive.FAT, "", 2, TestDrives.CARD, false);
+    assertThat(drives.cards().search().cards()).isEmpty();
+    assertThatThrownBy(this::card).hasMessageContaining("is only one of 2 partitions");
+  }
+
+  @Test
+  void takesADiskWithAlpineAndOtherFilesOnlyIfItIsNamed() throws IOException {
+    BootMedium medium = card().write(alpine, QUIET);
+    Files.createDirectory(folder.resolve(".Trashes"));
+    assertThat(drives.cards().search().cards()).containsExactly(medium);
+
+    Files.createDirectory(folder.resolve("photos"));
+    MountedCards.Found found = drives.cards().search();
+    assertThat(found.cards()).isEmpty();
+    assertThat(found.unusable()).singleElement().asString().contains("erase: photos", "--to ");
+    assertThat(drives.cards().warnings(drives.cards().at(folder.toString())))
+        .singleElement()
+        .asString()
+        .endsWith("would erase: photos");
+  }
+
   private void interruptBefore(int file) {
     AtomicInteger begun = new AtomicInteger();
     IntConsumer dying =

@@ -85,6 +85,33 @@ class DrivesTest {
         .contains(new Partition(number, Optional.ofNullable(type)));
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          /dev/nvme1n1p1 | vfat  | lsblk    | TRAN="" HOTPLUG="0"\\nTRAN="nvme" HOTPLUG="0"    | true
+          /dev/sda1      | vfat  | lsblk    | TRAN="" HOTPLUG="0"\\nTRAN="sata" HOTPLUG="0"    | true
+          /dev/sda1      | vfat  | lsblk    | TRAN="" HOTPLUG="0"\\nTRAN="usb" HOTPLUG="0"     | false
+          /dev/nvme1n1p1 | vfat  | lsblk    | TRAN="" HOTPLUG="1"\\nTRAN="nvme" HOTPLUG="1"    | false
+          /dev/mmcblk0p1 | vfat  | lsblk    | TRAN="mmc" HOTPLUG="0"                          | false
+          /dev/mmcblk1p1 | vfat  | lsblk    | TRAN="mmc" HOTPLUG="0"                          | true
+          /dev/disk0s4   | msdos | diskutil | Device Location: Internal\\nRemovable Media: Fixed     | true
+          /dev/disk4s1   | msdos | diskutil | Device Location: Internal\\nRemovable Media: Removable | false
+          /dev/disk4s1   | msdos | diskutil | Device Location: External\\nRemovable Media: Fixed     | false
+          D:             | drvfs | powershell.exe | NVMe                                      | true
+          D:             | drvfs | powershell.exe | USB                                       | false
+          """)
+  void tellsTheDisksOfThisMachine(
+      String source, String mountType, String program, String answer, boolean isInternal)
+      throws IOException {
+    Files.createFile(top.resolve("mmcblk1boot0"));
+    install(program, "case $* in *DriveInfo*) echo FAT32/1/ ;; *) printf '" + answer + "' ;; esac");
+
+    assertThat(drives().of(new Drives.Mount(top, source, mountType, 1, false)).isInternal())
+        .isEqualTo(isInternal);
+  }
+
   @Test
   void aWholeDiskIsNoPartition() throws IOException {
     assertThat(drives().of(new Drives.Mount(top, "/dev/mmcblk0", "vfat", 1, false)).partition())

@@ -31,7 +31,7 @@ class PartitionTest {
   void takesTheTypesOfFat(String type) throws IOException {
     Path folder = drives.mount(PLACE, Drive.FAT, "", new Partition(1, Optional.of(type)));
 
-    assertThat(drives.cards().warning(drives.cards().at(folder.toString()))).isEmpty();
+    assertThat(drives.cards().warnings(drives.cards().at(folder.toString()))).isEmpty();
   }
 
   @ParameterizedTest
@@ -70,7 +70,9 @@ class PartitionTest {
   void warnsIfTheTypeIsUnknown() throws IOException {
     Path folder = drives.mount(PLACE, Drive.FAT, "", new Partition(1, Optional.empty()));
 
-    assertThat(drives.cards().warning(drives.cards().at(folder.toString())))
-        .hasValueSatisfying(text -> assertThat(text).contains("cannot be read", "Erase"));
+    assertThat(drives.cards().warnings(drives.cards().at(folder.toString())))
+        .singleElement()
+        .asString()
+        .contains("cannot be read", "Erase");
   }
 }

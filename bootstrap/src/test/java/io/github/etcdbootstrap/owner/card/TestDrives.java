@@ -27,14 +27,23 @@ public final class TestDrives {
       throws IOException {
     Path folder = Files.createDirectories(root.resolve(place));
     drives.put(
-        folder, new Drive(folder, format, label, Optional.empty(), partitions, size, isLocked));
+        folder,
+        new Drive(folder, format, label, Optional.empty(), partitions, size, isLocked, false));
     return folder;
   }
 
   /** Mounts the only partition of a card. */
   Path mount(String place, String format, String label, Partition partition) throws IOException {
     Path folder = Files.createDirectories(root.resolve(place));
-    drives.put(folder, new Drive(folder, format, label, Optional.of(partition), 1, CARD, false));
+    drives.put(
+        folder, new Drive(folder, format, label, Optional.of(partition), 1, CARD, false, false));
+    return folder;
+  }
+
+  /** Mounts a partition of a disk that is built into the laptop. */
+  Path mountInternal(String place, String format) throws IOException {
+    Path folder = Files.createDirectories(root.resolve(place));
+    drives.put(folder, new Drive(folder, format, "", Optional.empty(), 1, CARD, false, true));
     return folder;
   }
 
