@@ -9,6 +9,8 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * The script that gives K3s what Alpine lacks, on a server whose K3s has chosen legacy iptables.
@@ -130,6 +132,49 @@ class K3sNeedsScriptTest {
     host.command("mount", "false");
 
     assertThat(run("meet")).isEqualTo("missing / as a shared mount");
+  }
+
+  /** Starts K3s as OpenRC does, and returns what that prints. */
+  private String start(String shell) {
+    return host.run(
+        "sh -c 'eval \"$(sh %s start)\"; echo started' /lib/rc/sh/%s 2>&1; true"
+            .formatted(script, shell));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "/var/lib/rancher/, true",
+    "/var, true",
+    "/var/lib/rancher/k3s/my\\040storage, true",
+    "/var/lib/ranch, false",
+    "/media/usb, false",
+    "/, false"
+  })
+  void k3sStartsOnlyWithTheDisksOfItsFolder(String point, boolean isNeeded) throws IOException {
+    host.put(LOG, "");
+    host.put("etc/fstab", "#LABEL=old /var/lib ext4\nLABEL=ssd %s ext4 nofail".formatted(point));
+
+    assertThat(start("openrc-run.sh")).contains(isNeeded ? "which is not mounted" : "started");
+    assertThat(start("openrc-run.sh").contains("started")).isNotEqualTo(isNeeded);
+    assertThat(run("check").contains("blocked /etc/fstab")).isEqualTo(isNeeded);
+    assertThat(start("gendepends.sh")).endsWith("started");
+
+    host.put(
+        MOUNTS, "30 21 8:1 / %s rw - ext4 /dev/sda1 rw\n".formatted(point.replaceAll("/$", "")));
+    assertThat(start("openrc-run.sh")).isEqualTo("started");
+  }
+
+  @Test
+  void aLinkToADiskThatIsAwayKeepsK3sFromStarting() throws IOException {
+    host.put(LOG, "");
+    host.put("etc/init.d/k3s", "command_args='server --data-dir /srv/link/k3s'\n");
+    Files.createDirectory(host.root.resolve("srv"));
+    Files.createSymbolicLink(host.root.resolve("srv/link"), Path.of("../mnt/ssd/rancher"));
+    assertThat(start("openrc-run.sh")).contains("/srv/link is a link to").doesNotContain("started");
+
+    host.put("mnt/ssd/rancher/on-the-card", "");
+    host.put("etc/fstab", "LABEL=ssd /mnt/ssd ext4 nofail 0 0\n");
+    assertThat(start("openrc-run.sh")).contains("a disk for /mnt/ssd").doesNotContain("started");
   }
 
   @Test

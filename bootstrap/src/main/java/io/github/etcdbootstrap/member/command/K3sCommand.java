@@ -16,6 +16,7 @@ import io.github.etcdbootstrap.core.port.RefusedChange;
 import io.github.etcdbootstrap.core.program.Program;
 import io.github.etcdbootstrap.core.release.PinnedReleases;
 import io.github.etcdbootstrap.core.text.Enumeration;
+import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.member.facts.Facts;
 import io.github.etcdbootstrap.member.facts.LastWriter;
 import io.github.etcdbootstrap.member.k3s.AlpineSetup;
@@ -94,6 +95,10 @@ public final class K3sCommand extends MemberCommand implements Callable<Integer>
     }
     boolean changed = setup.run(session.facts().seed().shared(), own.isPresent());
     AlpineSetup.Outcome alpine = new AlpineSetup(session.world(), Program.k3sNeedsScript()).run();
+    Optional<Problem> missingDisk = alpine.left().missingDisk();
+    if (missingDisk.isPresent()) {
+      throw new HostFailure(missingDisk.get());
+    }
     show(console, alpine.left());
     OpenToken.warning(session.world().host()).ifPresent(console::warning);
     MemberName self = session.config().self().name();

@@ -1,9 +1,12 @@
 package io.github.etcdbootstrap.owner.up.k3s;
 
+import io.github.etcdbootstrap.core.host.Commands;
+import io.github.etcdbootstrap.core.k3s.K3sNeeds;
 import io.github.etcdbootstrap.core.model.NodeFile;
 import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.program.Program;
+import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.owner.up.host.HostFiles;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
@@ -57,20 +60,32 @@ public record MeetK3sNeeds(Progress view) implements FleetStep {
   /**
    * Meets the needs on a server or an agent, also before K3s is installed there.
    *
-   * @throws HostFailure if K3s would start without them
+   * @throws HostFailure if K3s would start without them, or cannot start
    */
   public void meet(ReachedHost host) {
-    if (!lacksSomething(host)) {
-      return;
+    // The report has the needs only where K3s is installed.
+    boolean isMet = host.report().hasK3s() && !lacksSomething(host);
+    Optional<Problem> missingDisk =
+        (isMet ? host.report().k3sNeeds() : runScript(host)).missingDisk();
+    if (missingDisk.isPresent()) {
+      throw new HostFailure(host.problem(missingDisk.get().cause(), missingDisk.get().remedy()));
     }
+  }
+
+  /** Returns the needs that are left. */
+  private K3sNeeds runScript(ReachedHost host) {
     NodeFile script = Program.k3sNeedsScript();
-    host.receive(new HostFiles(List.of(script), List.of()));
+    if (!host.report().has(script)) {
+      host.receive(new HostFiles(List.of(script), List.of()));
+    }
+    Commands.Outcome met = host.remote().run(TIMEOUT, script.path() + " meet");
     host.requireSuccess(
-        host.remote().run(TIMEOUT, script.path() + " meet"),
+        met,
         "Alpine cannot be prepared for K3s",
         "check whether its card is full or worn out, then run the same command again");
     if (host.report().hasK3s()) {
       view.summary().done("preparing Alpine for K3s", host);
     }
+    return K3sNeeds.read(met.out().lines().toList());
   }
 }

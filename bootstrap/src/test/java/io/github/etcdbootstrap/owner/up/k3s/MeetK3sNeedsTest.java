@@ -62,6 +62,16 @@ class MeetK3sNeedsTest {
   }
 
   @Test
+  void failsWhileADiskOfK3sIsMissing() {
+    hasK3sAndTheScript();
+    server.look.add("k3s-need blocked /etc/fstab has a disk for /var/lib/rancher");
+
+    assertThat(run()).isEqualTo(ExitCode.FAILED);
+    assertThat(String.join("\n", view.said)).contains("a disk for /var/lib/rancher", "mount");
+    assertThat(done).isEmpty();
+  }
+
+  @Test
   void namesWhatIsLeftUntilTheHostRestarts() {
     server.look.add("k3s-installed yes");
     server.says.put("k3s-needs check", "deferred nftables\nmissing a mount");
