@@ -4,6 +4,7 @@ import io.github.etcdbootstrap.core.message.Message;
 import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.port.Clock;
 import io.github.etcdbootstrap.core.port.ExitCode;
+import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.owner.up.host.HostResult;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.restore.Restore;
@@ -18,6 +19,7 @@ import io.github.etcdbootstrap.owner.up.step.StepPlan;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Gives each host its files, and runs this program there, which sets up or repairs its etcd. */
 public record ApplyOnHosts(UpContext context, Clock clock) implements FleetStep {
@@ -26,6 +28,14 @@ public record ApplyOnHosts(UpContext context, Clock clock) implements FleetStep 
 
   @Override
   public StepPlan plan(Fleet fleet) {
+    Optional<Refusal> moved =
+        context
+            .seed()
+            .spec()
+            .flatMap(spec -> new DataFolder(spec.dataDir()).refusal(fleet.hosts()));
+    if (moved.isPresent()) {
+      return StepPlan.refused(moved.get());
+    }
     // A host can only judge what it has: an earlier step may bring it other files.
     boolean isChanged = fleet.exit() != ExitCode.OK;
     List<HostResult> planned =
