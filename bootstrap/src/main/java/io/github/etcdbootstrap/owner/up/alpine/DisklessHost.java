@@ -156,8 +156,8 @@ record DisklessHost(ReachedHost host, HostReport disks) {
               new Problem(
                   "%s contains data of etcd or K3s, %s: nothing was erased"
                       .formatted(first, second),
-                  "if you need it, remove that disk or use another card; otherwise delete the data"
-                      + " there; then run the same command again");
+                  "if that is the old card, or you need the data, take that disk out until Alpine is"
+                      + " installed; otherwise delete the data there; then run the same command again");
           case "closed" ->
               new Problem(
                   "%s (%s) cannot be read: nothing was erased".formatted(first, second),

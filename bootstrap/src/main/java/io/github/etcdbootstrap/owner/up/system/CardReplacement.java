@@ -64,9 +64,11 @@ record CardReplacement(Machine machine, ReachedHost member, SuggestedCommand nex
   /** Says what the owner does next. */
   static String farewell(String name, UpContext context) {
     return """
-    %s is off. Once its green light stays dark, take out the card, and keep it until all is back.
-    To replace it, %s, and run:
-      %s\
+    %1$s is off. Once its green light stays dark, take out the card, and keep it until all is back.
+    An SSD can replace it too: prepare that like a blank card, with `card %1$s`.
+    The old card has to stay out, since a Pi boots its card first.
+    To replace it, %2$s, and run:
+      %3$s\
     """
         .formatted(name, context.cardAdvice().untilOn(List.of(name)), context.line().next());
   }
