@@ -12,28 +12,30 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Copies of volumes in the first format, which commit 7f8391e1 makes, are restored and continued.
+ * Copies that earlier programs made are restored and continued. Those of 7f8391e1 have the first
+ * format, and those of 3612be12 name no disk for a volume on the card.
  */
 @Tag("volumes")
 class OldCopiesHostsTest {
-  private static final Path OLD_JAR = Path.of("target", "first-copies", "etcd-bootstrap.jar");
-
   @AutoClose private final Laptop laptop = Laptop.withHosts(OldCopiesHostsTest.class, 3);
 
-  @Test
-  void areRestoredOnANewCardAndContinued() {
-    FixturePrograms.buildOldJar("7f8391e1", OLD_JAR);
+  @ParameterizedTest
+  @CsvSource({"3612be12, /srv/on-the-card/k3s/storage/", "7f8391e1, /var/lib/rancher/k3s/storage/"})
+  void areRestoredOnANewCardAndContinued(String commit, String storage) {
+    Path oldJar = Path.of("target", "copies-" + commit, "etcd-bootstrap.jar");
+    FixturePrograms.buildOldJar(commit, oldJar);
     K3sOnLaptop.into(laptop.shared("k3s"), OldCopiesHostsTest.class);
     ResticOnLaptop.into(laptop);
     laptop.seedWithRelease(3);
     Stream.of(1, 2, 3).forEach(host -> ResticOnLaptop.connect(laptop, host));
     Stream.of(1, 2, 3).forEach(host -> K3sOnLaptop.giveLegacyTables(laptop.hosts, host));
-    laptop.with(OLD_JAR).up("--k3s", "--yes").expect(0);
+    laptop.with(oldJar).up("--k3s", "--yes").expect(0);
     WritingPod kept = new WritingPod(laptop, 2, "movies");
-    WritingPod lost = new WritingPod(laptop, 3, "photos");
+    WritingPod lost = new WritingPod(laptop, 3, "photos", storage);
     copy(2, kept, "old");
     copy(3, lost, "old");
     String repositories = repositories();
