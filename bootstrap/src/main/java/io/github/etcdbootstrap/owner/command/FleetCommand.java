@@ -9,7 +9,6 @@ import io.github.etcdbootstrap.core.model.BootFiles;
 import io.github.etcdbootstrap.core.program.Program;
 import io.github.etcdbootstrap.core.seed.ExposedSecrets;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
-import io.github.etcdbootstrap.core.seed.PreparedCards;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.owner.seed.SeedMaker;
 import io.github.etcdbootstrap.owner.up.UpOptions;
@@ -173,8 +172,7 @@ public abstract class FleetCommand extends Subcommand implements Callable<Intege
     TypedCommand line =
         new TypedCommand(TypedOptions.commandWithout(hosts(), spec), destinations, timeout, next());
     SignalHandler onSignal = new SignalHandler(view::stopped);
-    try (Ssh ssh =
-        Ssh.create(System.getenv()).withKnownHosts(new PreparedCards(seed.folder()).knownHosts())) {
+    try (Ssh ssh = Ssh.forSeed(seed.folder())) {
       BootFiles program = Program.bootFiles(Program.runningJar());
       RemoteHosts remotes = planOnly ? ssh.readOnly() : ssh;
       UpContext all = new UpContext(seed, line, remotes, program, view, view.isTerminal());

@@ -123,7 +123,7 @@ public final class ReportCommand extends Subcommand implements Callable<Integer>
           "name the Pis: etcd-bootstrap report root@192.168.7.11");
     }
     UpView view = new UpView(new MessageStream(System.err), System.console() != null);
-    try (Ssh ssh = Ssh.create(System.getenv())) {
+    try (Ssh ssh = Ssh.forSeed(seed)) {
       view.begin(wanted);
       return report.of(HostSurvey.of(ssh, wanted, view.isTerminal(), view));
     } finally {

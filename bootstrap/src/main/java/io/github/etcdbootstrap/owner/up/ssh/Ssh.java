@@ -4,6 +4,8 @@ import io.github.etcdbootstrap.core.host.CommandInput;
 import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.host.OutputListener;
 import io.github.etcdbootstrap.core.port.HostFailure;
+import io.github.etcdbootstrap.core.seed.OwnersFolder;
+import io.github.etcdbootstrap.core.seed.PreparedCards;
 import io.github.etcdbootstrap.core.text.BadInput;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -68,10 +70,15 @@ public final class Ssh implements RemoteHosts, AutoCloseable {
   }
 
   /**
-   * Prepares connections for this user.
+   * Prepares connections to the Pis of a seed, which has the host keys of the cards that were
+   * prepared with it. All commands open ssh in this way.
    *
    * @throws BadInput if this machine has no ssh program
    */
+  public static Ssh forSeed(OwnersFolder seed) {
+    return create(System.getenv()).withKnownHosts(new PreparedCards(seed).knownHosts());
+  }
+
   public static Ssh create(Map<String, String> environment) {
     return create(environment, "/dev/tty", LOGIN);
   }
