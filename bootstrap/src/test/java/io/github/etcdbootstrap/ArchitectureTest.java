@@ -86,7 +86,8 @@ class ArchitectureTest {
           .that()
           .resideInAPackage(OWNER_COMMAND)
           .and()
-          .haveNameNotMatching(".*\\.(BakeCommand|CertsCommand|RefusedKeys|AllSnapshotsListing).*")
+          .haveNameNotMatching(
+              ".*\\.(BakeCommand|CertsCommand|RefusedKeys|AllSnapshotsListing|OwnersSnapshots).*")
           .should()
           .dependOnClassesThat()
           .resideInAPackage(MEMBER + "..");

@@ -6,6 +6,7 @@ package io.github.etcdbootstrap;
  * message fails in seconds, and is corrected here.
  */
 public final class Phrases {
+  public static final String ACCEPTS_THESE_KEYS = "accepts these keys";
   public static final String ADDRESS_MOVES_BETWEEN_SERVERS =
       "this address moves from one K3s server to another";
   public static final String ADD_CURL_AND_DOWNLOAD = "apk add curl && curl";
@@ -95,6 +96,7 @@ public final class Phrases {
   public static final String HAS_RUN_AS_MEMBER = "has run as member";
   public static final String HAS_RUN_BEFORE = "has run before";
   public static final String HAVE_NO_COPY = "have no copy, and begin empty";
+  public static final String HOST_KEY_HAS_CHANGED = "its host key has changed";
   public static final String HOW_THIS_CLUSTER_WAS_BORN = "How this cluster was born";
   public static final String IDENTITY_OF_CLUSTER = "identity of cluster";
   public static final String IF_CLOCK_IS_WRONG = "if the clock is wrong, set it instead";

@@ -6,6 +6,7 @@ import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.hosts.support.K3sOnLaptop;
 import io.github.etcdbootstrap.hosts.support.Laptop;
 import io.github.etcdbootstrap.hosts.support.Result;
+import io.github.etcdbootstrap.hosts.support.TestFolder;
 import io.github.etcdbootstrap.hosts.support.TestHosts;
 import io.github.etcdbootstrap.hosts.support.Wait;
 import java.io.IOException;
@@ -92,6 +93,53 @@ class UpAgainHostsTest {
     laptop.newPreparedCard(3);
     laptop.up().expect(0);
     hasTheAcknowledgedWrite(3);
+
+    laptop.run("report").expect(0);
+    Path report =
+        TestFolder.list(laptop.seed("").getParent()).stream()
+            .filter(file -> file.toString().endsWith(".txt"))
+            .findFirst()
+            .orElseThrow();
+    assertThat(report).content().doesNotContain(Phrases.HOST_KEY_HAS_CHANGED);
+    savesAndChecksSnapshots();
+    assertThat(laptop.run("certs", "refused", "seed").expect(FAILED).lines())
+        .as("the keys that are in use, on both ports of each member")
+        .filteredOn(line -> line.contains(Phrases.ACCEPTS_THESE_KEYS))
+        .hasSize(6);
+    laptop
+        .run(
+            "seed init --dir other --ca-dir other-ca --cluster k3s --member x-k3s-m-1=192.168.7.11")
+        .expect(0);
+    laptop.run("certs", "refused", "other").expect(0);
+    laptop.run("certs", "refused", ".").expect(WRONG_INPUT);
+
+    laptop.hosts.powerCut(1, 2);
+    Wait.until(
+        "a snapshot is refused without a quorum",
+        Duration.ofMinutes(2),
+        () -> laptop.run("snapshot", "save").exit() == FAILED);
+    laptop.run("snapshot", "check").expect(0);
+    laptop.hosts.boot(1, 2);
+  }
+
+  private void savesAndChecksSnapshots() throws IOException {
+    String save = "basename $(/etc/periodic/hourly/etcd-snapshot save)";
+    String onNewCard = laptop.hosts.shell(3, save).expect(0).out().strip();
+    assertThat(laptop.run("snapshot", "list").expect(0).out()).contains(onNewCard);
+    assertThat(laptop.run("snapshot", "check").expect(0).out()).startsWith(onNewCard);
+
+    laptop.hosts.shell(1, ETCDCTL + "put written just-before").expect(0);
+    Result saved = laptop.run("snapshot", "save").expect(0);
+    Path file = laptop.seed("").resolveSibling(saved.out().split(" ")[0]);
+    assertThat(Laptop.text(file)).contains("just-before");
+    assertThat(laptop.run("snapshot", "check").expect(0).out())
+        .startsWith(file.getFileName().toString());
+
+    byte[] damaged = Files.readAllBytes(file);
+    damaged[damaged.length / 2] ^= 1;
+    Files.write(laptop.seed("").resolveSibling("damaged.db"), damaged);
+    laptop.run("snapshot", "check", "damaged.db").expect(FAILED);
+    laptop.run("snapshot", "check", "missing.db").expect(FAILED);
   }
 
   @Test

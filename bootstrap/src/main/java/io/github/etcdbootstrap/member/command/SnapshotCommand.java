@@ -1,6 +1,8 @@
 package io.github.etcdbootstrap.member.command;
 
 import com.google.gson.JsonObject;
+import io.github.etcdbootstrap.core.command.CommonOptions;
+import io.github.etcdbootstrap.core.command.Console;
 import io.github.etcdbootstrap.core.message.MembersTable;
 import io.github.etcdbootstrap.core.model.DatabaseState;
 import io.github.etcdbootstrap.core.model.HostPath;
@@ -10,7 +12,6 @@ import io.github.etcdbootstrap.core.port.Host;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.program.Program;
-import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Json;
 import io.github.etcdbootstrap.core.text.SafeText;
@@ -24,11 +25,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Saves, lists and checks the snapshots on this host, with the script that cron also runs. */
+/**
+ * Saves, lists and checks the snapshots on this host, with the script that cron also runs. On the
+ * owner's machine it leaves that to {@link OverSsh}.
+ */
 @Command(
     name = "snapshot",
     description = "Save, list and check snapshots, which are backups of the cluster.")
@@ -46,15 +51,37 @@ public final class SnapshotCommand extends MemberCommand {
     boolean isKnown();
   }
 
-  /** Lists the snapshots of all hosts; empty on a member's host, and if there is no seed. */
-  private final BiFunction<OwnersFolder, Host.Identity, Optional<Listing>> allHosts;
+  /** The same commands on the owner's machine. */
+  public interface OverSsh {
+    void save(Console console);
 
-  public SnapshotCommand(BiFunction<OwnersFolder, Host.Identity, Optional<Listing>> allHosts) {
-    this.allHosts = allHosts;
+    Listing list();
+
+    /** Checks a file or a snapshot from the list; the newest one if none is named. */
+    void check(Optional<String> file, Console console);
   }
 
-  @Command(description = "Save a snapshot now, and keep it until you delete it.")
+  /** Returns nothing on a member's host, and if there is no seed. */
+  private final BiFunction<CommonOptions, Host.Identity, Optional<OverSsh>> overSsh;
+
+  public SnapshotCommand(BiFunction<CommonOptions, Host.Identity, Optional<OverSsh>> overSsh) {
+    this.overSsh = overSsh;
+  }
+
+  private Optional<OverSsh> overSsh() {
+    return overSsh.apply(options, sessions.machine());
+  }
+
+  @Command(
+      description = {
+        "Save a snapshot now, and keep it until you delete it.",
+        "On your own machine it is saved in the folder snapshots of the seed."
+      })
   int save() {
+    Optional<OverSsh> remote = overSsh();
+    if (remote.isPresent()) {
+      return withConsole(remote.get()::save);
+    }
     return withSession(
         (session, console) -> {
           Host host = session.world().host();
@@ -65,11 +92,11 @@ public final class SnapshotCommand extends MemberCommand {
 
   @Command(
       description = {
-        "List the snapshots on this Pi, the newest first.",
-        "On your own machine, beside the seed: those on all Pis, and those in the seed."
+        "List the snapshots, the newest first.",
+        "On your own machine: those on all Pis and in the seed. On a Pi: its own."
       })
   int list(@Option(names = "--json", description = "Print them as JSON.") boolean json) {
-    Optional<Listing> listing = allHosts.apply(options.ownersSeed(), sessions.machine());
+    Optional<Listing> listing = overSsh().map(OverSsh::list);
     if (listing.isPresent()) {
       try (MemberConsole console = new MemberConsole(options.colors())) {
         listing.get().warnings().forEach(console::warning);
@@ -116,10 +143,14 @@ public final class SnapshotCommand extends MemberCommand {
     return snapshot.written().when().truncatedTo(ChronoUnit.SECONDS).toString();
   }
 
-  @Command(description = "Check a snapshot: what is in it, and whether it can be restored here.")
+  @Command(description = "Check a snapshot: what is in it, and whether it can be restored.")
   int check(
       @Parameters(arity = "0..1", paramLabel = "FILE", description = "Default: the newest.")
           String file) {
+    Optional<OverSsh> remote = overSsh();
+    if (remote.isPresent()) {
+      return withConsole(console -> remote.get().check(Optional.ofNullable(file), console));
+    }
     return withSession(
         (session, console) -> {
           Host host = session.world().host();
@@ -139,8 +170,13 @@ public final class SnapshotCommand extends MemberCommand {
   }
 
   private int withSession(BiConsumer<Session, MemberConsole> work) {
+    return withConsole(
+        console -> work.accept(sessions.open(request(), Sessions.Purpose.LOOK, console), console));
+  }
+
+  private int withConsole(Consumer<MemberConsole> work) {
     try (MemberConsole console = new MemberConsole(options.colors())) {
-      work.accept(sessions.open(request(), Sessions.Purpose.LOOK, console), console);
+      work.accept(console);
       return ExitCode.OK;
     }
   }

@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.owner.command;
 import com.google.gson.JsonObject;
 import io.github.etcdbootstrap.core.command.Console;
 import io.github.etcdbootstrap.core.host.LiveHost;
+import io.github.etcdbootstrap.core.host.OutputListener;
 import io.github.etcdbootstrap.core.model.CertificateFiles;
 import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.model.HostPlacement;
@@ -11,6 +12,7 @@ import io.github.etcdbootstrap.core.pki.CertificateList;
 import io.github.etcdbootstrap.core.pki.HostCertificates;
 import io.github.etcdbootstrap.core.port.Clock;
 import io.github.etcdbootstrap.core.port.ExitCode;
+import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.MessageText;
 import io.github.etcdbootstrap.core.port.Seed;
@@ -26,13 +28,17 @@ import io.github.etcdbootstrap.member.command.MemberCommand;
 import io.github.etcdbootstrap.member.plan.Session;
 import io.github.etcdbootstrap.member.wiring.LiveSessions;
 import io.github.etcdbootstrap.member.wiring.Sessions;
+import io.github.etcdbootstrap.owner.up.host.HostResult;
+import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.host.SeedRevision;
+import io.github.etcdbootstrap.owner.up.stolen.OldKeys;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -168,18 +174,39 @@ public final class CertsCommand extends MemberCommand {
 
   @Command(
       description = {
-        "Check on a member's host that no member accepts the keys in a folder any more, such as"
-            + " those of a stolen card."
+        "Check that no member accepts the keys in a folder any more, such as those of a stolen card."
       })
   int refused(
       @Parameters(paramLabel = "FOLDER", description = "A copy of the seed with these keys.")
           String folder) {
     try (Console console = new Console(options.colors())) {
+      Optional<OwnersCluster> remote = OwnersCluster.of(options.ownersSeed(), sessions.machine());
+      if (remote.isPresent()) {
+        return refusedOverSsh(remote.get(), OwnersFolder.at(folder), console);
+      }
       Session session = sessions.open(request(), Sessions.Purpose.LOOK, console);
       RefusedKeys keys = RefusedKeys.in(folder, session);
       console.result(keys.text());
       return keys.areRefused() ? ExitCode.OK : ExitCode.FAILED;
     }
+  }
+
+  /** Lets a Pi offer the keys: members refuse even a valid peer key from any other address. */
+  private static int refusedOverSsh(OwnersCluster cluster, OwnersFolder folder, Console console) {
+    List<String> answers = new CopyOnWriteArrayList<>();
+    HostResult ended =
+        cluster.withMembers(
+            (members, view) -> {
+              OldKeys keys = new OldKeys(folder, cluster.spec(), view);
+              ReachedHost host = keys.bestOf(cluster.requireAny(members));
+              return keys.offer(host, new OutputListener(answers::add, line -> {}));
+            });
+    if (answers.isEmpty()) {
+      throw new HostFailure(
+          ended.host().problem(ended.reason(), "fix that, then run the same command again"));
+    }
+    answers.forEach(line -> console.result(line + "\n"));
+    return ended.succeeded() ? ExitCode.OK : ExitCode.FAILED;
   }
 
   /**

@@ -28,10 +28,13 @@ import java.util.stream.Stream;
  * compressed, or the database of a member.
  *
  * @param file the database; if the user named a folder, the file in it
+ * @param hasChecksum whether a checksum has shown that it is complete; the database of a member has
+ *     none
  * @param date when K3s last wrote to it, otherwise the time in its name
  * @param state the settings and alarms in it, which are restored with it
  */
-public record ImportedDatabase(String file, Optional<Instant> date, DatabaseState state) {
+public record ImportedDatabase(
+    String file, boolean hasChecksum, Optional<Instant> date, DatabaseState state) {
   /**
    * The size of a database is a multiple of this. A snapshot has a checksum at its end, so its size
    * is not.
@@ -113,7 +116,7 @@ public record ImportedDatabase(String file, Optional<Instant> date, DatabaseStat
             // Data that was moved aside is in a folder whose name contains the time.
             .or(() -> FileNameTime.of(from.toString()));
     try {
-      return new ImportedDatabase(from.toString(), date, StoredState.readFile(copy));
+      return new ImportedDatabase(from.toString(), hasChecksum, date, StoredState.readFile(copy));
     } catch (IOException e) {
       throw BackupFile.damaged(from);
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonParser;
 import io.github.etcdbootstrap.Phrases;
+import io.github.etcdbootstrap.core.host.TestDatabase;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.DatabaseSize;
 import io.github.etcdbootstrap.core.model.DatabaseState;
@@ -155,8 +156,33 @@ class SnapshotCommandTest {
     sessions.world.host.identity =
         new Host.Identity("laptop", List.of(), Optional.empty(), "x", false, false);
     assertThat(sessions.run("snapshot", "list", "--seed", root.toString()).err())
-        .startsWith("error: there is no seed in " + root + ", and only root sees ")
+        .startsWith("error: there is no seed in " + root + ", and on a Pi this command needs root")
         .contains("do: on your own machine, name the seed: --seed FOLDER; ");
+  }
+
+  /** A file on the owner's machine is checked without asking a Pi. */
+  @Test
+  void checksAFileOnTheOwnersMachine() throws IOException {
+    sessions.world.host.identity =
+        new Host.Identity("laptop", List.of(), Optional.empty(), "x", false, false);
+    String inventory = "cluster: x\nmembers: {x-k3s-m-1: 192.168.7.11}\n";
+    Files.writeString(root.resolve("cluster.yml"), inventory);
+    Path file = Files.createDirectory(root.resolve("snapshots")).resolve("a.db");
+    byte[] snapshot = TestDatabase.snapshot();
+    Files.write(file, snapshot);
+    String[] check = {"snapshot", "check", "a.db", "--seed", root.toString()};
+
+    assertThat(sessions.run(check).out()).startsWith("a.db is intact: ");
+
+    Files.write(file, TestDatabase.snapshotOf("3.6.0"));
+    assertThat(sessions.run(check).err()).contains("a.db was written by etcd 3.6, and etcd 3.5");
+
+    snapshot[snapshot.length - 1] ^= 1;
+    Files.write(file, snapshot);
+    Ran damaged = sessions.run(check);
+    assertThat(damaged.exit()).isEqualTo(1);
+    assertThat(damaged.err()).contains("a.db is damaged");
+    assertThat(asked).isEmpty();
   }
 
   @Test

@@ -89,6 +89,7 @@ class ImportedDatabaseTest {
   @Test
   void readsPlainAndCompressedSnapshots() throws IOException {
     ImportedDatabase plain = read(NAME + ".db", TestDatabase.snapshot());
+    assertThat(plain.hasChecksum()).isTrue();
     assertThat(plain.date()).contains(WHEN);
     assertThat(Files.getPosixFilePermissions(folder.resolve("copy")))
         .isEqualTo(PosixFilePermissions.fromString("rw-------"));
@@ -129,6 +130,7 @@ class ImportedDatabaseTest {
     Files.write(aside.resolve("db"), TestDatabase.member());
     ImportedDatabase read =
         ImportedDatabase.copy(aside.getParent().toString(), folder.resolve("copy").toString());
+    assertThat(read.hasChecksum()).isFalse();
     assertThat(read.date()).contains(WHEN);
     assertCopied(TestDatabase.member());
   }

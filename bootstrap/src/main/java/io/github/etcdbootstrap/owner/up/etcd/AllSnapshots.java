@@ -1,16 +1,11 @@
 package io.github.etcdbootstrap.owner.up.etcd;
 
 import io.github.etcdbootstrap.core.model.Birth;
-import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.owner.up.host.HostSnapshot;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
-import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.seed.SeedSnapshots;
-import io.github.etcdbootstrap.owner.up.seed.SshLogins;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
-import io.github.etcdbootstrap.owner.up.ssh.Destination;
-import io.github.etcdbootstrap.owner.up.ssh.RemoteHosts;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -35,23 +30,6 @@ public record AllSnapshots(
    * @param places the names of the hosts that have a copy; `here` stands for this machine
    */
   public record StoredSnapshot(HostSnapshot snapshot, boolean givenUp, List<String> places) {}
-
-  /**
-   * Connects to all members in {@code spec}, and lists the snapshots that they and this machine
-   * have.
-   */
-  public static AllSnapshots of(
-      UpSeed seed,
-      ClusterSpec spec,
-      RemoteHosts ssh,
-      boolean terminal,
-      Progress progress,
-      Instant now) {
-    List<Destination> members =
-        spec.members().stream().map(new SshLogins(seed.folder())::destinationOf).toList();
-    progress.begin(members);
-    return of(seed, HostSurvey.of(ssh, members, terminal, progress), now);
-  }
 
   /** Lists the snapshots on the hosts that were reached, and those on this machine. */
   public static AllSnapshots of(UpSeed seed, HostSurvey survey, Instant now) {

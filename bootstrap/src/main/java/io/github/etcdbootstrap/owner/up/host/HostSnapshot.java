@@ -28,6 +28,9 @@ public record HostSnapshot(
     String stem, String revision, String birth, long bytes, boolean hasToken) {
   public static final String DATABASE = ".db";
 
+  /** The first word in the name of a backup that the owner has saved on this machine. */
+  public static final String MANUAL = "manual";
+
   private static final Pattern LINE =
       Pattern.compile(
           "([a-z0-9]+-\\d{8}T\\d{6}Z)\\.db(?: (\\d{1,18}) (yes|no)(?= |$))? ?(\\d{0,18}) ?(.*)");
@@ -67,7 +70,12 @@ public record HostSnapshot(
 
   /** Returns false for snapshots that were only made before a change, to undo it. */
   public boolean isBackup() {
-    return stem.startsWith("scheduled-") || stem.startsWith("saved-");
+    return stem.startsWith("scheduled-") || stem.startsWith("saved-") || isManual();
+  }
+
+  /** Returns true if only the owner deletes it. */
+  public boolean isManual() {
+    return stem.startsWith(MANUAL + "-");
   }
 
   /** The time at which it was made, by the clock of its host. */

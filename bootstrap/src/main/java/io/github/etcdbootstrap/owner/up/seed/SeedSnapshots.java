@@ -235,7 +235,7 @@ public record SeedSnapshots(OwnersFolder seed) {
    * token: they may be all that is left of that cluster.
    */
   private void removeSurplus(Instant now) {
-    List<HostSnapshot> all = fetched(now);
+    List<HostSnapshot> all = fetched(now).stream().filter(here -> !here.isManual()).toList();
     Set<String> clusters = new HashSet<>();
     Set<String> usable = new HashSet<>();
     Set<HostSnapshot> last = new HashSet<>();

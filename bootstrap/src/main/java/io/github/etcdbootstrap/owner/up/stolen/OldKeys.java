@@ -8,12 +8,14 @@ import io.github.etcdbootstrap.core.model.NodeFile;
 import io.github.etcdbootstrap.core.model.Ownership;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.seed.SeedCertificates;
+import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.owner.up.host.HostFiles;
 import io.github.etcdbootstrap.owner.up.host.HostResult;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.seed.Inventory;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -21,16 +23,13 @@ import java.util.stream.Stream;
  * Proves that the old keys are useless: a member's host offers them to all members, on their client
  * ports and peer ports.
  */
-record OldKeys(OwnersFolder folder, ClusterSpec spec, Progress view) {
+public record OldKeys(OwnersFolder folder, ClusterSpec spec, Progress view) {
   private static final HostPath THERE = HostPath.of("/run/etcd-bootstrap/stolen");
   private static final Duration REMOVAL_TIMEOUT = Duration.ofMinutes(1);
 
   /** Returns true if all members refuse the old keys. Otherwise, prints which ones accept them. */
   boolean areRefused(ReachedHost host) {
-    view.step(host.destination(), "offering the old keys to all members");
-    host.receive(keysFor(host));
-    HostResult ended = host.program().run(OutputListener.NONE, "certs", "refused", THERE.value());
-    host.remote().run(REMOVAL_TIMEOUT, "rm -rf " + THERE);
+    HostResult ended = offer(host, OutputListener.NONE);
     if (!ended.succeeded()) {
       view.end();
       view.say(
@@ -39,6 +38,35 @@ record OldKeys(OwnersFolder folder, ClusterSpec spec, Progress view) {
               "see that all members run, then run `up` again: it continues from here"));
     }
     return ended.succeeded();
+  }
+
+  /**
+   * Lets a host offer the keys to all members.
+   *
+   * @param answers receives a line for each member and port
+   */
+  public HostResult offer(ReachedHost host, OutputListener answers) {
+    view.step(host.destination(), "offering the old keys to all members");
+    host.receive(keysFor(host));
+    HostResult ended = host.program().run(answers, "certs", "refused", THERE.value());
+    host.remote().run(REMOVAL_TIMEOUT, "rm -rf " + THERE);
+    return ended;
+  }
+
+  /**
+   * Returns the host that can offer the most of these keys: a stolen card has only its own.
+   *
+   * @throws BadInput if the folder has none
+   */
+  public ReachedHost bestOf(List<ReachedHost> hosts) {
+    return hosts.stream()
+        .filter(host -> !keysFor(host).isEmpty())
+        .max(Comparator.comparing(host -> keysFor(host).missing().size()))
+        .orElseThrow(
+            () ->
+                new BadInput(
+                    folder.nameOf(CertificateFiles.CLIENT) + " is missing",
+                    "name a folder with the keys that must not work any more"));
   }
 
   /**

@@ -10,6 +10,7 @@ import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.owner.up.FakeRemote;
 import io.github.etcdbootstrap.owner.up.RecordedProgress;
+import io.github.etcdbootstrap.owner.up.host.HostSnapshot;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -135,6 +136,18 @@ class SeedSnapshotsTest {
     assertThat(here().stream().filter(name -> name.endsWith(".db")).map(n -> n.substring(16, 18)))
         .containsExactly("01", "02", "17", "24", "27", "28", "29", "30", "31");
     assertThat(here()).hasSize(3 * 9 + 1).contains("scheduled-20270101T080000Z.db");
+  }
+
+  @Test
+  void neverDeletesWhatTheOwnerHasSavedHere() throws IOException {
+    hosts.get(0).kept = snapshot("by hand");
+    new SeedSnapshots(OwnersFolder.at(seed.toString()))
+        .create(HostSnapshot.MANUAL, hosts.get(0).reached(), Instant.parse("2027-01-01T00:00:00Z"));
+    for (int day = 2; day <= 31; day++) {
+      takes(1, "scheduled-202701%02dT120000Z".formatted(day), "" + day, "");
+      bring();
+    }
+    assertThat(here()).contains("manual-20270101T000000Z.db");
   }
 
   /** A new card has no K3s yet, but its data cannot be decrypted without the token. */

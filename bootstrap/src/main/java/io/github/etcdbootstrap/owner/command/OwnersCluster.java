@@ -1,0 +1,72 @@
+package io.github.etcdbootstrap.owner.command;
+
+import io.github.etcdbootstrap.core.command.MessageStream;
+import io.github.etcdbootstrap.core.model.ClusterSpec;
+import io.github.etcdbootstrap.core.port.Host;
+import io.github.etcdbootstrap.core.port.HostFailure;
+import io.github.etcdbootstrap.core.program.SystemClock;
+import io.github.etcdbootstrap.core.seed.MemberIdentity;
+import io.github.etcdbootstrap.core.seed.OwnersFolder;
+import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.owner.seed.SeedMaker;
+import io.github.etcdbootstrap.owner.up.host.HostSurvey;
+import io.github.etcdbootstrap.owner.up.host.Progress;
+import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.seed.PreflightResult;
+import io.github.etcdbootstrap.owner.up.seed.SshLogins;
+import io.github.etcdbootstrap.owner.up.seed.UpSeed;
+import io.github.etcdbootstrap.owner.up.ssh.Destination;
+import io.github.etcdbootstrap.owner.up.ssh.Ssh;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+
+/** The cluster of a seed as the owner's machine reaches it, for commands that also work on a Pi. */
+record OwnersCluster(UpSeed seed, ClusterSpec spec) {
+  /**
+   * Returns nothing on a member's host, and if there is no seed in this folder.
+   *
+   * @throws BadInput if there is no seed, and this user could not work on a host either
+   */
+  static Optional<OwnersCluster> of(OwnersFolder folder, Host.Identity machine) {
+    SeedMaker maker = SeedMaker.quiet(folder, folder, new SystemClock());
+    UpSeed seed = new UpSeed(folder, maker, "", Optional.empty());
+    if (seed.spec().isEmpty() && !machine.root()) {
+      throw new BadInput(
+          "there is no seed in %s, and on a Pi this command needs root".formatted(seed.place()),
+          "on your own machine, name the seed: --seed FOLDER; on a Pi, run this as root");
+    }
+    return seed.spec()
+        .filter(spec -> MemberIdentity.likeliest(spec, machine).isEmpty())
+        .map(spec -> new OwnersCluster(seed, spec));
+  }
+
+  /** Connects to all members for the time of this work. Its progress goes to standard error. */
+  <T> T withMembers(BiFunction<HostSurvey, Progress, T> work) {
+    List<Destination> members =
+        spec.members().stream().map(new SshLogins(seed.folder())::destinationOf).toList();
+    UpView view = new UpView(new MessageStream(System.err), System.console() != null);
+    try (Ssh ssh = Ssh.forSeed(seed.folder())) {
+      view.begin(members);
+      return work.apply(HostSurvey.of(ssh, members, view.isTerminal(), view), view);
+    } finally {
+      view.clear();
+    }
+  }
+
+  /**
+   * Returns the members that were reached.
+   *
+   * @throws HostFailure if there is none
+   * @throws BadInput if one belongs to another cluster
+   */
+  List<ReachedHost> requireAny(HostSurvey members) {
+    if (members.hosts().isEmpty()) {
+      Problem first = members.missing().get(0).problem();
+      throw new HostFailure("no Pi can be asked: " + first.cause(), first.remedy());
+    }
+    BadInput.throwIfAny(PreflightResult.otherClusters(members.hosts(), seed));
+    return members.hosts();
+  }
+}
