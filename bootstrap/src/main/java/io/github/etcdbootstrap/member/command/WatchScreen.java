@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.member.command;
 
 import io.github.etcdbootstrap.core.message.CommandNames;
 import io.github.etcdbootstrap.core.port.Clock;
+import io.github.etcdbootstrap.core.program.Keyboard;
 import io.github.etcdbootstrap.core.program.TerminalSize;
 import io.github.etcdbootstrap.core.status.Overview;
 import io.github.etcdbootstrap.core.status.OverviewScreen;
@@ -15,7 +16,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Shows an overview until a signal ends the program: on a terminal in place, and otherwise again
+ * Shows an overview until `q` or a signal ends it: on a terminal in place, and otherwise again
  * after each change of a state or a problem.
  */
 final class WatchScreen {
@@ -28,6 +29,7 @@ final class WatchScreen {
 
   private final PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
   private final boolean colors;
+  private final Keyboard keyboard = new Keyboard(System.in);
   private boolean isClosed;
 
   WatchScreen(boolean colors) {
@@ -38,8 +40,11 @@ final class WatchScreen {
     if (isTerminal) {
       Runtime.getRuntime().addShutdownHook(new Thread(this::close, "end"));
       print(OTHER_SCREEN);
+      keyboard.listen();
     }
-    for (Object shown = null; !out.checkError(); clock.sleep(BETWEEN_FRAMES)) {
+    for (Object shown = null;
+        !out.checkError() && !keyboard.hasQuit();
+        clock.sleep(BETWEEN_FRAMES)) {
       Overview overview = overviews.get();
       List<String> lines =
           CommandNames.here().rewrite(new OverviewScreen(overview, colors).text()).lines().toList();
@@ -51,7 +56,9 @@ final class WatchScreen {
       if (isTerminal) {
         print(
             frame(
-                lines, time + "  Ctrl-C ends this", TerminalSize.current().orElse(Terminal.USUAL)));
+                lines,
+                time + "  q or Ctrl-C ends this",
+                TerminalSize.current().orElse(Terminal.USUAL)));
       } else if (!states.equals(shown)) {
         print("--- %s\n%s\n".formatted(time, String.join("\n", lines)));
       }
@@ -84,5 +91,6 @@ final class WatchScreen {
   private synchronized void close() {
     print(USUAL_SCREEN);
     isClosed = true;
+    keyboard.restore();
   }
 }
