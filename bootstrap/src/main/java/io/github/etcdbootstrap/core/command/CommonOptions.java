@@ -1,6 +1,8 @@
 package io.github.etcdbootstrap.core.command;
 
+import io.github.etcdbootstrap.core.program.Program;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
+import io.github.etcdbootstrap.core.seed.SeedNotHere;
 import io.github.etcdbootstrap.core.text.Shell;
 import java.util.Optional;
 import picocli.CommandLine.Option;
@@ -53,8 +55,15 @@ public final class CommonOptions {
         .orElse("");
   }
 
-  /** Returns the seed's folder on the owner's machine. */
+  /**
+   * Returns the seed's folder on the owner's machine.
+   *
+   * @throws SeedNotHere if none is named, and the command was typed inside the seed
+   */
   public OwnersFolder ownersSeed() {
+    if (seed.isEmpty() && !Program.isOnHost()) {
+      SeedNotHere.requireOutsideOfSeed();
+    }
     return OwnersFolder.ofSeed(seed.orElse(OWNERS_FOLDER));
   }
 

@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.owner.command;
 import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.program.Program;
 import io.github.etcdbootstrap.core.seed.CardSettings;
+import io.github.etcdbootstrap.core.seed.SeedNotHere;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.owner.seed.SeedMaker;
 import io.github.etcdbootstrap.owner.up.UpOptions;
@@ -48,7 +49,7 @@ public abstract class JobCommand extends FleetCommand {
           "there is no seed in " + options.ownersSeed().place(),
           Program.isOnHost()
               ? "type this on your own machine; on a Pi there are `restore`, `defrag` and `leave`"
-              : "type this beside the folder `seed`, or pass --seed FOLDER");
+              : SeedNotHere.remedy());
     }
   }
 

@@ -1,5 +1,6 @@
 package io.github.etcdbootstrap.owner.command;
 
+import io.github.etcdbootstrap.core.command.CommonOptions;
 import io.github.etcdbootstrap.core.command.Console;
 import io.github.etcdbootstrap.core.command.Subcommand;
 import io.github.etcdbootstrap.core.conf.TemplateLint;
@@ -14,6 +15,7 @@ import io.github.etcdbootstrap.core.seed.ClusterFile;
 import io.github.etcdbootstrap.core.seed.ExposedSecrets;
 import io.github.etcdbootstrap.core.seed.OwnersFile;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
+import io.github.etcdbootstrap.core.seed.SeedNotHere;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.core.text.SavedText;
@@ -91,6 +93,9 @@ public final class SeedInitCommand extends Subcommand implements Callable<Intege
   }
 
   private void make(Console console) {
+    if (dir.equals(CommonOptions.OWNERS_FOLDER)) {
+      SeedNotHere.requireOutsideOfSeed();
+    }
     OwnersFolder folder = OwnersFolder.ofSeed(dir);
     OwnersFolder keys = authority.folder(folder);
     List<String> made = new ArrayList<>();

@@ -22,6 +22,7 @@ import io.github.etcdbootstrap.core.seed.ClusterFile;
 import io.github.etcdbootstrap.core.seed.FolderLock;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.seed.SeedCertificates;
+import io.github.etcdbootstrap.core.seed.SeedNotHere;
 import io.github.etcdbootstrap.core.text.BadInput;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -319,9 +320,7 @@ public record SeedMaker(
             .map(this::read)
             .orElseThrow(
                 () ->
-                    missing(
-                        "name the seed's folder: --seed FOLDER; etcd-bootstrap seed init creates"
-                            + " one"));
+                    missing(SeedNotHere.remedy() + "; or create a seed: etcd-bootstrap seed init"));
     importedFiles().requireGood(spec);
     return spec;
   }

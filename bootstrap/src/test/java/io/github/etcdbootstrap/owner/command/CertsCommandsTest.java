@@ -127,7 +127,7 @@ class CertsCommandsTest {
     assertThat(renew.exit()).isEqualTo(2);
     assertThat(renew.err())
         .endsWith(
-            "  do: name the seed's folder: --seed FOLDER; etcd-bootstrap seed init creates one\n");
+            "or add --seed FOLDER; or create a seed: etcd-bootstrap seed init\n");
   }
 
   @Test
