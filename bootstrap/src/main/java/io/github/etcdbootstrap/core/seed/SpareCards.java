@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.core.seed;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.MemberName;
 import io.github.etcdbootstrap.core.port.Folder;
+import io.github.etcdbootstrap.core.port.SmallFiles;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.SafeText;
 import java.util.List;
@@ -22,6 +23,10 @@ public record SpareCards(Folder folder) {
 
   private static final String ABOUT =
       "# Spare cards that `etcd-bootstrap card --spare` prepared: name, ssh host key, number.\n";
+
+  /** The line in a seed that came from the Pis. Older programs skip it as a comment. */
+  private static final String FROM_PIS =
+      "# This seed came from the Pis, so it lacks the spare cards of other machines.\n";
 
   private static final Pattern LINE =
       Pattern.compile("(spare-\\d{1,9}) (ssh-ed25519 [A-Za-z0-9+/=]+) ([0-9a-f]{32})");
@@ -60,6 +65,16 @@ public record SpareCards(Folder folder) {
     } catch (BadInput e) {
       return List.of();
     }
+  }
+
+  /** Notes that the seed is being copied from the Pis, which have no list of spare cards. */
+  public void noteSeedFromPis() {
+    folder.add(FILE, Content.of(FROM_PIS), Folder.Access.ALL);
+  }
+
+  /** Returns whether this seed cannot tell if there are any spare cards. */
+  public static boolean areUnknown(SmallFiles seed) {
+    return seed.read(FILE).filter(Content.of(FROM_PIS)::equals).isPresent();
   }
 
   private Card card(String line) {

@@ -24,6 +24,21 @@ class SpareCardsTest {
   }
 
   @Test
+  void aSeedFromThePisCannotTellUntilItGetsAList() {
+    cards().folder().make(Folder.Access.ALL);
+    assertThat(SpareCards.areUnknown(cards().folder())).isFalse();
+
+    cards().noteSeedFromPis();
+    assertThat(SpareCards.areUnknown(cards().folder())).isTrue();
+    assertThat(cards().all()).isEmpty();
+
+    cards().add(new SpareCards.Card(cards().unusedName(), "ssh-ed25519 AAAA", "0".repeat(32)));
+    cards().noteSeedFromPis();
+    assertThat(SpareCards.areUnknown(cards().folder())).isFalse();
+    assertThat(cards().names()).containsExactly("spare-1");
+  }
+
+  @Test
   void aNameIsFreeAgainOnceItsCardIsUsed() {
     add("1");
     add("2");

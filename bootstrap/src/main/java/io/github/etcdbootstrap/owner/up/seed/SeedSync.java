@@ -12,6 +12,7 @@ import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.seed.SeedKeys;
+import io.github.etcdbootstrap.core.seed.SpareCards;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.owner.up.host.ListedMembers;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
@@ -186,6 +187,9 @@ public record SeedSync(OwnersFolder folder) {
 
     public void apply() {
       sync.folder.make(Folder.Access.ALL);
+      if (!sync.isThere()) {
+        new SpareCards(sync.folder).noteSeedFromPis();
+      }
       MembershipHistory records = new MembershipHistory(sync.folder.asSeed());
       hostCopies.forEach(copy -> records.add(copy.files()));
       records.restoredBirth(hosts).ifPresent(records::adopt);
