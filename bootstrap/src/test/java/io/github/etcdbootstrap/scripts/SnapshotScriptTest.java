@@ -85,7 +85,7 @@ class SnapshotScriptTest {
     assertThat(host.names(SNAPSHOTS)).hasSize(3);
     assertThat(host.text(LOG).lines())
         .hasSize(1)
-        .allMatch(line -> line.endsWith("snapshots: no snapshot is taken: it did not come whole"));
+        .allMatch(line -> line.endsWith("snapshots: no snapshot is taken: the copy is incomplete"));
   }
 
   @Test

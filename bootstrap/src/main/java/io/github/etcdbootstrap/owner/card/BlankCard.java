@@ -88,7 +88,7 @@ public final class BlankCard implements MountedCard {
       return drive.internalProblem();
     } else if (drive.format().equals(Drive.UNKNOWN)) {
       return drive.problem(
-          "is a drive of Windows, and powershell.exe does not say which format it has",
+          "is a Windows drive, and powershell.exe does not say which format it has",
           "write alpine-rpi-…-aarch64.img.gz to the card with Raspberry Pi Imager, and mount it"
               + " again");
     } else if (!drive.format().equals(Drive.FAT)) {

@@ -31,7 +31,7 @@ public record BootMedium(Path folder, String release) implements MountedCard {
   private static final String ERASE =
       "choose Erase in Raspberry Pi Imager, plug the card back in, and run this again";
   static final String UNLOCK =
-      "see that the small switch at the card's edge is not on LOCK, and plug it in once more";
+      "make sure that the small switch at the card's edge is not on LOCK, and plug the card in again";
 
   /** The text in the file of the release, for example `alpine-rpi-3.22.1 250715`. */
   private static final Pattern NAMED =
@@ -130,7 +130,7 @@ public record BootMedium(Path folder, String release) implements MountedCard {
       if (CardOverlay.numberOf(read(overlay)).isEmpty()) {
         throw new BadInput(
             overlay + " is an overlay from another program, and may contain all settings of a Pi",
-            "delete it if nobody needs it; otherwise use another card");
+            "delete it if you do not need it; otherwise use another card");
       }
     }
     if (isReadOnly()) {

@@ -186,6 +186,6 @@ public final class MountedCards {
             .map(
                 drive ->
                     "name the top folder of the card: --to " + Shell.quote("" + drive.folder()))
-            .orElse("plug the card in once more, and name the folder where it is mounted"));
+            .orElse("plug the card in again, and name the folder where it is mounted"));
   }
 }

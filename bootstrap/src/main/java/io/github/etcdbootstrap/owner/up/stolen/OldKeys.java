@@ -35,7 +35,7 @@ public record OldKeys(OwnersFolder folder, ClusterSpec spec, Progress view) {
       view.say(
           host.problem(
               "the old keys were not refused everywhere: " + ended.reason(),
-              "see that all members run, then run `up` again: it continues from here"));
+              "make sure that all members are running, then run `up` again: it continues from here"));
     }
     return ended.succeeded();
   }
