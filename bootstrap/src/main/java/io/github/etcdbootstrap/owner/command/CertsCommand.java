@@ -240,6 +240,7 @@ public final class CertsCommand extends MemberCommand {
     private String text(List<String> head) {
       return rows.stream()
           .flatMap(row -> row.problems().stream())
+          .distinct()
           .map(bad -> "bad: " + bad.cause() + "\n" + MessageText.toDo(bad.remedy()) + "\n")
           .collect(
               Collectors.joining(

@@ -7,6 +7,7 @@ import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.program.SystemClock;
 import io.github.etcdbootstrap.core.seed.MemberIdentity;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
+import io.github.etcdbootstrap.core.seed.SeedNotHere;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.owner.seed.SeedMaker;
@@ -35,7 +36,7 @@ record OwnersCluster(UpSeed seed, ClusterSpec spec) {
     if (seed.spec().isEmpty() && !machine.root()) {
       throw new BadInput(
           "there is no seed in %s, and on a Pi this command needs root".formatted(seed.place()),
-          "on your own machine, name the seed: --seed FOLDER; on a Pi, run this as root");
+          SeedNotHere.remedy() + "; on a Pi, run this as root");
     }
     return seed.spec()
         .filter(spec -> MemberIdentity.likeliest(spec, machine).isEmpty())

@@ -11,6 +11,7 @@ import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.program.Program;
 import io.github.etcdbootstrap.core.program.SystemClock;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
+import io.github.etcdbootstrap.core.seed.SeedNotHere;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.owner.seed.SeedMaker;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
@@ -120,7 +121,7 @@ public final class ReportCommand extends Subcommand implements Callable<Integer>
     if (wanted.isEmpty()) {
       throw new BadInput(
           "there is no seed in " + seed.place() + ", and no host was named",
-          "name the Pis: etcd-bootstrap report root@192.168.7.11");
+          SeedNotHere.remedy() + "; or name the Pis: etcd-bootstrap report root@192.168.7.11");
     }
     UpView view = new UpView(new MessageStream(System.err), System.console() != null);
     try (Ssh ssh = Ssh.forSeed(seed)) {

@@ -157,7 +157,7 @@ class SnapshotCommandTest {
         new Host.Identity("laptop", List.of(), Optional.empty(), "x", false, false);
     assertThat(sessions.run("snapshot", "list", "--seed", root.toString()).err())
         .startsWith("error: there is no seed in " + root + ", and on a Pi this command needs root")
-        .contains("do: on your own machine, name the seed: --seed FOLDER; ");
+        .contains("or add --seed FOLDER; on a Pi, run this as root");
   }
 
   /** A file on the owner's machine is checked without asking a Pi. */

@@ -126,8 +126,7 @@ class CertsCommandsTest {
     FakeSessions.Ran renew = certs("renew");
     assertThat(renew.exit()).isEqualTo(2);
     assertThat(renew.err())
-        .endsWith(
-            "or add --seed FOLDER; or create a seed: etcd-bootstrap seed init\n");
+        .endsWith("or add --seed FOLDER; or create a seed: etcd-bootstrap seed init\n");
   }
 
   @Test

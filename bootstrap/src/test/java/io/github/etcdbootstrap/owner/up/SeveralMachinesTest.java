@@ -9,6 +9,7 @@ import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.model.MemberName;
 import io.github.etcdbootstrap.core.seed.CardSettings;
 import io.github.etcdbootstrap.core.seed.PreparedCards;
+import io.github.etcdbootstrap.core.seed.SpareCards;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.owner.seed.CaRotation;
 import io.github.etcdbootstrap.owner.up.seed.SeedSync;
@@ -107,6 +108,8 @@ class SeveralMachinesTest {
   void createsAMissingSeedFromTheHosts() {
     second.up(hosts.subList(0, 1));
     assertThat(second.names()).hasSize(3);
+    assertThat(SpareCards.areUnknown(second.own())).isTrue();
+    assertThat(SpareCards.areUnknown(first.own())).isFalse();
     second.up(hosts.subList(1, 2));
     second.lose("x-k3s-m-2.*|client.*|birth.yml|revision.yml");
     second.up(all());

@@ -153,7 +153,11 @@ public record EarlierVolume(
             .collect(Collectors.joining(", "));
     String choose = "choose one of these days: " + days;
     return failures.isEmpty()
-        ? new BadInput("there is no " + what, all.isEmpty() ? "nothing can be restored; to make a first copy now: etcd-bootstrap volume copy" : choose)
+        ? new BadInput(
+            "there is no " + what,
+            all.isEmpty()
+                ? "nothing can be restored; to make a first copy now: etcd-bootstrap volume copy"
+                : choose)
         : new HostFailure(
             "the stores that answer have no " + what,
             "switch on the others, then run the same command again"
