@@ -30,6 +30,9 @@ public interface Seed extends SmallFiles {
   /** The address that K3s' servers share; optional. */
   String K3S_ADDRESS = "k3s-address";
 
+  /** K3s' settings for image registries, for all nodes; optional. */
+  String REGISTRIES = "registries.yaml";
+
   /** The K3s agents that `up` repairs, with the login of each. */
   String AGENTS = "agents.yml";
 
@@ -72,7 +75,8 @@ public interface Seed extends SmallFiles {
   /** Returns whether only the owner may read a file with this name. */
   static boolean isSecret(String name) {
     return name.endsWith("-key.pem")
-        || Set.of(K3S_TOKEN, ALERT, KUBECONFIG, OLD_KUBECONFIG, VOLUME_STORE).contains(name);
+        || Set.of(K3S_TOKEN, ALERT, KUBECONFIG, OLD_KUBECONFIG, VOLUME_STORE, REGISTRIES)
+            .contains(name);
   }
 
   /**

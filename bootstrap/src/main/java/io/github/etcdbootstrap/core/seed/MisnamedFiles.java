@@ -32,6 +32,7 @@ final class MisnamedFiles {
     RULES.put(
         Pattern.compile("(cluster|birth|agents|volumes|ssh|card-settings)\\.ya?ml"), "$1.yml");
     RULES.put(Pattern.compile("conf\\.ya?ml\\.in"), "conf.yml.in");
+    RULES.put(Pattern.compile("registr(y|ies)\\.ya?ml"), "registries.yaml");
     RULES.put(Pattern.compile("(alert)"), "$1");
     RULES.put(Pattern.compile("(volume)[-_](store)"), "$1-$2");
     RULES.put(Pattern.compile("(k3s)[-_](token|address)"), "$1-$2");

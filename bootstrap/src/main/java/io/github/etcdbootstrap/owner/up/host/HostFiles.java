@@ -136,6 +136,7 @@ public record HostFiles(List<NodeFile> missing, List<String> obsolete) {
                 Seed.K3S_TOKEN,
                 Seed.ALERT,
                 Seed.K3S_ADDRESS,
+                Seed.REGISTRIES,
                 CardSettings.FILE,
                 Seed.AGENTS,
                 Seed.VOLUMES,
@@ -158,6 +159,7 @@ public record HostFiles(List<NodeFile> missing, List<String> obsolete) {
     return name.equals(Seed.TEMPLATE)
         || name.equals(Seed.ALERT)
         || name.equals(Seed.K3S_ADDRESS)
+        || name.equals(Seed.REGISTRIES)
         || name.equals(Seed.VOLUMES)
         || name.equals(Seed.VOLUME_STORE)
         || SeedRevision.LISTS.contains(name)

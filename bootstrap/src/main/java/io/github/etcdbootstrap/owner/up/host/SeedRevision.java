@@ -36,6 +36,7 @@ public record SeedRevision(long number, Sha256 checksum) {
           CertificateFiles.CA,
           Seed.ALERT,
           Seed.K3S_ADDRESS,
+          Seed.REGISTRIES,
           CardSettings.FILE,
           Seed.AGENTS,
           Seed.VOLUMES,

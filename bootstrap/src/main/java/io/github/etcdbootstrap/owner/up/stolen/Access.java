@@ -42,6 +42,9 @@ enum Access {
   /** Only the owner can change the login for his own place of the copies. */
   VOLUME_STORE(RemainingAccess::volumeStore),
 
+  /** Only the owner can change the logins for image registries. */
+  REGISTRIES(RemainingAccess::registries),
+
   /** The passwords and keys in the owner's own files on the Pis. */
   PI_SETTINGS(RemainingAccess::piSettings),
 

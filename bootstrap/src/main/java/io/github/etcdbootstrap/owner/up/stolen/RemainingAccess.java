@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.owner.up.stolen;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.Seed;
+import io.github.etcdbootstrap.core.port.SmallFiles;
 import io.github.etcdbootstrap.core.seed.SpareCards;
 import io.github.etcdbootstrap.core.text.Enumeration;
 import io.github.etcdbootstrap.core.text.Shell;
@@ -126,6 +127,16 @@ record RemainingAccess(UpContext context, Theft theft, List<ReachedHost> members
                 "change the login for the place where K3s' volumes are copied, and write it into "
                     + Shell.quote(context.seed().folder().nameOf(Seed.VOLUME_STORE))
                     + (files.isEmpty() ? "" : keys + String.join(", ", files)));
+  }
+
+  Optional<String> registries() {
+    SmallFiles seed = context.seed().folder();
+    return seed.read(Seed.REGISTRIES)
+        .filter(file -> file.text().contains("auth"))
+        .map(
+            any ->
+                "change the logins for your image registries, and write them into "
+                    + Shell.quote(seed.nameOf(Seed.REGISTRIES)));
   }
 
   Optional<String> piSettings() {

@@ -26,6 +26,8 @@ class AccessTest {
           "volume-keys",
           Access.VOLUME_STORE,
           "volume-store",
+          Access.REGISTRIES,
+          "registries\\.yaml",
           Access.PI_SETTINGS,
           "pi-settings",
           Access.SNAPSHOTS,
