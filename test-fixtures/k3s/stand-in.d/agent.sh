@@ -35,6 +35,7 @@ serve_as_agent() {
   [ -s $password ] || random >$password
   kubelet=/var/lib/rancher/k3s/agent/client-kubelet.crt others=/var/lib/rancher/k3s/agent/servers
   rm -f $kubelet
+  pass_registries
   start_kube_proxy
   listed=$(arguments_as_json agent "$@" | base64 | tr -d '\n')
   while :; do

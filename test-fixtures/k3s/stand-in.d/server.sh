@@ -41,6 +41,7 @@ serve() {
   trap 'kill $api $! 2>/dev/null' EXIT
   trap exit TERM
   note_password
+  pass_registries
   start_kube_proxy
   store put "$arguments$(hostname)" "$(arguments_as_json server "$@")" >/dev/null || fail "the datastore does not answer"
   sleep 2

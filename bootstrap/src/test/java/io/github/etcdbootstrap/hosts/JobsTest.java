@@ -21,7 +21,6 @@ class JobsTest {
           "--no-snapshot",
           "--begin-empty",
           "--k3s-channel",
-          "--k3s-extra-args",
           "--k3s-airgap",
           "--from",
           "--gone",

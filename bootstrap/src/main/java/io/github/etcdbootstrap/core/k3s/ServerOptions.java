@@ -183,6 +183,11 @@ record ServerOptions(String source, List<Problem> problems) {
     return joined;
   }
 
+  /** Returns whether the option with this name needs no value. */
+  static boolean isSwitch(String name) {
+    return SWITCHES.contains(name);
+  }
+
   /** Returns the first value that an option has among these, each of which has its value. */
   static Optional<String> value(List<String> joined, String name) {
     return joined.stream()

@@ -39,7 +39,7 @@ final class K3sOptions {
   @Option(
       names = "--k3s-extra-args",
       paramLabel = "ARGS",
-      description = "Options for K3s, such as '--disable traefik'.")
+      description = "Set K3s' options, such as '--disable traefik'.")
   private Optional<String> arguments = Optional.empty();
 
   @Option(
@@ -90,6 +90,7 @@ final class K3sOptions {
         beginEmpty,
         files.isEmpty() ? line : line.withoutInternet(),
         version.isPresent() || channel.isPresent(),
+        arguments.isPresent(),
         files.map(OwnersFolder::at).map(K3sFiles::new),
         isWanted && yes);
   }

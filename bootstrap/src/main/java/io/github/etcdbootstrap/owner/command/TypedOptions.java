@@ -46,7 +46,7 @@ final class TypedOptions {
   }
 
   private static String text(OptionSpec option, String value) {
-    return option.arity().max() == 0 || value.isEmpty()
+    return option.arity().max() == 0 || value.isEmpty() && option.arity().min() == 0
         ? option.longestName()
         : option.longestName() + " " + Shell.quote(SecretOptions.hide(value));
   }

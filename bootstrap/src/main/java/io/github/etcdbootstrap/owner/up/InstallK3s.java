@@ -7,6 +7,7 @@ import io.github.etcdbootstrap.owner.up.agent.AgentRun;
 import io.github.etcdbootstrap.owner.up.alpine.AlpineInstallation;
 import io.github.etcdbootstrap.owner.up.host.K3sNodes;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.k3s.K3sReconfiguration;
 import io.github.etcdbootstrap.owner.up.k3s.K3sRequest;
 import io.github.etcdbootstrap.owner.up.k3s.K3sSetup;
 import io.github.etcdbootstrap.owner.up.restore.RestoreFinisher;
@@ -19,8 +20,8 @@ import io.github.etcdbootstrap.owner.up.stolen.Lockout;
 import java.util.List;
 
 /**
- * Installs or upgrades K3s if that was typed. Otherwise brings it back where it is missing, and
- * updates the kubeconfig: its server may be the host that is off.
+ * Installs or upgrades K3s, or changes its options, if that was typed. Otherwise brings it back
+ * where it is missing, and updates the kubeconfig: its server may be the host that is off.
  *
  * @param alpine installs Alpine on agents, which are upgraded with the servers
  */
@@ -32,7 +33,8 @@ record InstallK3s(UpContext context, K3sRequest request, AlpineInstallation alpi
     // K3s is not installed while a member has a problem.
     boolean isHealthy = fleet.exit() == ExitCode.OK || fleet.exit() == ExitCode.CHANGES_PENDING;
     return StepPlan.changes(
-        k3s(nodes, List.of()).plan(fleet.hosts(), request.isWanted() && isHealthy), fleet);
+            k3s(nodes, List.of()).plan(fleet.hosts(), request.isWanted() && isHealthy), fleet)
+        .and(new K3sReconfiguration(context, request, nodes).plan(fleet));
   }
 
   @Override
@@ -43,7 +45,11 @@ record InstallK3s(UpContext context, K3sRequest request, AlpineInstallation alpi
     List<ReachedHost> members = fleet.usable();
     K3sNodes nodes = K3sNodes.ofAny(members);
     K3sSetup k3s = k3s(nodes, members);
+    K3sReconfiguration options = new K3sReconfiguration(context, request, nodes);
     requireNoStoppedK3s(members);
+    if (!options.admits(members)) {
+      return fleet.withExit(ExitCode.REFUSED);
+    }
     int exit =
         Lockout.admitsTokenRepair(context.seed(), members)
             ? k3s.repairAgentToken(members)
@@ -53,7 +59,7 @@ record InstallK3s(UpContext context, K3sRequest request, AlpineInstallation alpi
     } else if (exit == ExitCode.OK && !nodes.all().isEmpty()) {
       exit = k3s.repair(members);
     }
-    return fleet.withExit(exit);
+    return fleet.withExit(exit == ExitCode.OK ? options.run(members, clock.now()) : exit);
   }
 
   /** K3s must not start where a restore has stopped it before its volumes are back. */

@@ -42,11 +42,14 @@ import io.github.etcdbootstrap.owner.up.k3s.AskAboutExistingK3s;
 import io.github.etcdbootstrap.owner.up.k3s.AskAboutK3s;
 import io.github.etcdbootstrap.owner.up.k3s.CheckFilesForK3s;
 import io.github.etcdbootstrap.owner.up.k3s.CheckK3sAddress;
+import io.github.etcdbootstrap.owner.up.k3s.CheckRegistries;
+import io.github.etcdbootstrap.owner.up.k3s.FinishK3sTrials;
 import io.github.etcdbootstrap.owner.up.k3s.MeetK3sNeeds;
 import io.github.etcdbootstrap.owner.up.k3s.ReportK3sNeeds;
 import io.github.etcdbootstrap.owner.up.k3s.RestartExpiringK3s;
 import io.github.etcdbootstrap.owner.up.k3s.SaveK3sAddress;
 import io.github.etcdbootstrap.owner.up.k3s.ShareK3sAddress;
+import io.github.etcdbootstrap.owner.up.k3s.ShareRegistries;
 import io.github.etcdbootstrap.owner.up.remove.RemoveCluster;
 import io.github.etcdbootstrap.owner.up.remove.RemoveHost;
 import io.github.etcdbootstrap.owner.up.restore.ConfirmRestore;
@@ -145,6 +148,7 @@ record UpSteps(UpContext context, AlpineInstallation alpine, OwnersFolder work, 
     return List.of(
         new CheckHosts(context),
         new CheckK3sAddress(context, options.edits().k3sAddress()),
+        new CheckRegistries(seed().folder()),
         new AskAboutExistingK3s(options.k3s(), view()),
         new AskAboutK3s(context, options.k3s(), /* isBeforeAlpine= */ false),
         new CopyNewestSnapshot(seed().snapshots(), options.isBackupCopied(), clock, view()),
@@ -179,8 +183,10 @@ record UpSteps(UpContext context, AlpineInstallation alpine, OwnersFolder work, 
     boolean mayTurnCopiesOn = options.k3s().isWanted() && options.edits().volumeCopies().isEmpty();
     return List.of(
         new MeetK3sNeeds(view()),
+        new FinishK3sTrials(view()),
         ifAnswered("renewing K3s' certificates", new RestartExpiringK3s(context, clock)),
         ifAnswered("checking K3s", installK3s, new ForgetRestore(context)),
+        ifAnswered("checking registries.yaml", new ShareRegistries(context)),
         new ShareK3sAddress(context, options.edits().k3sAddress()),
         ifAnswered("checking what K3s needs", new ReportK3sNeeds(view())),
         ifAnswered(

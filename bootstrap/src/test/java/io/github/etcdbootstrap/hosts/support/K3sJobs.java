@@ -27,6 +27,10 @@ final class K3sJobs {
             .changingCluster()
             .middle(Phrases.UPGRADING_K3S)
             .doneOn(NODES, "k3s --version | grep -F " + NEXT_VERSION),
+        new JobRow("k3s-options", "--k3s --yes --k3s-extra-args '--disable=runtimes'")
+            .changingCluster()
+            .middle("7[.]12: changing")
+            .doneOn(MEMBERS, "grep -e --disable=runtimes /etc/init.d/k3s"),
         new JobRow("add-agent", "--agent " + Laptop.login(NEW))
             .after(cluster -> cluster.newCards(NEW))
             .changingCluster()

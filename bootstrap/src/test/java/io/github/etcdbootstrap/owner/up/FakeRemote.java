@@ -267,6 +267,7 @@ public final class FakeRemote implements RemoteHost {
       }
       case ASK_GATE -> success(says.getOrDefault("gate", "permit yes"));
       case UPDATE_SYSTEM -> runScript("update", line, heard);
+      case TRY_K3S_SETTINGS -> runScript("k3s-trial", line, heard);
       case MOVE_PODS -> runScript("node", line, heard);
       case LOOK ->
           success(String.join("\n", look) + "\n" + FakeReports.seedReport(seed) + "\nend .");

@@ -31,6 +31,7 @@ enum RemoteTask {
   UPDATE_SYSTEM("apk --wait"),
   MOVE_PODS("kubectl drain"),
   LOOK("say end \\."),
+  TRY_K3S_SETTINGS("trial=/etc/"),
   COPY_SEED("cd /etc/etcd-bootstrap/seed"),
   SHOW_K3S_SETTINGS("cd /etc/rancher/k3s && "),
   READ_FILE("then cat \"\\$1\"; fi"),

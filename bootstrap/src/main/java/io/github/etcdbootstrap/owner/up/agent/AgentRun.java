@@ -19,7 +19,9 @@ import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.host.UpOutcome;
 import io.github.etcdbootstrap.owner.up.k3s.AgentToken;
 import io.github.etcdbootstrap.owner.up.k3s.K3sRequest;
+import io.github.etcdbootstrap.owner.up.k3s.K3sTrial;
 import io.github.etcdbootstrap.owner.up.k3s.NetworkCheck;
+import io.github.etcdbootstrap.owner.up.k3s.RegistriesRollout;
 import io.github.etcdbootstrap.owner.up.k3s.RenewK3sCertificates;
 import io.github.etcdbootstrap.owner.up.login.StolenKeys;
 import io.github.etcdbootstrap.owner.up.seed.AgentList;
@@ -102,7 +104,10 @@ public final class AgentRun {
     RenewK3sCertificates renewal = new RenewK3sCertificates(seed, view, new SystemClock().now());
     return setup.isEmpty() || host.report().isInMemory()
         ? Optional.of("install the K3s agent")
-        : setup.get().plan(host).or(() -> renewal.planAgent(host, members));
+        : K3sTrial.plan(host)
+            .or(() -> setup.get().plan(host))
+            .or(() -> renewal.planAgent(host, members))
+            .or(() -> RegistriesRollout.of(seed.folder(), view).plan(host));
   }
 
   private static HostResult pending(ReachedHost host, Optional<String> change) {
@@ -177,12 +182,24 @@ public final class AgentRun {
     int renewed =
         new RenewK3sCertificates(seed, view, new SystemClock().now())
             .onAgents(survey.hosts(), setup::hasSettings, members);
-    List<HostResult> results = HostTasks.map(survey.hosts(), setup::run);
+    int finished = new K3sTrial(view).finishInterrupted(survey.hosts());
+    RegistriesRollout registries = RegistriesRollout.of(seed.folder(), view);
+    List<HostResult> results =
+        HostTasks.map(
+            survey.hosts(),
+            host ->
+                HostResult.of(
+                    host,
+                    () -> {
+                      registries.beforeInstallation(host);
+                      return setup.run(host);
+                    }));
+    List<ReachedHost> ready =
+        results.stream().filter(HostResult::succeeded).map(HostResult::host).toList();
     int copied =
         new VolumeBackupSetup(seed, allMembers(), view, context.line().next())
-            .onNodes(
-                results.stream().filter(HostResult::succeeded).map(HostResult::host).toList(),
-                () -> K3sNodes.of(members.get(0)).all());
+            .onNodes(ready, () -> K3sNodes.of(members.get(0)).all());
+    int shared = registries.run(ready);
     new FetchSettings(context, new SystemClock()).from(survey.hosts());
     view.end();
     MissingAgents missing = new MissingAgents(context, survey.missing(), added);
@@ -194,7 +211,9 @@ public final class AgentRun {
           "Some agents of K3s need attention. Once that is fixed:\n  " + context.line().next());
     }
     int exit = letsInStolenKeys && outcome.succeeded() ? ExitCode.CHANGES_PENDING : outcome.exit();
-    return IntStream.of(exit, renewed, copied, restored.exit()).max().orElseThrow();
+    return IntStream.of(exit, renewed, finished, copied, shared, restored.exit())
+        .max()
+        .orElseThrow();
   }
 
   private List<Member> allMembers() {

@@ -2,11 +2,14 @@ package io.github.etcdbootstrap.owner.up.k3s;
 
 import io.github.etcdbootstrap.core.k3s.InstallLine;
 import io.github.etcdbootstrap.core.k3s.K3sNode;
+import io.github.etcdbootstrap.core.k3s.K3sOption;
+import io.github.etcdbootstrap.core.k3s.OptionChange;
 import io.github.etcdbootstrap.core.model.SharedAddress;
 import io.github.etcdbootstrap.owner.up.host.K3sNodes;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Chooses the version and the options with which K3s is installed on each host.
@@ -19,8 +22,19 @@ import java.util.Optional;
 record K3sInstallChoice(InstallLine typed, K3sNodes nodes, Optional<SharedAddress> address) {
   /** Returns the command that installs K3s on a host. */
   InstallLine of(ReachedHost host) {
-    List<String> options = typed.arguments().isEmpty() ? options(host) : typed.arguments();
+    List<String> options = typed.arguments().isEmpty() ? options(host) : typedAndOwn(host);
     return nodes.newestVersion().map(version -> typed.with(version, options)).orElse(typed);
+  }
+
+  /** Adds to the typed options those of a known server that belong to its Pi, such as its name. */
+  private List<String> typedAndOwn(ReachedHost host) {
+    List<K3sOption> before =
+        nodes.server(host).isPresent() ? K3sOption.parse(options(host)) : List.of();
+    OptionChange change =
+        OptionChange.of(before, K3sOption.parse(typed.arguments()), /* common= */ List.of());
+    return Stream.concat(
+            change.kept().stream().map(K3sOption::argument), typed.arguments().stream())
+        .toList();
   }
 
   /**

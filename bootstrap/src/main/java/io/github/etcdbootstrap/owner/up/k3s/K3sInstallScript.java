@@ -7,6 +7,7 @@ import io.github.etcdbootstrap.core.message.Message;
 import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.MessageText;
+import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.owner.up.host.HostResult;
 import io.github.etcdbootstrap.owner.up.host.K3sService;
@@ -137,16 +138,23 @@ public record K3sInstallScript(Progress progress, String activity, String versio
    * @throws HostFailure if it does not become ready
    */
   public void require(ReachedHost host, Optional<String> line, String failure) {
+    Optional<Problem> why = failure(host, line);
+    if (why.isPresent()) {
+      throw new HostFailure(host.problem(failure + ": " + why.get().cause(), why.get().remedy()));
+    }
+  }
+
+  /** Does the same, and returns K3s' own reason if the node does not become ready. */
+  Optional<Problem> failure(ReachedHost host, Optional<String> line) {
     progress.detail(host.destination(), activity);
     List<String> output = new ArrayList<>();
     int exit = runScript(host, line, output);
-    if (exit != 0) {
-      String reason = output.isEmpty() ? "exit code " + exit : output.get(output.size() - 1);
-      throw new HostFailure(
-          host.problem(
-              failure + ": " + SafeText.text(reason, LONGEST_LINE),
-              remedy(exit == NOT_READY, output, host)));
+    if (exit == 0) {
+      return Optional.empty();
     }
+    String reason = output.isEmpty() ? "exit code " + exit : output.get(output.size() - 1);
+    return Optional.of(
+        new Problem(SafeText.text(reason, LONGEST_LINE), remedy(exit == NOT_READY, output, host)));
   }
 
   private HostResult finish(ReachedHost host, Optional<String> line) {

@@ -90,6 +90,7 @@ public record K3sPreparation(
               sendToken(host);
               sendSharedAddress(host);
               sendAgentToken(host);
+              RegistriesRollout.of(seed, progress).beforeInstallation(host);
               OutputListener heard =
                   new OutputListener(step -> progress.step(host.destination(), step), line -> {});
               HostResult result = host.program().run(heard, command.toArray(String[]::new));

@@ -22,6 +22,8 @@ import java.util.stream.Stream;
  * @param beginEmpty true if K3s may start without what is deployed in its old datastore
  * @param isReleaseNamed true if the owner has named a version or a channel. Only that changes the
  *     version of a K3s that is already installed
+ * @param areOptionsNamed true if the owner has named options, also none. Only that changes the
+ *     options of a K3s that is already installed
  * @param files the files of K3s for hosts without Internet
  * @param agreed true if the owner has agreed to the commands that are shown
  */
@@ -30,10 +32,22 @@ public record K3sRequest(
     boolean beginEmpty,
     InstallLine line,
     boolean isReleaseNamed,
+    boolean areOptionsNamed,
     Optional<K3sFiles> files,
     boolean agreed) {
   public static final K3sRequest NONE =
       new K3sRequest(false, false, InstallLine.USUAL, false, Optional.empty(), false);
+
+  /** Makes a request that names options if its command has any. */
+  public K3sRequest(
+      boolean isWanted,
+      boolean beginEmpty,
+      InstallLine line,
+      boolean isReleaseNamed,
+      Optional<K3sFiles> files,
+      boolean agreed) {
+    this(isWanted, beginEmpty, line, isReleaseNamed, !line.arguments().isEmpty(), files, agreed);
+  }
 
   /**
    * Returns the hosts that would lose what is deployed in the old datastore of their K3s, unless

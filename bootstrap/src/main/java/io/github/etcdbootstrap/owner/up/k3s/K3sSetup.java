@@ -49,8 +49,6 @@ public record K3sSetup(
       "K3s' volumes will then be copied to other Pis every night. To do without, add: --volume-copies off";
   static final String QUESTION = "Install K3s now, on one Pi at a time?";
 
-  private static final String UPGRADES = "https://docs.k3s.io/upgrades/manual";
-
   /**
    * Returns the command to run again. Without the option `--k3s`, `up` only brings back servers
    * that K3s lists, so a restored cluster without any needs it.
@@ -159,8 +157,6 @@ public record K3sSetup(
     server.ifPresent(nodeTable()::show);
     if (!pending.isEmpty() && server.isEmpty()) {
       view.say("Once K3s runs, this fetches the kubeconfig: " + again());
-    } else if (pending.isEmpty() && server.isPresent() && !order.line().equals(InstallLine.USUAL)) {
-      view.say("K3s is already installed, and was not changed. To change its options: " + UPGRADES);
     }
   }
 
@@ -224,13 +220,9 @@ public record K3sSetup(
 
   /** Names the options in which a new server differs from the others. */
   private void tellOfDifferences(List<ReachedHost> installed) {
-    if (installed.stream().anyMatch(this::isNewServer)) {
+    if (installed.stream().anyMatch(host -> nodes.server(host).isEmpty())) {
       SharedOptions.of(nodes).difference(order.line()).ifPresent(view::say);
     }
-  }
-
-  private boolean isNewServer(ReachedHost host) {
-    return !order.line().arguments().isEmpty() || nodes.server(host).isEmpty();
   }
 
   private K3sInstallChoice lines() {

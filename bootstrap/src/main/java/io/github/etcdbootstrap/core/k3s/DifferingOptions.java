@@ -1,0 +1,90 @@
+package io.github.etcdbootstrap.core.k3s;
+
+import io.github.etcdbootstrap.core.model.SharedAddress;
+import io.github.etcdbootstrap.core.text.Enumeration;
+import io.github.etcdbootstrap.core.text.Shell;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * K3s' servers that were started with different options, because a change was interrupted or made
+ * on one Pi. K3s lists the options of each node, including those in its settings files.
+ *
+ * @param groups the servers that have the same options. A change takes the servers in the order of
+ *     their names, so it has reached the first group
+ */
+public record DifferingOptions(List<Group> groups) {
+  /** Servers with the same options. */
+  public record Group(List<String> names, List<K3sOption> options) {}
+
+  /**
+   * Compares the servers among these nodes; empty if they agree.
+   *
+   * @param address the address that they share. It is left out, since K3s is not restarted for it
+   *     where its certificate has it already
+   */
+  public static Optional<DifferingOptions> of(
+      List<K3sNode> nodes, Optional<SharedAddress> address) {
+    List<K3sNode> servers =
+        nodes.stream()
+            .filter(K3sNode::isServer)
+            .sorted(Comparator.comparing(K3sNode::name))
+            .toList();
+    Map<Set<K3sOption>, Group> groups = new LinkedHashMap<>();
+    for (K3sNode server : servers) {
+      List<K3sOption> options =
+          compared(server, servers).filter(option -> !option.names(address)).toList();
+      groups
+          .computeIfAbsent(Set.copyOf(options), any -> new Group(new ArrayList<>(), options))
+          .names()
+          .add(server.name());
+    }
+    return groups.size() < 2
+        ? Optional.empty()
+        : Optional.of(new DifferingOptions(List.copyOf(groups.values())));
+  }
+
+  /** Returns a server's options without those that may be its own, unless all have the same. */
+  private static Stream<K3sOption> compared(K3sNode server, List<K3sNode> servers) {
+    Predicate<K3sOption> isOnAll =
+        option -> servers.stream().allMatch(any -> K3sOption.parse(any.options()).contains(option));
+    return K3sOption.parse(server.options()).stream()
+        .filter(option -> !option.isIndividual())
+        .filter(
+            option ->
+                !option.isLabel() && !option.name().equals("data-dir") || isOnAll.test(option));
+  }
+
+  /** Says which server has what. */
+  public String difference() {
+    List<String> parts = new ArrayList<>();
+    for (Group group : groups) {
+      List<K3sOption> own =
+          group.options.stream()
+              .filter(option -> !groups.stream().allMatch(any -> any.options.contains(option)))
+              .toList();
+      if (!own.isEmpty()) {
+        parts.add("%s on %s".formatted(K3sOption.text(own), Enumeration.and(group.names)));
+      }
+    }
+    return "K3s' options differ, as after an interrupted change: " + String.join("; ", parts);
+  }
+
+  /**
+   * Returns the command that gives all servers the options of the first.
+   *
+   * @param up the command `up`
+   */
+  public String remedy(String up) {
+    Group first = groups.get(0);
+    return "to continue, and give all servers those of %s: %s --k3s --k3s-extra-args %s"
+        .formatted(first.names.get(0), up, Shell.quote(K3sOption.text(first.options)));
+  }
+}

@@ -1,0 +1,46 @@
+package io.github.etcdbootstrap.core.k3s;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.etcdbootstrap.core.model.Content;
+import io.github.etcdbootstrap.core.model.SharedAddress;
+import io.github.etcdbootstrap.core.text.Shell;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class DifferingOptionsTest {
+  private static K3sNode node(String name, String line) {
+    return new K3sNode(name, "", Optional.empty(), Shell.split(line), true);
+  }
+
+  private static Optional<DifferingOptions> of(K3sNode... nodes) {
+    return DifferingOptions.of(
+        List.of(nodes), Optional.of(SharedAddress.read("", Content.of("192.168.7.50"))));
+  }
+
+  @Test
+  void namesTheDifferenceAndTheCommandThatContinues() {
+    String common = "server --token ******** --data-dir /mnt/k3s ";
+    DifferingOptions found =
+        of(
+                node("c", common + "--debug true"),
+                node("a", common + "--disable traefik --node-ip 192.168.7.11"),
+                node("b", common + "--debug"))
+            .orElseThrow();
+
+    assertThat(found.difference()).endsWith(": --disable=traefik on a; --debug on b and c");
+    assertThat(found.remedy("up"))
+        .endsWith(" of a: up --k3s --k3s-extra-args '--data-dir=/mnt/k3s --disable=traefik'");
+  }
+
+  @Test
+  void ignoresAgentsTheSharedAddressAndWhatBelongsToOnePi() {
+    assertThat(
+            of(
+                node("a", "server --disable a,b --tls-san 192.168.7.50 --node-label x=y"),
+                node("b", "server --disable b --disable a --data-dir /mnt/k3s --node-name b"),
+                node("c", "agent --debug")))
+        .isEmpty();
+  }
+}
