@@ -37,7 +37,7 @@ part_k3s() {
   on_hosts k3s k3s
   test-fixtures/k3s/release
   on_hosts "k3s: K3s itself" 'any() | none()' -Dk3s=real -Dclasses.per.core=1 \
-    '-Dit.test=K3sCardHostsTest,K3sOptionsHostsTest,K3sNeedsHostsTest,BadDayVolumesHostsTest,StolenHostsTest,RotateHostsTest,UpAgentHostsTest,UpdateHostsTest#all*'
+    '-Dit.test=K3sCardHostsTest,K3sOptionsHostsTest,K3sNeedsHostsTest,BadDayVolumesHostsTest,StolenHostsTest,RotateHostsTest,UpAgentHostsTest,ShutdownHostsTest,UpdateHostsTest#all*'
 }
 
 part_upgrades() {

@@ -67,6 +67,7 @@ public final class Phrases {
   public static final String DOES_NOT_CHANGE_MINOR_VERSION = "does not change the minor version";
   public static final String DOES_NOT_COVER = "does not cover";
   public static final String DOES_NOT_KNOW = "does not know";
+  public static final String DOES_NOT_SEEM_TO_SWITCH_OFF = "does not seem to switch off";
   public static final String DOWNLOADING_ITS_PACKAGES = "downloading its packages";
   public static final String DO_NOT_SWITCH_IT_OFF =
       "do not switch it off: its card is partly erased";
@@ -119,6 +120,7 @@ public final class Phrases {
   public static final String IS_CONNECTED_TO_ETCD = "is connected to etcd, but is not a member";
   public static final String IS_DOWN = "is down";
   public static final String IS_LARGER_THAN = "is larger than";
+  public static final String IS_LEFT_AS_IT_IS = "is left as it is";
   public static final String IS_NEW_CARD_OF = "is the new card of";
   public static final String IS_NOT_IN_PI_OF = "is not in the Pi of";
   public static final String IS_NOT_KEPT = "is not kept";
@@ -221,6 +223,7 @@ public final class Phrases {
   public static final String NOT_STARTING_ETCD = "not starting etcd";
   public static final String NOT_WRITTEN_BY_BAKE = "on this card was not written by bake";
   public static final String NOT_WRITTEN_BY_THIS_PROGRAM = "which this program did not write, at";
+  public static final String NO_BACKUP_WAS_SAVED = "no backup was saved";
   public static final String NO_CARD_WAS_ERASED = "no card was erased";
   public static final String NO_CERTIFICATE_WAS_ISSUED =
       "no certificate was issued: this machine's clock is";
@@ -304,6 +307,7 @@ public final class Phrases {
   public static final String THIS_DELETES_K3S = "This deletes K3s";
   public static final String THIS_DELETES_K3S_WITH_EVERYTHING =
       "This deletes K3s with everything in it, etcd and their data on";
+  public static final String THIS_ENDS_ALL_PODS = "This ends all pods";
   public static final String THIS_HOST_CLOCK_SAYS = "this host's clock says";
   public static final String THIS_HOST_IS = "this host is";
   public static final String THIS_HOST_USES = "this host uses";

@@ -32,7 +32,7 @@ class CommandLineTest {
   private static final String HARMLESS =
       """
       --agent --alert --alert-file --ca-dir --cluster --color --dead-card --dir --dns --domain --etcd
-      --for --from --gateway --help --interface --json --k3s --k3s-address --k3s-airgap
+      --for --from --gateway --grace --help --interface --json --k3s --k3s-address --k3s-airgap
       --k3s-channel --k3s-extra-args --k3s-version --key --member --members --name
       --new-keys --no-snapshot --passphrase --passphrase-file --plan --prefix --root
       --seed --seed-place --service --to --unattended --validity --verbose --version --volume-copies

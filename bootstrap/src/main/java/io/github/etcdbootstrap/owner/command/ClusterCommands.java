@@ -1,11 +1,14 @@
 package io.github.etcdbootstrap.owner.command;
 
+import io.github.etcdbootstrap.core.command.WaitOption;
 import io.github.etcdbootstrap.owner.files.ImportedDatabase;
 import io.github.etcdbootstrap.owner.up.host.Job;
 import io.github.etcdbootstrap.owner.up.host.Job.DefragJob;
 import io.github.etcdbootstrap.owner.up.host.Job.DestroyJob;
 import io.github.etcdbootstrap.owner.up.host.Job.LockoutJob;
 import io.github.etcdbootstrap.owner.up.host.Job.RestoreJob;
+import io.github.etcdbootstrap.owner.up.host.Job.ShutdownJob;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -17,8 +20,9 @@ import picocli.CommandLine.Parameters;
 /** The command `cluster`, with a class for each of its jobs. */
 @Command(
     name = "cluster",
-    description = "Restore, shrink or destroy the cluster, or lock out a thief.",
+    description = "Shut down, restore, shrink or destroy it, or lock out a thief.",
     subcommands = {
+      ClusterCommands.Shutdown.class,
       ClusterCommands.Restore.class,
       ClusterCommands.Defrag.class,
       ClusterCommands.LockOut.class,
@@ -36,6 +40,35 @@ public final class ClusterCommands {
   /** Returns true if the first word of a restore is a host, because the file was left out. */
   private static boolean isHost(String first) {
     return first.contains("@") && !ImportedDatabase.exists(first);
+  }
+
+  @Command(
+      name = "shutdown",
+      description = {
+        "Switch all Pis off cleanly, for a move or from a UPS.",
+        "Asks first, saves a backup here, ends the pods, and stops K3s and etcd."
+      },
+      footer = "etcd-bootstrap cluster shutdown")
+  static final class Shutdown extends JobCommand {
+    @Option(
+        names = "--grace",
+        paramLabel = "SECONDS",
+        converter = WaitOption.Seconds.class,
+        description = "The longest grace period of a pod (default: 120).")
+    private Duration grace = Duration.ofMinutes(2);
+
+    @Mixin private final YesOption yes = answer;
+
+    /** The usual mixin has `--wait` too, but this job waits for no Pi to start. */
+    @Option(names = "--plan", description = "Only print what would be done.")
+    private void planOnly(boolean isPlan) {
+      planAndWait.planOnly = isPlan;
+    }
+
+    @Override
+    Job job() {
+      return new ShutdownJob(grace);
+    }
   }
 
   @Command(

@@ -18,6 +18,7 @@ import io.github.etcdbootstrap.owner.up.host.Job;
 import io.github.etcdbootstrap.owner.up.host.Job.DestroyJob;
 import io.github.etcdbootstrap.owner.up.host.Job.LockoutJob;
 import io.github.etcdbootstrap.owner.up.host.Job.RemovalJob;
+import io.github.etcdbootstrap.owner.up.host.Job.ShutdownJob;
 import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import io.github.etcdbootstrap.owner.up.seed.AgentList;
 import io.github.etcdbootstrap.owner.up.seed.PreparedHosts;
@@ -112,7 +113,10 @@ public abstract class FleetCommand extends Subcommand implements Callable<Intege
           "name each host: up root@192.168.7.11 root@192.168.7.12 root@192.168.7.13");
     }
     UpOptions work = work();
-    new SaveVolumeSettings(folder, work.edits().volumeCopies()).requireValidFiles();
+    // A mistake in a file that a shutdown does not read must not hold it up.
+    if (work.job(ShutdownJob.class).isEmpty()) {
+      new SaveVolumeSettings(folder, work.edits().volumeCopies()).requireValidFiles();
+    }
     UpView view = new UpView(new MessageStream(System.out), System.console() != null);
     warn(seed, view);
     if (named.isEmpty()) {
@@ -128,7 +132,9 @@ public abstract class FleetCommand extends Subcommand implements Callable<Intege
       if (job instanceof LockoutJob lockout) {
         authority.requireEncryptionToo(authority.folder(seed.folder()));
         lockout.stolen().ifPresent(stolen -> Lockout.requireOne(seed, stolen, named));
-      } else if ((job instanceof RemovalJob || job instanceof DestroyJob)
+      } else if ((job instanceof RemovalJob
+              || job instanceof DestroyJob
+              || job instanceof ShutdownJob)
           && seed.spec().isEmpty()) {
         throw new BadInput(
             "there is no seed in " + seed.place(),

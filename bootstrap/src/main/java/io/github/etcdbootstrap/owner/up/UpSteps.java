@@ -32,6 +32,7 @@ import io.github.etcdbootstrap.owner.up.host.Job.DestroyJob;
 import io.github.etcdbootstrap.owner.up.host.Job.LockoutJob;
 import io.github.etcdbootstrap.owner.up.host.Job.RemovalJob;
 import io.github.etcdbootstrap.owner.up.host.Job.RestoreJob;
+import io.github.etcdbootstrap.owner.up.host.Job.ShutdownJob;
 import io.github.etcdbootstrap.owner.up.host.Job.VolumeCopyJob;
 import io.github.etcdbootstrap.owner.up.host.Job.VolumeListJob;
 import io.github.etcdbootstrap.owner.up.host.Job.VolumeRestoreJob;
@@ -73,6 +74,7 @@ import io.github.etcdbootstrap.owner.up.step.UpContext;
 import io.github.etcdbootstrap.owner.up.stolen.AdmitReturnedHosts;
 import io.github.etcdbootstrap.owner.up.stolen.FinishLockout;
 import io.github.etcdbootstrap.owner.up.stolen.LockOutThief;
+import io.github.etcdbootstrap.owner.up.system.ShutDownCluster;
 import io.github.etcdbootstrap.owner.up.system.SystemRequest;
 import io.github.etcdbootstrap.owner.up.system.UpdateSystems;
 import io.github.etcdbootstrap.owner.up.volumes.BackUpVolumes;
@@ -222,12 +224,14 @@ record UpSteps(UpContext context, AlpineInstallation alpine, OwnersFolder work, 
   }
 
   /** Returns the steps of a job that runs in place of all others, and so repairs nothing. */
-  Optional<List<FleetStep>> alone(Job job) {
+  Optional<List<FleetStep>> alone(Job job, boolean yes) {
     FleetStep look = new LookAtHosts(context);
     if (job instanceof DestroyJob) {
       FleetStep takeSeed = new TakeNewerSeed(seed().sync(), view());
       return Optional.of(
           List.of(look, new LockHosts(view()), takeSeed, new RemoveCluster(context, clock)));
+    } else if (job instanceof ShutdownJob shutdown) {
+      return Optional.of(List.of(new ShutDownCluster(context, shutdown.grace(), yes, clock)));
     } else if (job instanceof VolumeListJob list) {
       return Optional.of(List.of(look, new ListVolumeCopies(context, list.claim())));
     } else if (job instanceof VolumeCopyJob copy) {

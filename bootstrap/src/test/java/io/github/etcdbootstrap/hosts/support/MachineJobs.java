@@ -1,5 +1,6 @@
 package io.github.etcdbootstrap.hosts.support;
 
+import static io.github.etcdbootstrap.hosts.support.JobCluster.AGENT;
 import static io.github.etcdbootstrap.hosts.support.JobCluster.BLANK;
 import static io.github.etcdbootstrap.hosts.support.JobCluster.NODES;
 import static io.github.etcdbootstrap.hosts.support.JobCluster.THIRD;
@@ -68,6 +69,12 @@ final class MachineJobs {
             .changingCluster()
             .middle(DRAINING)
             .doneOn(NODES, HAS_RESTARTED),
+        new JobRow("shutdown", "cluster shutdown --yes")
+            .without(BadDay.HOST_TYPED, "it takes no host")
+            .warning(Phrases.THIS_ENDS_ALL_PODS, JobRow.Cost.MAJORITY)
+            .middle(cluster -> isGoingOff(cluster, AGENT))
+            .then(MachineJobs::switchOnAfterShutdown)
+            .done(cluster -> NODES.stream().allMatch(host -> hasGoneOff(cluster, host))),
         new JobRow("new-card", "")
             .after(MachineJobs::loseThirdCard)
             .middle("7[.]13: .*" + Phrases.SETTING_UP_ETCD)
@@ -83,6 +90,23 @@ final class MachineJobs {
             .answering(TestHosts.name(BLANK))
             .middle(Phrases.ERASING_THE_CARD)
             .done(cluster -> EtcdJobs.isVoter(cluster, BLANK)));
+  }
+
+  private static boolean isGoingOff(JobCluster cluster, int host) {
+    return cluster.holds(host, "[ -e /run/etcd-bootstrap/shutdown ]");
+  }
+
+  /** Waits as the owner waits for the green light, if the Pi has begun to shut down. */
+  private static boolean hasGoneOff(JobCluster cluster, int host) {
+    if (!cluster.holds(host, "[ ! -e /run/etcd-bootstrap/shutdown ]")) {
+      Wait.until(
+          TestHosts.name(host) + " is off", Duration.ofMinutes(3), () -> !cluster.isOn(host));
+    }
+    return !cluster.isOn(host);
+  }
+
+  private static void switchOnAfterShutdown(JobCluster cluster) {
+    NODES.stream().filter(host -> hasGoneOff(cluster, host)).toList().forEach(cluster.hosts::boot);
   }
 
   private static void markBoots(JobCluster cluster) {

@@ -34,7 +34,9 @@ public final class MemberGate {
     /** A restart in a cluster of one or two members. The other member must still be up. */
     SMALL_CLUSTER,
     /** A restore, which stops all members and needs no list from etcd. */
-    RESTORE
+    RESTORE,
+    /** The shutdown of all Pis, which must also work without a majority. */
+    SHUTDOWN
   }
 
   /**
@@ -53,7 +55,7 @@ public final class MemberGate {
    * @throws HostFailure if etcd needs it, or if that cannot be found out
    */
   public static StopPermit toStop(ReachedHost host, Set<Interruption> announced) {
-    if (!announced.contains(Interruption.RESTORE)) {
+    if (!announced.contains(Interruption.RESTORE) && !announced.contains(Interruption.SHUTDOWN)) {
       Optional<Problem> refusal = refusal(host, announced);
       if (refusal.isPresent()) {
         throw new HostFailure(refusal.get());

@@ -1,6 +1,7 @@
 package io.github.etcdbootstrap.owner.up.host;
 
 import io.github.etcdbootstrap.core.text.Shell;
+import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
@@ -84,6 +85,18 @@ public interface Job {
     @Override
     public String command() {
       return "cluster destroy";
+    }
+  }
+
+  /**
+   * Switches all Pis off.
+   *
+   * @param grace the longest time that a pod gets to end
+   */
+  record ShutdownJob(Duration grace) implements Job {
+    @Override
+    public String command() {
+      return "cluster shutdown";
     }
   }
 

@@ -38,6 +38,7 @@ public enum HostScript {
   UNPACK_SETTINGS,
   UPDATE,
   GATE,
+  SHUTDOWN,
   NODE;
 
   /** Returns the script as one line, which any login shell can run. */

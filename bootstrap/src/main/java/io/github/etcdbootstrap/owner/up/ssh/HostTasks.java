@@ -1,9 +1,12 @@
 package io.github.etcdbootstrap.owner.up.ssh;
 
 import io.github.etcdbootstrap.core.port.Daemon;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -32,6 +35,17 @@ public final class HostTasks {
           work.accept(host);
           return host;
         });
+  }
+
+  /** Returns the result of a task, or nothing if it takes too long. Then it is left running. */
+  public static <R> Optional<R> within(Duration limit, Supplier<R> work) {
+    try {
+      return start(() -> Optional.of(work.get()))
+          .completeOnTimeout(Optional.empty(), limit.toMillis(), TimeUnit.MILLISECONDS)
+          .join();
+    } catch (CompletionException e) {
+      throw e.getCause() instanceof RuntimeException cause ? cause : e;
+    }
   }
 
   /** Starts a task and returns without waiting for it. */

@@ -1,0 +1,186 @@
+package io.github.etcdbootstrap.owner.up.system;
+
+import io.github.etcdbootstrap.core.port.Clock;
+import io.github.etcdbootstrap.core.port.Deadline;
+import io.github.etcdbootstrap.core.port.ExitCode;
+import io.github.etcdbootstrap.core.port.HostFailure;
+import io.github.etcdbootstrap.core.port.MessageText;
+import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.owner.up.host.Progress;
+import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.seed.SeedSnapshots;
+import io.github.etcdbootstrap.owner.up.ssh.HostTasks;
+import io.github.etcdbootstrap.owner.up.ssh.SshException;
+import io.github.etcdbootstrap.owner.up.step.Fleet;
+import io.github.etcdbootstrap.owner.up.step.FleetStep;
+import io.github.etcdbootstrap.owner.up.step.StepPlan;
+import io.github.etcdbootstrap.owner.up.step.UpContext;
+import io.github.etcdbootstrap.owner.up.system.HostShutdown.Step;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * Switches all Pis off, after saving a backup on this machine. A UPS may be running out, so it
+ * repairs nothing, waits for no other `up`, and goes on without a Pi or a backup that fails.
+ *
+ * @param grace the longest time that a pod gets to end
+ */
+public record ShutDownCluster(UpContext context, Duration grace, boolean yes, Clock clock)
+    implements FleetStep {
+  private static final Duration BACKUP_TIMEOUT = Duration.ofSeconds(90);
+
+  /** The script cuts a shutdown short that hangs for a minute. */
+  private static final Duration OFF_TIMEOUT = Duration.ofSeconds(90);
+
+  private static final Duration PAUSE = Duration.ofSeconds(2);
+
+  @Override
+  public StepPlan plan(Fleet fleet) {
+    ShutdownTargets targets = ShutdownTargets.find(context);
+    List<String> lines = new ArrayList<>();
+    if (!targets.machines().isEmpty()) {
+      lines.add("save a backup in " + context.seed().snapshots().folder().place());
+      lines.add(description(targets));
+    }
+    targets.leftOut().forEach(problem -> lines.add(MessageText.of(problem)));
+    int exit = targets.leftOut().isEmpty() ? ExitCode.CHANGES_PENDING : ExitCode.FAILED;
+    return new StepPlan(lines, exit, Optional.of(fleet));
+  }
+
+  @Override
+  public Fleet run(Fleet fleet) {
+    Progress view = context.view();
+    ShutdownTargets targets = ShutdownTargets.find(context);
+    view.end();
+    if (targets.machines().isEmpty()) {
+      return fleet.withExit(report(targets.leftOut()));
+    }
+    view.say(description(targets));
+    if (!yes) {
+      targets.leftOut().forEach(problem -> view.warning(problem.cause()));
+      if (!view.confirm("Continue?")) {
+        view.say("No machine was touched." + (context.terminal() ? "" : " To do it, add --yes."));
+        return fleet.withExit(context.terminal() ? ExitCode.OK : ExitCode.REFUSED);
+      }
+    }
+    view.resume(targets.hosts());
+    view.say(backUp(targets));
+    List<Problem> problems = new ArrayList<>(targets.leftOut());
+    problems.addAll(switchOff(stop(targets.machines())));
+    return fleet.withExit(report(problems));
+  }
+
+  private String description(ShutdownTargets targets) {
+    return """
+        This ends all pods, stops K3s and etcd, and switches off %s.
+        The Pis send no alert for it, but a service that expects a heartbeat will.\
+        """
+        .formatted(names(targets.machines()));
+  }
+
+  /** Returns what the owner has to know about the backup. */
+  private String backUp(ShutdownTargets targets) {
+    SeedSnapshots here = context.seed().snapshots();
+    String failure = "warning: no backup was saved on this machine: ";
+    Optional<ReachedHost> member = targets.healthy();
+    if (member.isEmpty()) {
+      return failure + "no member of etcd is healthy";
+    }
+    context.view().step(member.get().destination(), "saving a backup on this machine");
+    try {
+      return HostTasks.within(BACKUP_TIMEOUT, () -> here.create("saved", member.get(), clock.now()))
+          .map("A backup of etcd is in "::concat)
+          .orElse(failure + "it took more than %d s".formatted(BACKUP_TIMEOUT.toSeconds()));
+    } catch (HostFailure | BadInput e) {
+      return failure + e.getMessage();
+    }
+  }
+
+  /** Takes all machines through the same step at the same time. */
+  private List<HostShutdown> stop(List<Machine> machines) {
+    List<HostShutdown> all = machines.stream().map(one -> new HostShutdown(one, grace)).toList();
+    context.view().say("From here on the Pis finish by themselves if this command is interrupted.");
+    await(all, Step.PODS);
+    take(all, Step.SYSTEM_PODS);
+    take(all.stream().filter(one -> !one.machine.isMember()).toList(), Step.K3S);
+    take(all.stream().filter(one -> one.machine.isMember()).toList(), Step.K3S);
+    take(all, Step.ETCD);
+    return all;
+  }
+
+  private void take(List<HostShutdown> hosts, Step step) {
+    hosts.forEach(HostShutdown::proceed);
+    await(hosts, step);
+  }
+
+  private void await(List<HostShutdown> hosts, Step step) {
+    for (HostShutdown host : hosts) {
+      Machine machine = host.machine;
+      boolean hasWork = step == Step.ETCD ? machine.isMember() : machine.host().report().hasK3s();
+      if (hasWork && host.lost().isEmpty()) {
+        context.view().step(machine.destination(), step.words);
+      }
+    }
+    HostTasks.forEach(hosts, host -> host.await(step, grace));
+  }
+
+  /** Returns a problem for each machine that is not known to be off. */
+  private List<Problem> switchOff(List<HostShutdown> all) {
+    Progress view = context.view();
+    all.forEach(HostShutdown::proceed);
+    List<Optional<Problem>> results =
+        HostTasks.map(all, host -> host.lost().or(() -> awaitOff(host.machine)));
+    view.end();
+    all.stream().flatMap(host -> host.warnings().stream()).forEach(view::warning);
+    List<Machine> off =
+        IntStream.range(0, all.size())
+            .filter(index -> results.get(index).isEmpty())
+            .mapToObj(index -> all.get(index).machine)
+            .toList();
+    if (!off.isEmpty()) {
+      view.say(
+          """
+          Switched off: %s. Pull the plugs once the green lights stay dark.
+          Switch the Pis on in any order: the cluster comes back without a command.\
+          """
+              .formatted(names(off)));
+    }
+    return results.stream().flatMap(Optional::stream).toList();
+  }
+
+  private Optional<Problem> awaitOff(Machine machine) {
+    context.view().step(machine.destination(), "switching off");
+    if (Deadline.in(clock, OFF_TIMEOUT).await(PAUSE, () -> isSilent(machine))) {
+      context.view().detail(machine.destination(), "off");
+      return Optional.empty();
+    }
+    return Optional.of(
+        new Problem(
+            "%s has stopped its services, but does not seem to switch off"
+                .formatted(machine.name()),
+            "pull its plug; it starts as usual when it gets power again"));
+  }
+
+  private boolean isSilent(Machine machine) {
+    try {
+      context.ssh().connect(machine.destination(), false);
+      return false;
+    } catch (SshException e) {
+      return e.mayBeStarting();
+    }
+  }
+
+  private int report(List<Problem> problems) {
+    problems.forEach(context.view()::say);
+    return problems.isEmpty() ? ExitCode.OK : ExitCode.FAILED;
+  }
+
+  private static String names(List<Machine> machines) {
+    return machines.stream().map(Machine::name).collect(Collectors.joining(", "));
+  }
+}

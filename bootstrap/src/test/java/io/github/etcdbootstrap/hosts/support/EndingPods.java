@@ -1,0 +1,100 @@
+package io.github.etcdbootstrap.hosts.support;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.List;
+
+/** Pods of K3s itself that note on their host when they start and how they end. */
+public final class EndingPods {
+  private static final String LOG = "/root/pods";
+
+  /** Adds a copy of the test image that wants SIGUSR1 to stop, as nginx wants SIGQUIT. */
+  private static final String IMAGE =
+      """
+      images=/var/lib/rancher/k3s/agent/images
+      mkdir /tmp/image && cd /tmp/image && tar -xf $images/*.tar || exit
+      sed -i 's/"Entrypoint"/"StopSignal": "SIGUSR1", &/; s/hello:1/usr1:1/; s/mirrored-pause/unused/' *.json
+      tar -cf $images/usr1.tar *
+      """;
+
+  private static final String POD =
+      """
+      ---
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: %1$s-%2$s, namespace: %3$s}
+      spec:
+        nodeName: %2$s
+        hostNetwork: true
+        terminationGracePeriodSeconds: 3600
+        containers:
+          - name: main
+            image: docker.io/library/%4$s:1
+            imagePullPolicy: Never
+            command:
+              - /busybox
+              - sh
+              - -c
+              - |
+                note() { echo "%1$s $1" >>/host/pods; }
+                %5$s
+                note starts
+                while :; do /busybox sleep 1; done
+            volumeMounts: [{name: host, mountPath: /host}, {name: busybox, mountPath: /busybox}]
+        volumes:
+          - {name: host, hostPath: {path: /root}}
+          - {name: busybox, hostPath: {path: /bin/busybox, type: File}}
+      """;
+
+  /** Needs some seconds, and K3s' API at the end of them. */
+  private static final String SLOW =
+      "trap '/busybox sleep 8; /busybox nc -w 5 192.168.7.11 6443 </dev/null && note ends; exit' USR1";
+
+  private final TestHosts hosts;
+  private final List<Integer> nodes;
+
+  /** Brings what these pods need to a host on which K3s has not been installed yet. */
+  public static void prepare(TestHosts hosts, int host) {
+    K3sPod.prepare(hosts, host);
+    hosts.shell(host, IMAGE).expect(0);
+  }
+
+  /** Starts three pods on each of these hosts, and waits until they run. */
+  public EndingPods(TestHosts hosts, Integer... nodes) {
+    this.hosts = hosts;
+    this.nodes = List.of(nodes);
+    for (int host : nodes) {
+      String node = TestHosts.name(host);
+      String pods =
+          POD.formatted("slow", node, "default", "usr1", SLOW)
+              + POD.formatted("deaf", node, "default", "hello", "trap '' TERM")
+              + POD.formatted("dns", node, "kube-system", "hello", "trap 'note ends; exit' TERM");
+      hosts.shell(1, "k3s kubectl apply -f - <<'END'\n" + pods + "END\n").expect(0);
+    }
+    this.nodes.forEach(host -> awaitLines(host, 3));
+  }
+
+  private List<String> awaitLines(int host, int count) {
+    Wait.until(
+        "the pods have noted %d events".formatted(count),
+        Duration.ofMinutes(5),
+        () -> hosts.exec(host, "cat", LOG).lines().size() >= count);
+    return hosts.exec(host, "cat", LOG).lines();
+  }
+
+  /**
+   * Checks the notes after a shutdown and the next boot.
+   *
+   * @param printed the output of the shutdown, which has to name the pods that it killed
+   */
+  public void haveEndedInOrderAndRunAgain(String printed) {
+    for (int host : nodes) {
+      List<String> lines = awaitLines(host, 8);
+      assertThat(lines.subList(3, 5)).as("" + lines).containsExactly("slow ends", "dns ends");
+      assertThat(lines.subList(5, lines.size()))
+          .containsExactlyInAnyOrder("slow starts", "deaf starts", "dns starts");
+      assertThat(printed).contains("default/deaf-" + TestHosts.name(host)).doesNotContain("/slow-");
+    }
+  }
+}
