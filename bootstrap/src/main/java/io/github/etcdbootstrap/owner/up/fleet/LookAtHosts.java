@@ -1,5 +1,7 @@
 package io.github.etcdbootstrap.owner.up.fleet;
 
+import io.github.etcdbootstrap.core.seed.SpareCards;
+import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.FleetStep;
 import io.github.etcdbootstrap.owner.up.step.StepPlan;
@@ -7,16 +9,31 @@ import io.github.etcdbootstrap.owner.up.step.UpContext;
 
 /**
  * Connects to the named hosts and to all members, waits for those that are starting, and asks each
- * for its state.
+ * for its state. The run ends here if no host answers, unless one may have started with a spare
+ * card.
+ *
+ * @param mayAdoptSpares true if a later step looks for Pis with spare cards
  */
-public record LookAtHosts(UpContext context) implements FleetStep {
+public record LookAtHosts(UpContext context, boolean mayAdoptSpares) implements FleetStep {
+  public LookAtHosts(UpContext context) {
+    this(context, true);
+  }
+
   @Override
   public StepPlan plan(Fleet fleet) {
-    return StepPlan.nothing(fleet.with(context.search().look()));
+    return StepPlan.nothing(run(fleet));
   }
 
   @Override
   public Fleet run(Fleet fleet) {
-    return fleet.with(context.search().look());
+    HostSurvey survey = context.search().look();
+    boolean mayFindSpare =
+        mayAdoptSpares
+            && survey.missing().stream().anyMatch(HostSurvey.Missing::mayBeStarting)
+            && !new SpareCards(context.seed().folder()).all().isEmpty();
+    if (!mayFindSpare) {
+      survey.requireAnyAnswer();
+    }
+    return fleet.with(survey);
   }
 }

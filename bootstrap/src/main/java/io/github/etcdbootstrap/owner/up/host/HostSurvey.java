@@ -51,8 +51,14 @@ public record HostSurvey(List<ReachedHost> hosts, List<Missing> missing) {
    *
    * @param problem the reason
    * @param mayBeStarting true if nothing answers there, as while a machine starts
+   * @param isUnreachable true in that case too, and if this machine has no network
    */
-  public record Missing(Destination destination, Problem problem, boolean mayBeStarting) {
+  public record Missing(
+      Destination destination, Problem problem, boolean mayBeStarting, boolean isUnreachable) {
+    public Missing(Destination to, Problem problem, boolean mayBeStarting) {
+      this(to, problem, mayBeStarting, mayBeStarting);
+    }
+
     public Missing(Destination to, Problem problem) {
       this(to, problem, false);
     }
@@ -112,8 +118,27 @@ public record HostSurvey(List<ReachedHost> hosts, List<Missing> missing) {
     } catch (HostFailure e) {
       boolean asks = e instanceof SshException notReached && notReached.mayNeedTerminal();
       boolean mayBeStarting = e instanceof SshException notReached && notReached.mayBeStarting();
-      Missing missing = new Missing(to, e.problem(), mayBeStarting);
+      boolean isSilent = e instanceof SshException notReached && notReached.isSilent();
+      Missing missing = new Missing(to, e.problem(), mayBeStarting, mayBeStarting || isSilent);
       return new Attempt(to, Optional.empty(), Optional.of(missing), asks);
+    }
+  }
+
+  /**
+   * Suspects this machine before the Pis, if none of them answers.
+   *
+   * @throws HostFailure in that case
+   */
+  public void requireAnyAnswer() {
+    if (hosts.isEmpty()
+        && !missing.isEmpty()
+        && missing.stream().allMatch(Missing::isUnreachable)) {
+      Missing first = missing.get(0);
+      throw new HostFailure(
+          "no Pi answers from this machine: " + first.problem().cause(),
+          "check that this machine is on the network of the Pis. If it is, check their power and"
+              + " their switch, and that this works: ssh "
+              + first.destination().login());
     }
   }
 

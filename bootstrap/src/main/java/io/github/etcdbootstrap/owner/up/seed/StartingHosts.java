@@ -36,7 +36,7 @@ public record StartingHosts(UpSeed seed, Duration patience, Clock clock, Progres
     Deadline end = Deadline.in(clock, patience);
     while (isWorthWaiting(survey) && !end.isOver()) {
       clock.sleep(PAUSE);
-      survey = again.apply(survey, meanwhile(clock.sinceStart().minus(begun)));
+      survey = again.apply(survey, meanwhile(survey, clock.sinceStart().minus(begun)));
     }
     if (end.isOver()) {
       show(survey, "no answer within " + words(patience));
@@ -45,12 +45,13 @@ public record StartingHosts(UpSeed seed, Duration patience, Clock clock, Progres
     return survey.again();
   }
 
-  private String meanwhile(Duration waited) {
+  private String meanwhile(HostSurvey survey, Duration waited) {
+    String check =
+        survey.hosts().isEmpty()
+            ? "; check that this machine is on its network, and its power"
+            : "; check its power and its network cable";
     return "no answer yet, waiting: %s of %s%s"
-        .formatted(
-            words(waited),
-            words(patience),
-            waited.compareTo(USUAL_START) < 0 ? "" : "; check its power and its network cable");
+        .formatted(words(waited), words(patience), waited.compareTo(USUAL_START) < 0 ? "" : check);
   }
 
   private void show(HostSurvey survey, String what) {

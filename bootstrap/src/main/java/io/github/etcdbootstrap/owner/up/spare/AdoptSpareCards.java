@@ -173,6 +173,9 @@ public record AdoptSpareCards(
           .hostOn(pi.host().report().macAddresses(), found.silent)
           .ifPresentOrElse(member -> found.adopt(pi, member), () -> found.others.add(pi));
     }
+    if (found.adopted.isEmpty() && found.others.isEmpty()) {
+      fleet.survey().requireAnyAnswer();
+    }
     wanted
         .filter(found.silent::contains)
         .ifPresent(

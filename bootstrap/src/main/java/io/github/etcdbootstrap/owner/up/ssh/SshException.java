@@ -29,9 +29,16 @@ public final class SshException extends HostFailure {
       Pattern.compile(
           "kex_exchange_identification: .*|stdio forwarding failed|.*" + VIA_JUMP_HOST + ".*");
 
-  /** Matches the message for a machine that is off, or whose ssh server has not started yet. */
-  private static final Pattern NO_ANSWER =
-      Pattern.compile("timed out|No route to host|Host is (unreachable|down)|Connection refused");
+  /** Matches the message for a machine that is off. */
+  private static final Pattern OFF =
+      Pattern.compile("timed out|No route to host|Host is (unreachable|down)");
+
+  /** The message for a machine whose ssh server has not started yet. */
+  private static final String NO_SERVER = "Connection refused";
+
+  /** Matches the message if this machine itself has no network. */
+  private static final Pattern NO_NETWORK =
+      Pattern.compile("Network (is )?(unreachable|down)|Temporary failure in name resolution");
 
   /** Newer servers reject connections for some minutes after failed logins. */
   private static final String REJECTED = "kex_exchange_identification";
@@ -59,17 +66,33 @@ public final class SshException extends HostFailure {
   private static final int LONGEST_LINE = 1000;
 
   private final boolean mayNeedTerminal;
-  private final boolean mayBeStarting;
+  private final Reach reach;
 
-  private SshException(Destination to, String cause, String remedy, boolean asks) {
-    this(to, cause, remedy, asks, false);
+  /** How far the connection got. */
+  private enum Reach {
+    NO_NETWORK,
+    NO_MACHINE,
+    NO_SERVER,
+    FURTHER;
+
+    static Reach of(String cause) {
+      if (SshException.NO_NETWORK.matcher(cause).find()) {
+        return NO_NETWORK;
+      } else if (OFF.matcher(cause).find()) {
+        return NO_MACHINE;
+      }
+      return cause.contains(SshException.NO_SERVER) ? NO_SERVER : FURTHER;
+    }
   }
 
-  private SshException(
-      Destination to, String cause, String remedy, boolean asks, boolean mayBeStarting) {
+  private SshException(Destination to, String cause, String remedy, boolean asks) {
+    this(to, cause, remedy, asks, Reach.FURTHER);
+  }
+
+  private SshException(Destination to, String cause, String remedy, boolean asks, Reach reach) {
     super(to.login() + cause, remedy);
     this.mayNeedTerminal = asks;
-    this.mayBeStarting = mayBeStarting;
+    this.reach = reach;
   }
 
   /** Finds the cause in the error output of ssh. */
@@ -123,7 +146,7 @@ public final class SshException extends HostFailure {
         " cannot be reached: " + cause.replaceFirst("^ssh: ", "") + quoted(others),
         SshReasons.remedy(errors).orElse(remedy(cause, errors) + to.login()),
         false,
-        NO_ANSWER.matcher(cause).find());
+        Reach.of(cause));
   }
 
   /** Returns the lines of ssh's output that may tell a reason. */
@@ -146,7 +169,9 @@ public final class SshException extends HostFailure {
   }
 
   private static String remedy(String cause, String errors) {
-    if (cause.contains(NO_ADDRESS)) {
+    if (Reach.of(cause) == Reach.NO_NETWORK) {
+      return "check the network of this machine, and that this works: ssh ";
+    } else if (cause.contains(NO_ADDRESS)) {
       return "this machine cannot find that name: use the host's address instead of ";
     } else if (errors.contains(VIA_JUMP_HOST)) {
       return "check that it and the jump host are on, and that this works: ssh ";
@@ -212,7 +237,12 @@ public final class SshException extends HostFailure {
 
   /** Returns true if nothing answers there, as while a machine starts. */
   public boolean mayBeStarting() {
-    return mayBeStarting;
+    return reach == Reach.NO_MACHINE || reach == Reach.NO_SERVER;
+  }
+
+  /** Returns true if there is no sign of a machine at that address. */
+  public boolean isSilent() {
+    return reach == Reach.NO_NETWORK || reach == Reach.NO_MACHINE;
   }
 
   /** Returns true if the login may succeed once ssh can ask the owner on a terminal. */

@@ -1,10 +1,14 @@
 package io.github.etcdbootstrap.owner.up.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.etcdbootstrap.Phrases;
+import io.github.etcdbootstrap.core.port.HostFailure;
+import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.owner.up.FakeRemote;
 import io.github.etcdbootstrap.owner.up.RecordedProgress;
+import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -32,6 +36,19 @@ class HostSurveyTest {
     assertThat(take()).isFalse();
     assertThat(done).containsExactly("x-k3s-m-1 lock", "x-k3s-m-2 lock", "x-k3s-m-3 lock");
     assertThat(progress.said).isEmpty();
+  }
+
+  @Test
+  void suspectsThisMachineOnlyIfNoHostAnswers() {
+    Destination to = Destination.of("root@192.168.7.11");
+    HostSurvey.Missing silent = new HostSurvey.Missing(to, new Problem("no route", ""), true);
+    HostSurvey.Missing rejecting = new HostSurvey.Missing(to, new Problem("denied", ""));
+    new HostSurvey(List.of(hosts.get(1).reached()), List.of(silent)).requireAnyAnswer();
+    new HostSurvey(List.of(), List.of(silent, rejecting)).requireAnyAnswer();
+
+    assertThatThrownBy(new HostSurvey(List.of(), List.of(silent))::requireAnyAnswer)
+        .isInstanceOf(HostFailure.class)
+        .hasMessageContaining("no Pi answers from this machine: no route");
   }
 
   @Test
