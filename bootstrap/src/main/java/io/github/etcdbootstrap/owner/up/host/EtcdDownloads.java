@@ -79,6 +79,26 @@ public record EtcdDownloads(OwnersFolder seed, Map<String, NodeFile> loaded) {
     if (host.report().hasRelease(spec.version())) {
       return Optional.empty();
     }
+    return load(host, spec, view);
+  }
+
+  /**
+   * Returns the release for a host that has found its installed one damaged, and has failed for
+   * lack of the tarball.
+   */
+  public synchronized Optional<NodeFile> forRepair(
+      HostResult failed, ClusterSpec spec, Progress view) {
+    ReachedHost host = failed.host();
+    boolean namesTarball =
+        host.identity().architecture().stream()
+            .anyMatch(
+                own -> failed.problem().contains(Release.nameOf(spec.version(), own) + ".tar.gz"));
+    return host.report().hasRelease(spec.version()) && namesTarball
+        ? load(host, spec, view)
+        : Optional.empty();
+  }
+
+  private Optional<NodeFile> load(ReachedHost host, ClusterSpec spec, Progress view) {
     return host.identity()
         .architecture()
         .map(

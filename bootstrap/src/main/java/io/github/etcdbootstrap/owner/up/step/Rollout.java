@@ -2,9 +2,11 @@ package io.github.etcdbootstrap.owner.up.step;
 
 import io.github.etcdbootstrap.core.host.OutputListener;
 import io.github.etcdbootstrap.core.model.ClusterSpec;
+import io.github.etcdbootstrap.core.model.NodeFile;
 import io.github.etcdbootstrap.core.port.Clock;
 import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.HostFailure;
+import io.github.etcdbootstrap.owner.up.host.EtcdDownloads;
 import io.github.etcdbootstrap.owner.up.host.HostFiles;
 import io.github.etcdbootstrap.owner.up.host.HostResult;
 import io.github.etcdbootstrap.owner.up.host.Progress;
@@ -20,6 +22,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -39,6 +43,9 @@ public final class Rollout {
   private final Progress progress;
   private volatile boolean hasApplied;
   private List<String> applyCommand = List.of("apply");
+
+  /** Returns etcd's tarball if a host has failed because it could not download it again. */
+  private Function<HostResult, Optional<NodeFile>> missingRelease = failed -> Optional.empty();
 
   /**
    * @param files the files that each host lacks
@@ -73,8 +80,12 @@ public final class Rollout {
     ClusterSpec spec = seed.spec().orElseThrow();
     Map<ReachedHost, HostFiles> files = new LinkedHashMap<>();
     to.forEach(host -> files.put(host, context.files(host, spec)));
-    return new Rollout(
-        files, seed.hasRun(to), newBirth, seed.history()::recordStart, clock, context.view());
+    Rollout rollout =
+        new Rollout(
+            files, seed.hasRun(to), newBirth, seed.history()::recordStart, clock, context.view());
+    EtcdDownloads downloads = new EtcdDownloads(seed.folder());
+    rollout.missingRelease = failed -> downloads.forRepair(failed, spec, context.view());
+    return rollout;
   }
 
   /** Returns true if the etcd of this host is healthy and needs no new files. */
@@ -233,7 +244,9 @@ public final class Rollout {
     progress.begin(to, UpStage.ETCD, "setting up etcd");
     OutputListener listener =
         new OutputListener(step -> progress.step(to, step), detail -> progress.detail(to, detail));
-    HostResult result = run(host, listener, command.toArray(String[]::new));
+    Supplier<HostResult> attempt = () -> run(host, listener, command.toArray(String[]::new));
+    HostResult first = attempt.get();
+    HostResult result = first.succeeded() ? first : withRelease(first, attempt);
     if (result.succeeded()) {
       progress
           .summary()
@@ -242,6 +255,25 @@ public final class Rollout {
       progress.step(to, "failed");
     }
     return result;
+  }
+
+  /** Tries again with etcd's tarball, which a host without Internet needs for a damaged program. */
+  private HostResult withRelease(HostResult failed, Supplier<HostResult> attempt) {
+    ReachedHost host = failed.host();
+    return HostResult.of(
+        host,
+        () -> {
+          Optional<NodeFile> release = missingRelease.apply(failed);
+          if (release.isEmpty()) {
+            return failed;
+          }
+          HostFiles tarball = new HostFiles(List.of(release.get()), List.of());
+          progress.step(host.destination(), "copying etcd, since it cannot download it");
+          host.receive(tarball);
+          HostResult result = attempt.get();
+          host.removeTarballs(tarball);
+          return result;
+        });
   }
 
   private HostResult run(ReachedHost host, OutputListener listener, String... command) {
