@@ -77,6 +77,23 @@ class AlertScriptTest {
         .startsWith("k3s: the power supply of x-k3s-m-2 is too weak, which ruins cards: use the");
   }
 
+  @Test
+  void reportsAServiceThatStaysDownButNotOneThatRestarts() throws Exception {
+    // This owner has another cron, whose crontab is not checked.
+    Path started = Files.createDirectories(cluster.of(2).resolve("run/openrc/started"));
+    Files.createSymbolicLink(started.resolve("cronie"), Path.of("x"));
+    cluster.put(2, "etc/init.d/volume-store", "x");
+    cluster.sender.command("sleep", "rm -f " + cluster.of(2).resolve("etc/init.d/volume-store"));
+    cluster.runAll(2, 1, 3);
+    assertThat(cluster.messages()).isEmpty();
+
+    cluster.sender.command("sleep", "");
+    cluster.put(2, "etc/init.d/volume-store", "x");
+    cluster.runAll(2, 1, 3);
+    assertThat(cluster.messages())
+        .containsExactly("k3s: volume-store does not run on x-k3s-m-2" + FIX);
+  }
+
   /** The clock of these members says January 2027. */
   @Test
   void remindsOfUpdatesAfterTwoMonths() throws Exception {

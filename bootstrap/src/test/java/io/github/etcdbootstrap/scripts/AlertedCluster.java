@@ -37,6 +37,7 @@ final class AlertedCluster implements AutoCloseable {
         "date", "exec %s/date -d @$(cat %s/now) \"$@\"".formatted(sender.commands, root));
     sender.command("sleep", "");
     sender.command("dmesg", "");
+    sender.command("df", "echo title; echo card 30000000 0 20000000 33% /");
     sender.command("etcdctl", etcdctl());
     sender.command("etcd-bootstrap", "cat \"$ETCD_ALERT_ROOT/findings\" 2>/dev/null");
     for (int member = 1; member <= 3; member++) {

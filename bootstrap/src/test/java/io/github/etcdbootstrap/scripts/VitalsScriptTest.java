@@ -2,11 +2,14 @@ package io.github.etcdbootstrap.scripts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.core.program.Program;
 import io.github.etcdbootstrap.core.status.Finding;
 import io.github.etcdbootstrap.core.status.OwnersCommands;
+import io.github.etcdbootstrap.core.status.PiShell;
 import io.github.etcdbootstrap.core.status.Vitals;
-import io.github.etcdbootstrap.owner.up.ssh.HostScript;
+import io.github.etcdbootstrap.core.status.VitalsFindings;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -18,7 +21,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests the rules for power and heat. All lines of the kernel are made up from its source. */
+/**
+ * Tests the rules for disks, services, power and heat. All lines of the kernel are made up from its
+ * source.
+ */
 class VitalsScriptTest {
   @TempDir private Path folder;
   private ScriptHost host;
@@ -30,16 +36,21 @@ class VitalsScriptTest {
     host.put("proc/meminfo", "MemTotal: 2000 kB\nMemFree: 1 kB\nMemAvailable: 1500 kB\n");
     host.put("proc/mounts", "");
     host.put("run/etcd-bootstrap/x", "");
+    host.command("df", "echo title; echo card 30000000 0 20000000 33% /");
     host.command("dmesg", "cat %s/kernel".formatted(host.root));
   }
 
   private Vitals at(int uptime) throws IOException {
     host.put("proc/uptime", uptime + ".50 1.0\n");
-    return new Vitals("pi", host.run(HostScript.VITALS, "pi").lines().toList());
+    return new Vitals(
+        "pi",
+        PiShell.HERE,
+        host.run("set -- pi\n" + Program.script(Vitals.SCRIPT).text()).lines().toList());
   }
 
   private List<String> warnings(Vitals vitals) {
-    return vitals.powerAndHeat(new OwnersCommands("", false)).stream().map(Finding::text).toList();
+    return new VitalsFindings(vitals, new OwnersCommands("", false))
+        .powerAndHeat().stream().map(Finding::text).toList();
   }
 
   @Test
@@ -51,6 +62,51 @@ class VitalsScriptTest {
     assertThat(vitals.memoryPercent()).contains(25L);
     assertThat(vitals.uptime()).contains(Duration.ofHours(2));
     assertThat(vitals.freeBytes()).isPresent();
+  }
+
+  private List<String> problems() throws IOException {
+    return new VitalsFindings(at(100), new OwnersCommands("", false))
+        .all().stream().map(Finding::toString).toList();
+  }
+
+  /** A card of 30 GB, on which K3s may have its folder. */
+  @ParameterizedTest
+  @CsvSource({
+    "3100000, true, ''",
+    "2900000, true, 'warning: pi: the disk of / is over 90 % full'",
+    "900000, true, 'error: pi: the disk of / is over 95 % full, so K3s evicts pods'",
+    "900000, false, 'warning: pi: the disk of / is over 90 % full'",
+    "100000, false, 'error: pi: the disk of / is nearly full'"
+  })
+  void aDiskIsFullBeforeK3sEvictsPods(int free, boolean hasK3s, String problem) throws IOException {
+    if (hasK3s) {
+      host.put("var/lib/rancher/k3s/x", "");
+    }
+    host.command(
+        "df",
+        "echo title; shift; for folder; do [ ! -d $folder ] || echo card 30000000 0 %d 0%% /; done"
+            .formatted(free));
+    assertThat(problems().stream().map(text -> text.lines().findFirst().orElseThrow()))
+        .containsExactlyElementsOf(problem.lines().toList());
+  }
+
+  @Test
+  void aServiceHasToRunAndToStartAtTheNextBoot() throws IOException {
+    host.put("etc/init.d/sshd", "x");
+    assertThat(problems()).as("one that the owner has not turned on").isEmpty();
+    Files.createDirectories(host.root.resolve("run/openrc/started"));
+    Files.createSymbolicLink(host.root.resolve("run/openrc/started/sshd"), Path.of("x"));
+    assertThat(problems())
+        .containsExactly(
+            "warning: sshd will not start at the next boot of pi\n  do: rc-update add sshd default");
+    host.put("etc/runlevels/default/sshd", "");
+    assertThat(problems()).isEmpty();
+    host.command("id", "echo 0");
+    host.command("rc-status", "echo other; echo sshd");
+    assertThat(problems())
+        .containsExactly("warning: sshd has crashed on pi\n  do: rc-service sshd restart");
+    host.put("run/openrc/options/sshd/child_pid", "77\n");
+    assertThat(problems()).singleElement().asString().contains("sshd does not run on pi");
   }
 
   /** A second with a minus sign is one at which the voltage was back. */

@@ -27,18 +27,20 @@ public record SilentMembers(List<String> names, int members) {
     return Enumeration.and(names) + (names.size() == 1 ? " does" : " do") + " not answer";
   }
 
-  /** Says whether K3s still works, and how many more members may fail. */
+  /** Says who does not answer, and what follows from that. */
   public String state() {
-    String silent = silence() + ". ";
+    return silence() + ". " + consequence();
+  }
+
+  /** Says whether K3s still works, and how many more members may fail. */
+  public String consequence() {
     if (!hasMajority()) {
-      return silent
-          + "K3s cannot work now: %d of %d members %s up, and %d are needed."
-              .formatted(up(), members, up() == 1 ? "is" : "are", majority());
+      return "K3s cannot work now: %d of %d members %s up, and %d are needed."
+          .formatted(up(), members, up() == 1 ? "is" : "are", majority());
     }
     int spare = up() - majority();
-    return silent
-        + "K3s still works: %d of %d members are up, and %s may fail."
-            .formatted(up(), members, spare == 0 ? "no other" : spare + " more");
+    return "K3s still works: %d of %d members are up, and %s may fail."
+        .formatted(up(), members, spare == 0 ? "no other" : spare + " more");
   }
 
   /**

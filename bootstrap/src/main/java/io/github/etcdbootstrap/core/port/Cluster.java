@@ -84,6 +84,13 @@ public interface Cluster extends LocalMember, ChangeLock, MembershipChanges, Fou
   /** Returns the status of every listed member. For one that does not answer, it says why. */
   List<MemberStatus> statuses();
 
+  /**
+   * Returns when the certificate expires that a member serves to clients; empty if it is silent.
+   */
+  default Optional<Instant> certificateExpiry(Member member) {
+    return Optional.empty();
+  }
+
   /** Clears the alarm that a member's database is full. Returns the reason if that fails. */
   Optional<String> disarmNoSpace(EtcdId member);
 

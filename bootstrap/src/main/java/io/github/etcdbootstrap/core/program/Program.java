@@ -151,6 +151,11 @@ public final class Program {
     }
   }
 
+  /** Returns the size of the running JAR, which tells one build from another without reading it. */
+  public static long jarSize() {
+    return jarFile().toFile().length();
+  }
+
   public static HostPath jarPath() {
     return HostPath.of(jarFile().normalize().toString());
   }

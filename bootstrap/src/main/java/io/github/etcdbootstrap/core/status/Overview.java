@@ -9,8 +9,14 @@ import java.util.Optional;
  * The answer to "is all well?".
  *
  * @param summary what runs, for the verdict if nothing is wrong
+ * @param blindSpot a sentence about what was not looked at
  */
-public record Overview(String summary, List<Pi> pis, List<Fact> facts, List<Finding> findings) {
+public record Overview(
+    String summary,
+    Optional<String> blindSpot,
+    List<Pi> pis,
+    List<Fact> facts,
+    List<Finding> findings) {
   public Overview {
     findings =
         findings.stream().distinct().sorted(Comparator.comparing(Finding::severity)).toList();
@@ -38,7 +44,12 @@ public record Overview(String summary, List<Pi> pis, List<Fact> facts, List<Find
     return findings.stream().filter(Finding::isProblem).findFirst();
   }
 
+  /** Returns the first line of the screen. */
   public String verdict() {
+    return judgement() + blindSpot.map(" "::concat).orElse("");
+  }
+
+  private String judgement() {
     long others = findings.stream().filter(Finding::isProblem).count() - 1;
     return worst()
         .map(

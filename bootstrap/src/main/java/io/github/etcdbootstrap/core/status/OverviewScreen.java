@@ -16,7 +16,15 @@ public record OverviewScreen(Overview overview, boolean colors) {
   private static final int YELLOW = 33;
   private static final Set<String> GOOD = Set.of("leader", "follower", "ready", "ok");
   private static final Set<String> BAD =
-      Set.of("down", "no leader", "not ready", "stopped", "weak");
+      Set.of(
+          "down",
+          "no leader",
+          "no member",
+          "not ready",
+          "not listed",
+          "stopped",
+          "missing",
+          "weak");
 
   public List<String> lines() {
     List<String> lines = new ArrayList<>();
@@ -93,7 +101,11 @@ public record OverviewScreen(Overview overview, boolean colors) {
         pi.reading()
             .vitals()
             .map(this::figures)
-            .orElse(List.of(pi.reading().isSilent() ? "unknown" : "not asked")));
+            .orElse(
+                List.of(
+                    pi.reading().contact() == PiReading.Contact.NOT_ASKED
+                        ? "not asked"
+                        : "unknown")));
     return cells;
   }
 

@@ -9,7 +9,8 @@ public interface PiProbe extends AutoCloseable {
   PiProbe NONE = (name, isWatching, receiver) -> receiver.accept(PiReading.NOT_ASKED);
 
   /**
-   * Asks a member or a K3s agent, and passes on at least one reading.
+   * Asks a member or a K3s agent, and passes on at least one reading. {@link PiReading#PENDING}
+   * comes before it once the Pi is reached.
    *
    * @param isWatching true to pass on a reading every few seconds, until the connection ends
    */

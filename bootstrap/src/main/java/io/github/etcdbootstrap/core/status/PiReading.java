@@ -1,22 +1,60 @@
 package io.github.etcdbootstrap.core.status;
 
+import io.github.etcdbootstrap.core.text.Problem;
 import java.util.Optional;
 
 /**
  * The result of asking a Pi for its vitals.
  *
- * @param isSilent true if it was asked, and nothing answered at its address
- * @param reason why there are no vitals; may be empty
+ * @param problem why there are no vitals, and what to do about it
  */
-public record PiReading(Optional<Vitals> vitals, boolean isSilent, String reason) {
-  public static final PiReading NOT_ASKED = notAsked("");
-  public static final PiReading SILENT = new PiReading(Optional.empty(), true, "");
-
-  public static PiReading of(Vitals vitals) {
-    return new PiReading(Optional.of(vitals), false, "");
+public record PiReading(Contact contact, Optional<Vitals> vitals, Optional<Problem> problem) {
+  /** How far the question got. */
+  public enum Contact {
+    NOT_ASKED,
+    /** Nothing answers at its address. */
+    SILENT,
+    /** Something answers there, but ssh cannot log in. */
+    REFUSED,
+    /** The Pi has been asked, and its report may still come. */
+    PENDING,
+    /** The report of the Pi is missing or incomplete. */
+    FAILED,
+    ANSWERED
   }
 
-  public static PiReading notAsked(String reason) {
-    return new PiReading(Optional.empty(), false, reason);
+  public static final PiReading NOT_ASKED =
+      new PiReading(Contact.NOT_ASKED, Optional.empty(), Optional.empty());
+  public static final PiReading SILENT =
+      new PiReading(Contact.SILENT, Optional.empty(), Optional.empty());
+  public static final PiReading PENDING =
+      without(
+          Contact.PENDING,
+          new Problem(
+              "it has not reported yet", "if that lasts, it is overloaded, or a disk hangs"));
+
+  public static PiReading of(Vitals vitals) {
+    return vitals.isComplete()
+        ? new PiReading(Contact.ANSWERED, Optional.of(vitals), Optional.empty())
+        : failed(vitals.shell(), "it cannot read its clock or its disks");
+  }
+
+  public static PiReading without(Contact contact, Problem problem) {
+    return new PiReading(contact, Optional.empty(), Optional.of(problem));
+  }
+
+  /** Returns the reading of a Pi on which the script has failed. */
+  public static PiReading failed(PiShell shell, String why) {
+    return without(
+        Contact.FAILED, new Problem(why, "see whether its card is failing: " + shell.of("dmesg")));
+  }
+
+  public boolean isSilent() {
+    return contact == Contact.SILENT;
+  }
+
+  /** Returns true if the Pi is known to have power and a network. */
+  public boolean isOn() {
+    return contact != Contact.SILENT && contact != Contact.NOT_ASKED;
   }
 }

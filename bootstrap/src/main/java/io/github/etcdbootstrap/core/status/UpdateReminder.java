@@ -16,12 +16,17 @@ public record UpdateReminder(List<SystemNote> notes, LocalDate today, OwnersComm
   /** The script `etcd-alert` sends a message after this time. */
   private static final int DAYS_UNTIL_WARNING = 60;
 
-  public List<Finding> findings() {
+  /**
+   * @param isUpRunning true if `up` or a job is at work on the Pis now
+   */
+  public List<Finding> findings(boolean isUpRunning) {
     String update = commands.of("host update");
     return Stream.of(
             finding(
                 Finding.Severity.WARNING,
-                "An update or restart was interrupted on %s",
+                isUpRunning
+                    ? "An update or restart is in progress on %s"
+                    : "An update or restart was interrupted on %s",
                 names(note -> note.isUnfinished() && !isAwaitingCard(note)),
                 commands.of("up")),
             finding(

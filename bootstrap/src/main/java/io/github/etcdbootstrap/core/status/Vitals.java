@@ -1,7 +1,5 @@
 package io.github.etcdbootstrap.core.status;
 
-import io.github.etcdbootstrap.core.port.AlertState;
-import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.text.SafeText;
 import java.time.Duration;
 import java.time.Instant;
@@ -12,11 +10,15 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * The load, room, power and heat of a Pi, as the script `vitals` reports them.
+ * What a Pi says about itself, by the script `pi-status` or the shorter `vitals`.
  *
+ * @param shell spells the commands for that Pi
  * @param lines the lines of one report, each with a key and a value
  */
-public record Vitals(String host, List<String> lines) {
+public record Vitals(String host, PiShell shell, List<String> lines) {
+  /** The script that `status` runs on a Pi. */
+  public static final String SCRIPT = "status/pi-status";
+
   /** The argument with which the script repeats its report. */
   public static final String WATCH = "watch";
 
@@ -25,11 +27,11 @@ public record Vitals(String host, List<String> lines) {
   private static final int MOST_LINES = 1000;
 
   /** Returns a listener for the script's lines that passes on each complete report. */
-  public static Consumer<String> listener(String host, Consumer<Vitals> receiver) {
+  public static Consumer<String> listener(String host, PiShell shell, Consumer<Vitals> receiver) {
     List<String> lines = new ArrayList<>();
     return line -> {
       if (line.equals(END)) {
-        receiver.accept(new Vitals(host, List.copyOf(lines)));
+        receiver.accept(new Vitals(host, shell, List.copyOf(lines)));
         lines.clear();
       } else if (lines.size() < MOST_LINES) {
         lines.add(line);
@@ -37,10 +39,24 @@ public record Vitals(String host, List<String> lines) {
     };
   }
 
-  private Stream<String> texts(String key) {
+  /** Returns the values of a key as the Pi has sent them, which are not safe to print. */
+  public Stream<String> values(String key) {
     return lines.stream()
         .filter(line -> line.startsWith(key + " "))
-        .map(line -> SafeText.text(line.substring(key.length() + 1), LONGEST_TEXT));
+        .map(line -> line.substring(key.length() + 1));
+  }
+
+  public Stream<String> texts(String key) {
+    return values(key).map(value -> SafeText.text(value, LONGEST_TEXT));
+  }
+
+  public boolean has(String key) {
+    return values(key).findAny().isPresent();
+  }
+
+  /** Returns false if the Pi could not run the simplest programs, as with a failing card. */
+  boolean isComplete() {
+    return clock().isPresent() && freeBytes().isPresent();
   }
 
   private Stream<Long> numbers(String key) {
@@ -57,7 +73,7 @@ public record Vitals(String host, List<String> lines) {
 
   /** Returns the time by the Pi's own clock. */
   public Optional<Instant> clock() {
-    return number("booted").flatMap(boot -> uptime().map(Instant.ofEpochSecond(boot)::plus));
+    return number("clock").map(Instant::ofEpochSecond);
   }
 
   public Optional<Long> cpuPercent() {
@@ -70,7 +86,7 @@ public record Vitals(String host, List<String> lines) {
         .flatMap(all -> number("available").map(free -> 100 * (all - free) / all));
   }
 
-  /** Returns the room on the fuller one of the system's disk and etcd's disk. */
+  /** Returns the room on the fullest disk that the cluster uses. */
   public Optional<Long> freeBytes() {
     return numbers("free").min(Long::compare).map(kilobytes -> kilobytes << 10);
   }
@@ -92,14 +108,24 @@ public record Vitals(String host, List<String> lines) {
                     .findFirst());
   }
 
-  /** Returns true if K3s is installed, but its service is not started. */
-  public boolean hasStoppedK3s() {
-    return texts("stopped").findAny().isPresent();
+  /** Returns the service of the K3s that is installed there. */
+  public Optional<String> k3sService() {
+    return texts("k3s").findFirst();
   }
 
-  /** Returns false if the user who logged in cannot see the backups. */
-  public boolean listsBackups() {
-    return texts("backups").findAny().isPresent();
+  /** Returns true if K3s is installed, but does not run. */
+  public boolean hasStoppedK3s() {
+    return has("stopped");
+  }
+
+  /** Returns false if the user who logged in cannot see backups, keys and the crontab. */
+  public boolean isByRoot() {
+    return has("root");
+  }
+
+  /** Returns true if its etcd runs and has a leader, whether or not this machine reaches it. */
+  public boolean hasEtcdLeader() {
+    return number("etcd_server_has_leader").orElse(0L) == 1;
   }
 
   /** Returns the age of the newest backup. One with a date in the future does not count. */
@@ -113,68 +139,10 @@ public record Vitals(String host, List<String> lines) {
   }
 
   private Optional<Duration> age(String key) {
-    // The clock is the sum of two rounded numbers.
     return clock().stream()
-        .flatMap(now -> numbers(key).map(time -> now.getEpochSecond() + 2 - time))
+        .flatMap(now -> numbers(key).map(time -> now.getEpochSecond() - time))
         .filter(seconds -> seconds >= 0)
         .min(Long::compare)
         .map(Duration::ofSeconds);
-  }
-
-  /** Returns the warnings about power and heat. */
-  public List<Finding> powerAndHeat(OwnersCommands commands) {
-    return Stream.concat(texts("power"), texts("heat"))
-        .map(
-            line ->
-                finding(
-                    Finding.Severity.WARNING,
-                    line,
-                    ". To switch it off for that: " + commands.of("host shutdown " + host)))
-        .toList();
-  }
-
-  /** Returns all problems that this Pi has found. */
-  public List<Finding> findings(OwnersCommands commands) {
-    String replace = ": " + commands.of("host replace-card " + host);
-    return Stream.of(
-            texts("disk")
-                .map(
-                    line ->
-                        finding(
-                            Finding.Severity.FAILURE,
-                            line,
-                            line.contains("read-only")
-                                ? replace
-                                : ". The largest folders, on %s: du -xm / | sort -n | tail"
-                                    .formatted(host))),
-            powerAndHeat(commands).stream(),
-            texts("backup-trouble")
-                .limit(1)
-                .map(
-                    why ->
-                        warning(
-                            "%s has trouble with its backups: %s".formatted(host, why),
-                            "sh -x " + Layout.SNAPSHOT_SCRIPT)),
-            texts("unsent")
-                .limit(1)
-                .map(
-                    why ->
-                        warning(
-                            "%s could not send its last message: %s".formatted(host, why),
-                            AlertState.TRY)))
-        .flatMap(findings -> findings)
-        .toList();
-  }
-
-  private Finding warning(String text, String command) {
-    return new Finding(Finding.Severity.WARNING, text, "on %s: %s".formatted(host, command));
-  }
-
-  /** Splits a line of `machine-functions` into its cause and its remedy. */
-  private static Finding finding(Finding.Severity severity, String line, String command) {
-    int colon = line.lastIndexOf(": ");
-    return colon < 0
-        ? new Finding(severity, line, "")
-        : new Finding(severity, line.substring(0, colon), line.substring(colon + 2) + command);
   }
 }

@@ -151,6 +151,7 @@ public final class ApplyCommand extends MemberCommand implements Callable<Intege
 
     private int healthy(boolean first) {
       console.log.note(MemberConsole.healthyWords(config));
+      LastVerify.clear(session);
       List<MemberStatus> statuses = session.world().cluster().statuses();
       List<Member> slow = slowMembers(statuses);
       console.cluster(statuses, slow);

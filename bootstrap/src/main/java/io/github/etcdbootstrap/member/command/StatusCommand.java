@@ -9,6 +9,7 @@ import io.github.etcdbootstrap.core.model.DiskWarning;
 import io.github.etcdbootstrap.core.port.Cluster.MemberStatus;
 import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.MessageText;
+import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.program.SystemClock;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.seed.SpareCards;
@@ -16,24 +17,22 @@ import io.github.etcdbootstrap.core.status.Overview;
 import io.github.etcdbootstrap.core.status.OverviewScreen;
 import io.github.etcdbootstrap.core.status.OwnersCommands;
 import io.github.etcdbootstrap.core.status.PiProbe;
-import io.github.etcdbootstrap.core.status.PiReading;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Json;
 import io.github.etcdbootstrap.member.k3s.AddressHolder;
 import io.github.etcdbootstrap.member.k3s.VolumeStatus;
 import io.github.etcdbootstrap.member.plan.Outage;
 import io.github.etcdbootstrap.member.plan.Session;
+import io.github.etcdbootstrap.member.status.Answers;
 import io.github.etcdbootstrap.member.status.ClusterRecords;
 import io.github.etcdbootstrap.member.status.MemberStates;
 import io.github.etcdbootstrap.member.status.StatusReader;
 import io.github.etcdbootstrap.member.status.StatusWatch;
 import io.github.etcdbootstrap.member.wiring.Sessions;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -88,7 +87,7 @@ public final class StatusCommand extends MemberCommand implements Callable<Integ
   public String overview() {
     PiProbe probe = currentReader(new MemberConsole(false)).probe();
     try (probe) {
-      return new OverviewScreen(reader.read(), false).text();
+      return new OverviewScreen(reader.overview(reader.ask()), false).text();
     }
   }
 
@@ -114,7 +113,7 @@ public final class StatusCommand extends MemberCommand implements Callable<Integ
   }
 
   private static List<Optional<Content>> seedOf(Session session) {
-    return Stream.of(ClusterSpec.FILE, CertificateFiles.CA, CertificateFiles.CLIENT)
+    return Stream.of(ClusterSpec.FILE, Seed.TEMPLATE, CertificateFiles.CA, CertificateFiles.CLIENT)
         .map(session.world().seed()::read)
         .toList();
   }
@@ -122,14 +121,13 @@ public final class StatusCommand extends MemberCommand implements Callable<Integ
   private int show(MemberConsole console) {
     Session session = reader.session();
     boolean isOnPi = reader.commands().isOnPi();
-    Supplier<Map<String, PiReading>> readings = reader.askPis();
-    MemberStates members = MemberStates.read(session);
-    Optional<ClusterRecords> records = ClusterRecords.read(session, members);
-    Overview overview = reader.overview(members, records, readings.get());
+    Answers answers = reader.ask();
+    MemberStates members = answers.members();
+    Optional<ClusterRecords> records = answers.records();
+    Overview overview = reader.overview(answers);
     VolumeStatus volumes = records.map(ClusterRecords::volumes).orElse(VolumeStatus.NONE);
     List<DiskWarning> disks = records.map(ClusterRecords::disks).orElse(List.of());
-    Optional<AddressHolder> holder =
-        isOnPi ? AddressHolder.find(session.world(), session.config().members()) : Optional.empty();
+    Optional<AddressHolder> holder = answers.network().holder();
     if (json) {
       JsonObject shown = json(session.config().spec().cluster(), members.all());
       holder.ifPresent(found -> shown.add("k3sAddress", PlanJson.of(found)));
@@ -182,10 +180,9 @@ public final class StatusCommand extends MemberCommand implements Callable<Integ
     } else if (outage.isPresent() || isOnPi && members.isDown(session.config().self())) {
       console.down(session, outage);
     }
-    boolean answered = members.all().stream().anyMatch(status -> !status.version().isEmpty());
     return members.conflict().isEmpty()
             && outage.isEmpty()
-            && (isOnPi ? answered : members.hasMajority())
+            && (isOnPi ? members.isAnyAnswering() : members.hasMajority())
         ? ExitCode.OK
         : ExitCode.FAILED;
   }

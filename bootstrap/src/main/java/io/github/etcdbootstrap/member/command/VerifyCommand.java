@@ -13,6 +13,7 @@ import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.port.World;
 import io.github.etcdbootstrap.core.status.OwnersCommands;
+import io.github.etcdbootstrap.core.status.VitalsFindings;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.member.facts.SnapshotAge;
@@ -75,6 +76,7 @@ public final class VerifyCommand extends MemberCommand implements Callable<Integ
       Findings findings = Findings.look(session, plan);
       if (unattended) {
         List<String> lines = findings.problemsForCron();
+        LastVerify.save(session, lines);
         lines.forEach(line -> console.result(line + "\n"));
         return lines.isEmpty() ? ExitCode.OK : ExitCode.FAILED;
       }
@@ -84,6 +86,9 @@ public final class VerifyCommand extends MemberCommand implements Callable<Integ
       DiskLatency speed =
           again ? new DiskLatency(Optional.empty(), false, "not measured") : findings.disk();
       Optional<Problem> disk = findings.diskTrouble(speed);
+      if (!again) {
+        LastVerify.save(session, findings.lastingProblems(speed));
+      }
       print(console, findings, alerts, disk.map(speed::withTrouble).orElse(speed));
       findings.data.ifPresent(
           data -> {
@@ -126,7 +131,10 @@ public final class VerifyCommand extends MemberCommand implements Callable<Integ
             false,
             reading ->
                 reading.vitals().stream()
-                    .flatMap(vitals -> vitals.powerAndHeat(new OwnersCommands("", true)).stream())
+                    .flatMap(
+                        vitals ->
+                            new VitalsFindings(vitals, new OwnersCommands("", true))
+                                .powerAndHeat().stream())
                     .forEach(
                         finding -> {
                           console.warning(finding.text());
@@ -258,13 +266,18 @@ public final class VerifyCommand extends MemberCommand implements Callable<Integ
      * so that the same problem always has the same line.
      */
     List<String> problemsForCron() {
+      return lastingProblems(disk());
+    }
+
+    /** Returns the same after the disk was measured. */
+    List<String> lastingProblems(DiskLatency measured) {
       List<String> lines = problems();
       session.facts().certificates().expiring().stream()
           .map(line -> line.replaceFirst(", in \\d+ days", ""))
           .filter(line -> !lines.contains(line))
           .forEach(lines::add);
       // Measured twice, because other programs may have used the disk the first time.
-      if (disk().tooSlow() && disk().tooSlow()) {
+      if (measured.tooSlow() && disk().tooSlow()) {
         lines.add("its disk is too slow for etcd");
       }
       return lines;

@@ -12,6 +12,7 @@ import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.port.SmallFiles;
 import io.github.etcdbootstrap.core.port.World;
 import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.core.text.InputProblems;
 import io.github.etcdbootstrap.core.text.ProtoMessage;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.core.text.YamlFields;
@@ -107,7 +108,7 @@ public record VolumeStatus(List<Row> rows, List<Finding> findings, long written,
     // A seed without settings may be older than the cluster.
     boolean isOn =
         settings
-            .map(fields -> fields.rawText("copies").filter("off"::equalsIgnoreCase).isEmpty())
+            .map(VolumeStatus::isOn)
             .orElse(nodes.stream().anyMatch(node -> node.value.copies().tried().isPresent()));
     VolumeChoices choices = settings.map(VolumeChoices::read).orElse(VolumeChoices.NONE);
     List<Listed<K3sNode>> all = new ArrayList<>(nodes);
@@ -136,6 +137,17 @@ public record VolumeStatus(List<Row> rows, List<Finding> findings, long written,
         copies.stream().flatMap(NodeCopies::findings).toList(),
         nodes.stream().map(node -> node.value.copies()).mapToLong(VolumeReport::written).sum(),
         now);
+  }
+
+  /** Returns whether the seed says that each node copies its volumes. A damaged file does not. */
+  public static boolean areCopied(SmallFiles seed) {
+    return new InputProblems()
+        .collect(() -> settings(seed).filter(VolumeStatus::isOn).isPresent())
+        .orElse(false);
+  }
+
+  private static boolean isOn(YamlFields settings) {
+    return settings.rawText("copies").filter("off"::equalsIgnoreCase).isEmpty();
   }
 
   private static Optional<YamlFields> settings(SmallFiles seed) {

@@ -36,7 +36,7 @@ public record DesiredState(
   public static final Ownership PROGRAM = Ownership.root(0755);
   public static final Ownership TEXT = Ownership.root(0644);
   private static final Ownership SHARED = Ownership.root(0755);
-  private static final Ownership SECRET = new Ownership("root", Layout.ACCOUNT, 0640);
+  public static final Ownership SECRET = new Ownership("root", Layout.ACCOUNT, 0640);
 
   /** Enough room for a release of etcd, its first log, and this program. */
   private static final long ROOM_FOR_ALL = 200L << 20;
@@ -53,6 +53,16 @@ public record DesiredState(
       NodeConfig config, Facts facts, ServiceFiles serviceFiles) {
     return new DesiredState(
         config, folders(config), filesOfEveryMember(config, facts, serviceFiles), links(config));
+  }
+
+  /**
+   * Returns the part of a member's state that follows from the seed, without a look at its host.
+   */
+  public static DesiredState ofSeed(NodeConfig config, ServiceFiles serviceFiles) {
+    List<NodeFile> files = new ArrayList<>(serviceFiles(config, serviceFiles));
+    files.add(conf(config));
+    files.addAll(cronFiles(config, serviceFiles));
+    return new DesiredState(config, folders(config), files, links(config));
   }
 
   /** Returns etcd's configuration for every start but the first. */
@@ -111,6 +121,15 @@ public record DesiredState(
   /** Returns the files that every host has, whichever member it is. */
   private static List<NodeFile> filesOfEveryMember(
       NodeConfig config, Facts facts, ServiceFiles serviceFiles) {
+    List<NodeFile> files = new ArrayList<>(serviceFiles(config, serviceFiles));
+    if (config.root().isEmpty() && isFreeForEtcdctl(facts.file(Layout.ETCDCTL))) {
+      files.add(new NodeFile(Layout.ETCDCTL, serviceFiles.etcdctl(), PROGRAM));
+    }
+    addHostsFile(config, facts, files);
+    return files;
+  }
+
+  private static List<NodeFile> serviceFiles(NodeConfig config, ServiceFiles serviceFiles) {
     Content profile =
         EtcdctlProfile.of(
             "Written by etcd-bootstrap: etcdctl finds the cluster without a flag.",
@@ -127,10 +146,6 @@ public record DesiredState(
       files.add(new NodeFile(Layout.ADDRESS_CHECK, serviceFiles.addressCheck(), PROGRAM));
       files.add(new NodeFile(Layout.LOCAL_ETCDCTL, serviceFiles.etcdctl(), PROGRAM));
     }
-    if (config.root().isEmpty() && isFreeForEtcdctl(facts.file(Layout.ETCDCTL))) {
-      files.add(new NodeFile(Layout.ETCDCTL, serviceFiles.etcdctl(), PROGRAM));
-    }
-    addHostsFile(config, facts, files);
     return files;
   }
 

@@ -28,6 +28,7 @@ import java.util.stream.Stream;
  */
 public record ClusterRecords(
     List<K3sNode> nodes,
+    List<NodeLimits> limits,
     Map<String, Instant> heard,
     List<DiskWarning> disks,
     List<SystemNote> systems,
@@ -35,7 +36,7 @@ public record ClusterRecords(
   private static final String LEASES = "/registry/leases/kube-node-lease/";
 
   /** Reads them; empty if no majority gives a whole answer. */
-  public static Optional<ClusterRecords> read(Session session, MemberStates members) {
+  static Optional<ClusterRecords> read(Session session, MemberStates members) {
     try {
       return members
           .endpoint()
@@ -47,11 +48,12 @@ public record ClusterRecords(
   }
 
   private static ClusterRecords read(Keys keys, Session session, MemberStates members) {
-    List<K3sNode> nodes =
-        keys.values(K3sNode.KEYS).stream().flatMap(value -> K3sNode.read(value).stream()).toList();
+    List<byte[]> stored = keys.values(K3sNode.KEYS);
+    List<K3sNode> nodes = stored.stream().flatMap(value -> K3sNode.read(value).stream()).toList();
     List<String> names = members.all().stream().map(status -> status.member().name()).toList();
     return new ClusterRecords(
         nodes,
+        stored.stream().flatMap(value -> NodeLimits.read(value).stream()).toList(),
         nodes.isEmpty() ? Map.of() : heard(keys),
         texts(keys, DiskWarning.KEYS, DiskWarning::new)
             .filter(disk -> names.contains(disk.member()))

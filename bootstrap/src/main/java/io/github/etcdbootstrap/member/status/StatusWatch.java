@@ -26,6 +26,7 @@ import java.util.function.Supplier;
 public final class StatusWatch {
   private static final Duration BETWEEN_MEMBERS = Duration.ofSeconds(2);
   private static final Duration BETWEEN_RECORDS = Duration.ofSeconds(5);
+  private static final Duration BETWEEN_HANDSHAKES = Duration.ofSeconds(15);
   private static final Duration BETWEEN_CONNECTIONS = Duration.ofSeconds(2);
 
   /** An ssh server blocks a client whose logins fail often. */
@@ -33,6 +34,9 @@ public final class StatusWatch {
 
   /** An older answer says nothing about now, such as after this machine has slept. */
   private static final Duration OLDEST_ANSWER = Duration.ofSeconds(20);
+
+  /** A Pi reports every three seconds, and now and then takes some more for its checks. */
+  private static final Duration OLDEST_VITALS = Duration.ofSeconds(10);
 
   /** An answer, and when it came. */
   private record Timed<T>(T value, Instant time) {}
@@ -42,6 +46,7 @@ public final class StatusWatch {
   private final Map<String, Timed<PiReading>> readings = new ConcurrentHashMap<>();
   private volatile Timed<MemberStates> members;
   private volatile Timed<Optional<ClusterRecords>> records;
+  private volatile NetworkAnswers network = NetworkAnswers.NONE;
   private volatile Optional<Refusal> conflict = Optional.empty();
   private volatile Optional<Problem> forbidden = Optional.empty();
 
@@ -55,6 +60,8 @@ public final class StatusWatch {
     watch.followNewPis();
     watch.askMembers();
     watch.askRecords();
+    Daemon.start("status", watch::askNetwork);
+    watch.repeat(BETWEEN_HANDSHAKES, watch::askNetwork);
     watch.repeat(BETWEEN_MEMBERS, watch::askMembers);
     watch.repeat(BETWEEN_RECORDS, watch::askRecords);
     watch.repeat(BETWEEN_RECORDS, watch::askFurther);
@@ -93,6 +100,10 @@ public final class StatusWatch {
     }
   }
 
+  private void askNetwork() {
+    network = readers.get().askNetwork().get();
+  }
+
   private void askFurther() {
     followNewPis();
     Session session = readers.get().session();
@@ -104,7 +115,7 @@ public final class StatusWatch {
     List<String> names = readers.get().names();
     readings.keySet().retainAll(names);
     for (String name : names) {
-      if (readings.putIfAbsent(name, timed(PiReading.NOT_ASKED)) == null) {
+      if (readings.putIfAbsent(name, timed(PiReading.PENDING)) == null) {
         Daemon.start("status", () -> follow(name));
       }
     }
@@ -115,7 +126,7 @@ public final class StatusWatch {
       readers.get().probe().read(name, true, reading -> readings.replace(name, timed(reading)));
       boolean isRejected =
           Optional.ofNullable(readings.get(name))
-              .filter(last -> !last.value.reason().isEmpty())
+              .filter(last -> last.value.isOn() && last.value.problem().isPresent())
               .isPresent();
       clock.sleep(isRejected ? BETWEEN_FAILED_LOGINS : BETWEEN_CONNECTIONS);
     }
@@ -139,7 +150,7 @@ public final class StatusWatch {
         (name, last) ->
             present.put(
                 name,
-                last.value.vitals().isPresent() && isOlder(last, StatusReader.PATIENCE)
+                last.value.vitals().isPresent() && isOlder(last, OLDEST_VITALS)
                     ? PiReading.SILENT
                     : last.value));
     MemberStates states = new MemberStates(members.value.all(), forbidden, conflict);
@@ -147,9 +158,12 @@ public final class StatusWatch {
       return readers
           .get()
           .overview(
-              states,
-              records.value.filter(any -> states.hasMajority() && !isOlder(records, OLDEST_ANSWER)),
-              present);
+              new Answers(
+                  states,
+                  records.value.filter(
+                      any -> states.hasMajority() && !isOlder(records, OLDEST_ANSWER)),
+                  present,
+                  network));
     } catch (HostFailure | BadInput e) {
       return unknown(e.getMessage());
     }
@@ -157,6 +171,10 @@ public final class StatusWatch {
 
   private static Overview unknown(String why) {
     return new Overview(
-        "", List.of(), List.of(), List.of(new Finding(Finding.Severity.UNKNOWN, why, "")));
+        "",
+        Optional.empty(),
+        List.of(),
+        List.of(),
+        List.of(new Finding(Finding.Severity.UNKNOWN, why, "")));
   }
 }

@@ -7,6 +7,7 @@ import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.program.Program;
 import io.github.etcdbootstrap.core.status.PiProbe;
 import io.github.etcdbootstrap.core.status.PiReading;
+import io.github.etcdbootstrap.core.status.PiShell;
 import io.github.etcdbootstrap.core.status.Vitals;
 import java.time.Duration;
 import java.util.function.Consumer;
@@ -21,22 +22,24 @@ record LocalProbe(String self) implements PiProbe {
       receiver.accept(PiReading.NOT_ASKED);
       return;
     }
+    receiver.accept(PiReading.PENDING);
     try {
       new Commands(Commands.PATH)
           .run(
               isWatching ? LONGEST : Duration.ofMinutes(1),
               CommandInput.NONE,
               new OutputListener(
-                  Vitals.listener(name, vitals -> receiver.accept(PiReading.of(vitals))),
+                  Vitals.listener(
+                      name, PiShell.HERE, vitals -> receiver.accept(PiReading.of(vitals))),
                   line -> {}),
               "sh",
               "-c",
-              Program.script("ssh/vitals").text(),
-              "vitals",
+              Program.script(Vitals.SCRIPT).text(),
+              "pi-status",
               name,
               isWatching ? Vitals.WATCH : "");
     } catch (HostFailure e) {
-      receiver.accept(PiReading.notAsked(e.problem().cause()));
+      receiver.accept(PiReading.failed(PiShell.HERE, e.problem().cause()));
     }
   }
 }

@@ -41,7 +41,7 @@ class SharedRulesTest {
   @ParameterizedTest
   @CsvSource({
     "cron/etcd-snapshot, ^ROOM_FOR_LOG=",
-    "lib/machine-functions, \\$4 <\\s",
+    "lib/disk-functions, ^ +free <\\s",
     "volumes/volume-store, ^LEAST_FREE="
   })
   void theLogGetsTheSameRoom(String script, String before) {

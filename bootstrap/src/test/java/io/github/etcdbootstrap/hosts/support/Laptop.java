@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.hosts.support;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.owner.bake.TestMedium;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -29,6 +30,9 @@ public final class Laptop implements AutoCloseable {
   /** The program on the laptop. `-Dlaptop.jar=FILE` selects another one, such as an earlier one. */
   private static final Path JAR =
       Path.of(System.getProperty("laptop.jar", "target/etcd-bootstrap.jar")).toAbsolutePath();
+
+  /** The quick compiler and the small collector take a quarter less of the processor. */
+  private static final String QUICK_JAVA = "java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC";
 
   public final TestHosts hosts;
   private final Path ssh;
@@ -201,6 +205,13 @@ public final class Laptop implements AutoCloseable {
     return shell(typing.formatted(typed, java(arguments)));
   }
 
+  /** Types a line as the program has printed it, on a terminal, and answers each question. */
+  public Result type(String line, String answer) {
+    String typing = "(while sleep 1; do echo %s; done) | script -qefc %s /dev/null";
+    return shell(
+        typing.formatted(answer, Shell.quote(line.replace("java -jar", QUICK_JAVA + " -jar"))));
+  }
+
   /** Runs the program without a terminal, but with the same files `log` and `pid`. */
   Result logged(String... arguments) {
     return shell("echo $$ >pid; exec %s >log 2>&1".formatted(java(arguments)));
@@ -295,9 +306,8 @@ public final class Laptop implements AutoCloseable {
   }
 
   private String java(String... arguments) {
-    // The quick compiler and the small collector take a quarter less of the processor.
-    return "java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC %s -jar %s %s"
-        .formatted(archiveOption, jar, String.join(" ", arguments));
+    return "%s %s -jar %s %s"
+        .formatted(QUICK_JAVA, archiveOption, jar, String.join(" ", arguments));
   }
 
   private Result shell(String line) {

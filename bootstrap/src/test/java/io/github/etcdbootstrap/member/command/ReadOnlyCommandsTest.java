@@ -182,7 +182,7 @@ class ReadOnlyCommandsTest extends ReadOnlyCommandFixture {
 
     assertThat(ran.exit()).isZero();
     assertThat(ran.out())
-        .startsWith("Outage: etcd has no majority.\n")
+        .startsWith("Outage: etcd has no majority. Not looked at: ")
         .contains(
             "x-k3s-m-2 does not answer. K3s cannot work now",
             "note: etcd 3.5.2 has bugs that can lose data\n  do: on your own machine: etcd-bootstrap up --etcd "

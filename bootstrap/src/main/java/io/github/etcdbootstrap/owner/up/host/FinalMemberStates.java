@@ -9,8 +9,10 @@ import io.github.etcdbootstrap.core.release.PinnedReleases;
 import io.github.etcdbootstrap.core.seed.MemberIdentity;
 import io.github.etcdbootstrap.core.status.Finding;
 import io.github.etcdbootstrap.core.status.OwnersCommands;
+import io.github.etcdbootstrap.core.status.PiShell;
 import io.github.etcdbootstrap.core.status.VersionsInUse;
 import io.github.etcdbootstrap.core.status.Vitals;
+import io.github.etcdbootstrap.core.status.VitalsFindings;
 import io.github.etcdbootstrap.core.text.Table;
 import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import io.github.etcdbootstrap.owner.up.ssh.HostTasks;
@@ -28,33 +30,35 @@ import java.util.stream.Stream;
  *
  * @param answers the output of the script `vitals`, for each member whose host gave one
  */
-public record FinalMemberStates(ClusterSpec spec, Map<Member, String> answers) {
+public record FinalMemberStates(ClusterSpec spec, Map<Member, Vitals> answers) {
   private static final List<String> HEAD =
       List.of("NAME", "STATE", "ADDRESS", "VERSION", "SIZE", "IN USE");
 
   /** Asks these hosts at the same time. */
   public static FinalMemberStates read(ClusterSpec spec, List<ReachedHost> hosts) {
-    Map<Member, String> answers = new ConcurrentHashMap<>();
+    Map<Member, Vitals> answers = new ConcurrentHashMap<>();
     HostTasks.map(
         hosts,
         host ->
             MemberIdentity.likeliest(spec, host.identity())
-                .flatMap(member -> ask(host, member).map(text -> answers.put(member, text))));
+                .flatMap(member -> ask(host, member).map(vitals -> answers.put(member, vitals))));
     return new FinalMemberStates(spec, answers);
   }
 
-  private static Optional<String> ask(ReachedHost host, Member member) {
+  private static Optional<Vitals> ask(ReachedHost host, Member member) {
+    String name = member.name().value();
     try {
-      return Optional.of(
-          host.ask(
-              "its vitals", HostScript.VITALS.line(List.of(member.name().value(), "members"))));
+      String answer = host.ask("its vitals", HostScript.VITALS.line(List.of(name)));
+      PiShell shell = PiShell.over(host.remote().rootCommand());
+      return Optional.of(new Vitals(name, shell, answer.lines().toList()));
     } catch (HostFailure e) {
       return Optional.empty();
     }
   }
 
   private Optional<HostReport> report(Member member) {
-    return Optional.ofNullable(answers.get(member)).map(HostReport::new);
+    return Optional.ofNullable(answers.get(member))
+        .map(vitals -> new HostReport(String.join("\n", vitals.lines())));
   }
 
   public String text() {
@@ -129,10 +133,7 @@ public record FinalMemberStates(ClusterSpec spec, Map<Member, String> answers) {
     Stream<String> warnings =
         spec.members().stream()
             .filter(answers::containsKey)
-            .flatMap(
-                member ->
-                    new Vitals(member.name().value(), answers.get(member).lines().toList())
-                        .findings(commands).stream())
+            .flatMap(member -> new VitalsFindings(answers.get(member), commands).all().stream())
             .map(one -> new Finding(Finding.Severity.WARNING, one.text(), one.remedy()).toString());
     return Stream.concat(warnings, note).toList();
   }

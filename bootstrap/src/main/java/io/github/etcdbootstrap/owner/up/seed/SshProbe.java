@@ -1,20 +1,21 @@
 package io.github.etcdbootstrap.owner.up.seed;
 
-import io.github.etcdbootstrap.core.host.CommandInput;
 import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.host.OutputListener;
 import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.port.HostFailure;
+import io.github.etcdbootstrap.core.program.Program;
 import io.github.etcdbootstrap.core.seed.ClusterFile;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.seed.PreparedCards;
 import io.github.etcdbootstrap.core.status.PiProbe;
 import io.github.etcdbootstrap.core.status.PiReading;
+import io.github.etcdbootstrap.core.status.PiShell;
 import io.github.etcdbootstrap.core.status.Vitals;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.SafeText;
+import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
-import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import io.github.etcdbootstrap.owner.up.ssh.RemoteHost;
 import io.github.etcdbootstrap.owner.up.ssh.Ssh;
 import io.github.etcdbootstrap.owner.up.ssh.SshException;
@@ -65,26 +66,32 @@ public final class SshProbe implements PiProbe {
       RemoteHost host =
           connections.containsKey(name) ? connections.get(name) : ssh.connect(login(name), false);
       connections.put(name, host);
-      Commands.Outcome ended =
-          host.run(
-              LONGEST,
-              CommandInput.NONE,
-              new OutputListener(
-                  Vitals.listener(name, vitals -> receiver.accept(PiReading.of(vitals))),
-                  line -> {}),
-              HostScript.VITALS.line(List.of(name, isWatching ? Vitals.WATCH : "")));
-      if (!ended.succeeded()) {
-        receiver.accept(PiReading.notAsked(name + ": " + SafeText.text(ended.reason())));
-      }
-    } catch (HostFailure | BadInput e) {
+      runScript(host, name, isWatching ? Vitals.WATCH : "", receiver);
+    } catch (HostFailure e) {
       boolean wasConnected = connections.remove(name) != null;
-      boolean isSilent =
-          wasConnected || e instanceof SshException failure && failure.mayBeStarting();
+      boolean isSilent = wasConnected || e instanceof SshException failure && failure.isSilent();
       receiver.accept(
-          isSilent
-              ? PiReading.SILENT
-              : PiReading.notAsked(
-                  e instanceof HostFailure failure ? failure.problem().cause() : e.getMessage()));
+          PiReading.without(
+              isSilent ? PiReading.Contact.SILENT : PiReading.Contact.REFUSED, e.problem()));
+    } catch (BadInput e) {
+      receiver.accept(PiReading.without(PiReading.Contact.FAILED, e.problems().get(0)));
+    }
+  }
+
+  private static void runScript(
+      RemoteHost host, String name, String mode, Consumer<PiReading> receiver) {
+    PiShell shell = PiShell.over(host.rootCommand());
+    receiver.accept(PiReading.PENDING);
+    Commands.Outcome ended =
+        host.run(
+            LONGEST,
+            stdin -> stdin.write(Program.script(Vitals.SCRIPT).bytes()),
+            new OutputListener(
+                Vitals.listener(name, shell, vitals -> receiver.accept(PiReading.of(vitals))),
+                line -> {}),
+            "sh -s %s %s".formatted(Shell.quote(name), mode));
+    if (!ended.succeeded()) {
+      receiver.accept(PiReading.failed(shell, SafeText.text(ended.reason())));
     }
   }
 

@@ -1,0 +1,74 @@
+package io.github.etcdbootstrap.core.status;
+
+import io.github.etcdbootstrap.core.port.AlertState;
+import io.github.etcdbootstrap.core.port.Layout;
+import io.github.etcdbootstrap.core.status.Finding.Severity;
+import io.github.etcdbootstrap.core.text.Shell;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/** Turns the problems that a Pi has found by its own rules into findings with a command. */
+public record VitalsFindings(Vitals vitals, OwnersCommands commands) {
+  /** Returns the warnings about power and heat. */
+  public List<Finding> powerAndHeat() {
+    String shutdown = ". To switch it off for that: " + commands.of("host shutdown " + name());
+    return Stream.concat(vitals.texts("power"), vitals.texts("heat"))
+        .map(line -> finding(Severity.WARNING, line, advice -> advice + shutdown))
+        .toList();
+  }
+
+  /** Returns all problems of the Pi. */
+  public List<Finding> all() {
+    return Stream.of(
+            vitals.texts("disk").map(line -> disk(Severity.FAILURE, line)),
+            vitals.texts("low-disk").map(line -> disk(Severity.WARNING, line)),
+            vitals
+                .texts("service")
+                .map(line -> finding(Severity.WARNING, line, vitals.shell()::of)),
+            powerAndHeat().stream(),
+            warning(
+                "backup-trouble",
+                "%s has trouble with its backups: %s",
+                Layout.SNAPSHOT_SCRIPT.value()),
+            warning("unsent", "%s could not send its last message: %s", AlertState.TRY))
+        .flatMap(findings -> findings)
+        .toList();
+  }
+
+  private String name() {
+    return vitals.host();
+  }
+
+  private Finding disk(Severity severity, String line) {
+    String point = line.replaceFirst(".*? the disk of (\\S+) .*", "$1");
+    if (!line.contains("read-only")) {
+      String largest = "du -xm %s | sort -n | tail".formatted(Shell.quote(point));
+      return finding(
+          severity,
+          line,
+          advice -> advice + ". The largest folders: " + vitals.shell().of(largest));
+    }
+    String cure =
+        point.equals("/")
+            ? ": " + commands.of("host replace-card " + name())
+            : ", or check its cable; then: " + commands.of("host reboot " + name());
+    return finding(severity, line, advice -> advice + cure);
+  }
+
+  private Stream<Finding> warning(String key, String form, String retry) {
+    String remedy = "fix that, then: " + vitals.shell().of(retry);
+    return vitals
+        .texts(key)
+        .limit(1)
+        .map(why -> new Finding(Severity.WARNING, form.formatted(name(), why), remedy));
+  }
+
+  /** Splits a line into its cause and its remedy. `up` repairs what comes without a remedy. */
+  private Finding finding(Severity severity, String line, UnaryOperator<String> remedy) {
+    int colon = line.lastIndexOf(": ");
+    return colon < 0
+        ? new Finding(severity, line, commands.of("up"))
+        : new Finding(severity, line.substring(0, colon), remedy.apply(line.substring(colon + 2)));
+  }
+}

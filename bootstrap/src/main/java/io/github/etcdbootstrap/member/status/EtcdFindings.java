@@ -1,0 +1,211 @@
+package io.github.etcdbootstrap.member.status;
+
+import io.github.etcdbootstrap.core.message.SilentMembers;
+import io.github.etcdbootstrap.core.model.ClusterSpec;
+import io.github.etcdbootstrap.core.model.EtcdVersion;
+import io.github.etcdbootstrap.core.model.IpAddress;
+import io.github.etcdbootstrap.core.port.Cluster.MemberStatus;
+import io.github.etcdbootstrap.core.status.Finding;
+import io.github.etcdbootstrap.core.status.Finding.Severity;
+import io.github.etcdbootstrap.core.status.OwnersCommands;
+import io.github.etcdbootstrap.core.status.Vitals;
+import io.github.etcdbootstrap.core.text.Enumeration;
+import io.github.etcdbootstrap.core.text.SafeText;
+import io.github.etcdbootstrap.member.quorum.AlarmAdvice;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Compares etcd's members with those in cluster.yml, and judges each.
+ *
+ * @param spares the names of the spare cards
+ */
+record EtcdFindings(
+    ClusterSpec spec,
+    MemberStates members,
+    List<KnownPi> pis,
+    List<String> spares,
+    OwnersCommands commands) {
+  List<Finding> all() {
+    List<Finding> findings = new ArrayList<>(alarms());
+    boolean isExplained = !findings.isEmpty();
+    List<KnownPi> silent = where(pi -> pi.hasSilentEtcd() && isVoter(pi));
+    if (isOnlyUnreachable()) {
+      return List.of(unreachable(silent));
+    }
+    SilentMembers count = new SilentMembers(KnownPi.names(silent), members.voters().size());
+    if (!silent.isEmpty()) {
+      findings.add(silence(silent, count));
+    }
+    if (!members.hasMajority() && count.hasMajority()) {
+      findings.add(
+          new Finding(
+              Severity.OUTAGE,
+              "etcd has no leader, so K3s cannot work now",
+              "check the network between the Pis, then: " + commands.of("up")));
+    } else if (members.hasMajority() && !isExplained) {
+      where(pi -> pi.status().isPresent() && !silent.contains(pi))
+          .forEach(pi -> ofMember(pi, pi.status().orElseThrow()).ifPresent(findings::add));
+    }
+    absent().ifPresent(findings::add);
+    findings.addAll(brokenLinks());
+    otherVersion().ifPresent(findings::add);
+    return findings;
+  }
+
+  private List<KnownPi> where(Predicate<KnownPi> which) {
+    return pis.stream().filter(which).toList();
+  }
+
+  private static boolean isVoter(KnownPi pi) {
+    return pi.status().filter(status -> !status.member().learner()).isPresent();
+  }
+
+  private List<Finding> alarms() {
+    String steps = "follow the steps that this prints: etcd-bootstrap status" + commands.seed();
+    Stream<Finding> refusal =
+        members.conflict().or(() -> AlarmAdvice.refusal(members.all())).stream()
+            .map(
+                found ->
+                    new Finding(
+                        Severity.OUTAGE,
+                        found.reason(),
+                        found.commands().size() == 1 ? found.commands().get(0) : steps));
+    Stream<Finding> forbidden =
+        members.forbidden().stream()
+            .map(problem -> new Finding(Severity.OUTAGE, problem.cause(), problem.remedy()));
+    return Stream.concat(refusal, forbidden).toList();
+  }
+
+  private static boolean saysItWorks(KnownPi pi) {
+    return pi.vitals().filter(Vitals::hasEtcdLeader).isPresent();
+  }
+
+  /** Returns true if a majority works by the Pis' own account, but does not answer this machine. */
+  private boolean isOnlyUnreachable() {
+    int working = where(pi -> isVoter(pi) && (pi.hasLeader() || saysItWorks(pi))).size();
+    return !commands.isOnPi()
+        && !members.hasMajority()
+        && members.conflict().isEmpty()
+        && 2 * working > members.voters().size();
+  }
+
+  private Finding unreachable(List<KnownPi> silent) {
+    return new Finding(
+        Severity.UNKNOWN,
+        "etcd has a leader, but does not answer this machine on %s: %s"
+            .formatted(
+                Enumeration.and(KnownPi.names(silent)),
+                silent.stream()
+                    .map(pi -> errors(pi.status().orElseThrow()))
+                    .findFirst()
+                    .orElse("")),
+        "let this machine reach port 2379 of the Pis; if it does: " + commands.of("up"));
+  }
+
+  private Finding silence(List<KnownPi> silent, SilentMembers count) {
+    // A Pi without a majority may be the one that is cut off. `status` reads its log for the
+    // remedy.
+    String remedy = commands.isOnPi() && !members.hasMajority() ? "" : repair(silent);
+    boolean areOn = silent.stream().allMatch(pi -> pi.reading().isOn() && !saysItWorks(pi));
+    String cause = areOn ? "etcd is down on " + Enumeration.and(count.names()) : count.silence();
+    String state = cause + ". " + count.consequence();
+    if (!count.hasMajority()) {
+      return new Finding(Severity.OUTAGE, "etcd has no majority. " + state, remedy);
+    }
+    return new Finding(Severity.FAILURE, members.hasMajority() ? state : cause, remedy);
+  }
+
+  /** Says what to do before a repair, unless all these Pis are on. */
+  private String repair(List<KnownPi> broken) {
+    String repair = commands.repair(KnownPi.names(broken));
+    int off = (int) broken.stream().filter(KnownPi::isOff).count();
+    if (off == 0) {
+      return repair;
+    }
+    String newCards = off == 1 ? "a new card" : "new cards";
+    return "check power and cable, or put in %s; then: %s"
+        .formatted(
+            spares.size() >= off ? Enumeration.and(spares.subList(0, off)) : newCards, repair);
+  }
+
+  private static String errors(MemberStatus status) {
+    return SafeText.text(String.join("; ", status.errors()), 300);
+  }
+
+  private Optional<Finding> ofMember(KnownPi pi, MemberStatus status) {
+    String repair = commands.repair(List.of(pi.name()));
+    if (!status.wasAsked()) {
+      return Optional.of(
+          new Finding(Severity.UNKNOWN, pi.name() + " " + errors(status), commands.of("up")));
+    } else if (!status.healthy()) {
+      String text = "%s is not healthy: %s".formatted(pi.name(), errors(status));
+      return Optional.of(new Finding(Severity.FAILURE, text, repair));
+    } else if (status.member().learner()) {
+      return Optional.of(
+          new Finding(Severity.WARNING, pi.name() + " has not finished joining", repair));
+    }
+    return Optional.empty();
+  }
+
+  private Optional<Finding> absent() {
+    List<KnownPi> absent = where(pi -> pi.member().isPresent() && pi.status().isEmpty());
+    if (absent.isEmpty()) {
+      return Optional.empty();
+    }
+    String text =
+        "etcd has no member on %s. It has %d of the %d in cluster.yml."
+            .formatted(
+                Enumeration.and(KnownPi.names(absent)),
+                spec.members().size() - absent.size(),
+                spec.members().size());
+    return Optional.of(new Finding(Severity.FAILURE, text, repair(absent)));
+  }
+
+  /** Two followers that cannot reach each other are healthy, until their leader fails. */
+  private List<Finding> brokenLinks() {
+    List<KnownPi> working = where(pi -> pi.member().isPresent() && pi.hasLeader());
+    List<Finding> findings = new ArrayList<>();
+    for (int i = 0; i < working.size(); i++) {
+      KnownPi one = working.get(i);
+      for (KnownPi other : working.subList(i + 1, working.size())) {
+        if (isCutOff(one, other) || isCutOff(other, one)) {
+          findings.add(
+              new Finding(
+                  Severity.FAILURE,
+                  "%s and %s cannot reach each other".formatted(one.name(), other.name()),
+                  "check the switch, the routes and the firewalls between them, for TCP port 2380"));
+        }
+      }
+    }
+    return findings;
+  }
+
+  private static boolean isCutOff(KnownPi from, KnownPi to) {
+    IpAddress address = to.member().orElseThrow().address();
+    return from.vitals()
+        .filter(vitals -> !new PeerConnections(vitals).reaches(address))
+        .isPresent();
+  }
+
+  private Optional<Finding> otherVersion() {
+    List<String> names =
+        KnownPi.names(
+            where(
+                pi ->
+                    pi.status()
+                        .flatMap(status -> EtcdVersion.read(status.version()))
+                        .filter(running -> !running.equals(spec.version()))
+                        .isPresent()));
+    if (names.isEmpty()) {
+      return Optional.empty();
+    }
+    String text =
+        "etcd on %s is not the %s that cluster.yml names"
+            .formatted(Enumeration.and(names), spec.version());
+    return Optional.of(new Finding(Severity.WARNING, text, commands.repair(names)));
+  }
+}

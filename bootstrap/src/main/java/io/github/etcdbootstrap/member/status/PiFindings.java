@@ -1,0 +1,164 @@
+package io.github.etcdbootstrap.member.status;
+
+import io.github.etcdbootstrap.core.model.Member;
+import io.github.etcdbootstrap.core.status.Finding;
+import io.github.etcdbootstrap.core.status.Finding.Severity;
+import io.github.etcdbootstrap.core.status.OverviewScreen;
+import io.github.etcdbootstrap.core.status.OwnersCommands;
+import io.github.etcdbootstrap.core.status.PiReading;
+import io.github.etcdbootstrap.core.status.Vitals;
+import io.github.etcdbootstrap.core.status.VitalsFindings;
+import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.core.text.Problem;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
+
+/**
+ * Judges what each Pi says about itself, and names those that do not tell what the others do.
+ *
+ * @param differences returns the files on a member's Pi that differ from the seed
+ */
+record PiFindings(
+    List<KnownPi> pis,
+    BiFunction<Member, Vitals, List<String>> differences,
+    Instant now,
+    OwnersCommands commands) {
+  /** K3s takes a node whose clock is further behind for one that has stopped. */
+  private static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(2);
+
+  /** A Pi starts with an old time, and NTP needs a while to correct it. */
+  private static final Duration TIME_FOR_NTP = Duration.ofMinutes(5);
+
+  List<Finding> all() {
+    Findings findings = new Findings();
+    for (KnownPi pi : pis) {
+      if (pi.vitals().isEmpty()) {
+        judgeUnanswered(pi, findings);
+        continue;
+      }
+      Vitals vitals = pi.vitals().get();
+      new VitalsFindings(vitals, commands).all().forEach(findings::add);
+      pi.member().ifPresent(member -> judgeInstallation(pi, member, vitals, findings));
+      judgeLastVerify(pi, vitals, findings);
+      judgeUser(pi, vitals, findings);
+    }
+    judgeClocks(findings);
+    pis.stream()
+        .filter(pi -> pi.reading().contact() == PiReading.Contact.NOT_ASKED && !pi.hasSilentEtcd())
+        .flatMap(pi -> pi.reading().problem().stream())
+        .findFirst()
+        .ifPresent(
+            why -> findings.add(new Finding(Severity.NOTE, "not asked: " + why.cause(), "")));
+    return findings.all();
+  }
+
+  /** A Pi that is off has a finding about its etcd or its agent. */
+  private void judgeUnanswered(KnownPi pi, Findings findings) {
+    if (pi.reading().isOn()) {
+      Problem why = pi.reading().problem().orElseThrow();
+      findings.add(Severity.UNKNOWN, "%s could not be asked: " + why.cause(), pi, why.remedy());
+    } else if (pi.reading().isSilent() && !pi.isOff()) {
+      findings.add(
+          Severity.UNKNOWN,
+          "no answer by ssh from %s",
+          pi,
+          "if that lasts, check its firewall, or switch it off and on");
+    }
+  }
+
+  private void judgeInstallation(KnownPi pi, Member member, Vitals vitals, Findings findings) {
+    // The repair of a member that is down or missing covers its files too.
+    if (pi.status().isEmpty() || pi.hasSilentEtcd() && !vitals.hasEtcdLeader()) {
+      return;
+    }
+    String repair = commands.repair(List.of(pi.name()));
+    try {
+      List<String> files = differences.apply(member, vitals);
+      Optional<String> refusal = vitals.texts("refusal").findFirst();
+      if (!files.isEmpty()) {
+        String more = files.size() == 1 ? "" : " and %d more".formatted(files.size() - 1);
+        String text = "files on %s are missing or differ from the seed: " + files.get(0) + more;
+        findings.add(Severity.WARNING, text, pi, repair);
+      } else if (refusal.isPresent()) {
+        findings.add(new Finding(Severity.WARNING, refusal.get(), repair));
+      }
+    } catch (BadInput e) {
+      Problem why = e.problems().get(0);
+      findings.add(
+          Severity.UNKNOWN, "the files on %s cannot be checked: " + why.cause(), pi, why.remedy());
+    }
+  }
+
+  /** The result stands until `verify` runs again, or a run has changed that Pi. */
+  private void judgeLastVerify(KnownPi pi, Vitals vitals, Findings findings) {
+    List<String> lines = vitals.texts("verified").toList();
+    if (!lines.isEmpty()) {
+      String more = lines.size() == 1 ? "" : " (and %d more)".formatted(lines.size() - 1);
+      String repair = commands.isOnPi() ? "etcd-bootstrap apply" : commands.of("up");
+      findings.add(
+          Severity.WARNING,
+          "the last `verify` on %s found a problem: " + lines.get(0) + more,
+          pi,
+          repair + " && " + vitals.shell().program("verify"));
+    }
+  }
+
+  private void judgeUser(KnownPi pi, Vitals vitals, Findings findings) {
+    if (!vitals.isByRoot() && everyVitals().anyMatch(Vitals::isByRoot)) {
+      String user =
+          vitals.texts("user").filter(name -> name.matches("[\\w.-]+")).findFirst().orElse("USER");
+      findings.add(
+          Severity.UNKNOWN,
+          "the backups and keys on %s cannot be seen: its user is not root",
+          pi,
+          vitals.shell().of("echo permit nopass %1$s >>/etc/doas.d/30-%1$s.conf".formatted(user)));
+    }
+  }
+
+  private Stream<Vitals> everyVitals() {
+    return pis.stream().flatMap(pi -> pi.vitals().stream());
+  }
+
+  /** Returns whether the clock of a Pi differs from that of this machine. */
+  static boolean hasOtherTime(Vitals vitals, Instant now) {
+    return offset(vitals, now).abs().compareTo(CLOCK_TOLERANCE) > 0;
+  }
+
+  private static Duration offset(Vitals vitals, Instant now) {
+    return Duration.between(now, vitals.clock().orElseThrow());
+  }
+
+  private void judgeClocks(Findings findings) {
+    boolean isWrongHere =
+        everyVitals().allMatch(vitals -> hasOtherTime(vitals, now))
+            && everyVitals().anyMatch(vitals -> vitals.has("synchronized"));
+    for (Vitals vitals : everyVitals().filter(one -> hasOtherTime(one, now)).toList()) {
+      Duration offset = offset(vitals, now);
+      // The offset is rounded, since the answer has taken some seconds.
+      String span = OverviewScreen.span(offset.abs().plusSeconds(30));
+      if (isWrongHere) {
+        findings.add(
+            new Finding(
+                Severity.WARNING,
+                "this machine's clock differs by %s from the Pis', which NTP sets".formatted(span),
+                "set the clock of this machine"));
+        return;
+      }
+      findings.add(
+          new Finding(
+              isAwaitingNtp(vitals) ? Severity.NOTE : Severity.WARNING,
+              "the clock of %s is %s %s"
+                  .formatted(vitals.host(), span, offset.isNegative() ? "behind" : "ahead"),
+              vitals.shell().of("date -u -s") + " @$(date +%s)"));
+    }
+  }
+
+  private static boolean isAwaitingNtp(Vitals vitals) {
+    return vitals.has("ntp")
+        && vitals.uptime().filter(up -> up.compareTo(TIME_FOR_NTP) < 0).isPresent();
+  }
+}

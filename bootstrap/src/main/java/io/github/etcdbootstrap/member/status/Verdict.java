@@ -1,0 +1,179 @@
+package io.github.etcdbootstrap.member.status;
+
+import io.github.etcdbootstrap.core.model.Member;
+import io.github.etcdbootstrap.core.port.Seed;
+import io.github.etcdbootstrap.core.status.Finding;
+import io.github.etcdbootstrap.core.status.Finding.Severity;
+import io.github.etcdbootstrap.core.status.Overview;
+import io.github.etcdbootstrap.core.status.OwnersCommands;
+import io.github.etcdbootstrap.core.status.PiReading;
+import io.github.etcdbootstrap.core.status.Vitals;
+import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.core.text.Enumeration;
+import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.member.plan.Session;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
+
+/**
+ * Compares the answers with what the seed says should be there. Each thing is seen to be good, or
+ * has a finding, or is named as not looked at.
+ */
+final class Verdict {
+  private final Session session;
+  private final Answers answers;
+  private final OwnersCommands commands;
+  private final Instant now;
+  private final List<KnownPi> pis;
+
+  Verdict(Session session, Answers answers, OwnersCommands commands) {
+    this.session = session;
+    this.answers = answers;
+    this.commands = commands;
+    this.now = session.world().clock().now();
+    this.pis = PiRows.of(session.config().spec(), answers, now);
+  }
+
+  /**
+   * @param spares the names of the spare cards
+   * @param differences returns the files on a member's Pi that differ from the seed
+   */
+  Overview overview(List<String> spares, BiFunction<Member, Vitals, List<String>> differences) {
+    BackupState backups = new BackupState(session, pis, commands);
+    ClusterFacts others =
+        new ClusterFacts(session, answers.records(), isUpRunning(), spares, commands);
+    CertificateState certificates = new CertificateState(session, pis, answers.network(), commands);
+    List<Overview.Fact> facts = new ArrayList<>(List.of(backups.fact()));
+    facts.addAll(others.facts());
+    facts.add(certificates.fact());
+    if (isCutOff()) {
+      return new Overview("", Optional.empty(), unknownRows(), facts, List.of(cutOff()));
+    }
+    List<Finding> findings =
+        Stream.of(
+                new EtcdFindings(session.config().spec(), answers.members(), pis, spares, commands)
+                    .all(),
+                k3s(),
+                UnfinishedJobs.in(session.world().seed(), commands),
+                certificates.findings(),
+                new PiFindings(pis, differences, now, commands).all(),
+                backups.findings(),
+                others.findings(),
+                new DatabaseNotes(session, answers.members().all(), commands).all())
+            .flatMap(List::stream)
+            .map(this::withoutSecondUp)
+            .toList();
+    return new Overview(
+        summary(), blindSpot(), pis.stream().map(KnownPi::row).toList(), facts, findings);
+  }
+
+  private List<Finding> k3s() {
+    if (answers.records().isEmpty()) {
+      String text = "etcd gave no answer about K3s and its volumes";
+      return answers.members().hasMajority()
+          ? List.of(new Finding(Severity.UNKNOWN, text, commands.of("up")))
+          : List.of();
+    }
+    Seed seed = session.world().seed();
+    List<Finding> findings =
+        new ArrayList<>(new K3sFindings(pis, answers.records().get(), seed, commands).all());
+    try {
+      Seed.k3sAddress(seed)
+          .map(address -> new AddressFindings(address, pis, commands))
+          .ifPresent(address -> findings.addAll(address.all(answers.network().holder())));
+    } catch (BadInput e) {
+      e.problems()
+          .forEach(why -> findings.add(new Finding(Severity.UNKNOWN, why.cause(), why.remedy())));
+    }
+    return findings;
+  }
+
+  private Stream<Vitals> vitals() {
+    return pis.stream().flatMap(pi -> pi.vitals().stream());
+  }
+
+  private boolean isUpRunning() {
+    return vitals().anyMatch(vitals -> vitals.has("up"));
+  }
+
+  private Finding withoutSecondUp(Finding finding) {
+    return isUpRunning() && finding.remedy().equals(commands.of("up"))
+        ? new Finding(
+            finding.severity(), finding.text(), "wait for the `up` or job that is running")
+        : finding;
+  }
+
+  /** On another network, even a machine that refuses the login may be somebody else's. */
+  private boolean isCutOff() {
+    return !commands.isOnPi()
+        && !answers.members().isAnyAnswering()
+        && vitals().findAny().isEmpty();
+  }
+
+  private List<Overview.Pi> unknownRows() {
+    return pis.stream()
+        .map(
+            pi ->
+                new Overview.Pi(
+                    pi.name(), pi.isForEtcd() ? "unknown" : "", "unknown", "", pi.reading()))
+        .toList();
+  }
+
+  private Finding cutOff() {
+    String first = "check that this machine is on the network of the Pis. If it is, ";
+    String power = "check their power and their switch";
+    for (KnownPi pi : pis) {
+      if (pi.reading().problem().isPresent()) {
+        Problem ssh = pi.reading().problem().get();
+        // The last part of ssh's message is its reason.
+        String reason =
+            ssh.cause().replaceFirst("(?s) \\(ssh also said.*", "").replaceFirst(".*: ", "");
+        return new Finding(
+            Severity.UNKNOWN,
+            "no Pi answers from this machine (%s). %s".formatted(reason, ssh.cause()),
+            first + (pi.reading().isOn() ? ssh.remedy() : power));
+      }
+    }
+    String reason =
+        pis.stream().anyMatch(pi -> pi.reading().isSilent())
+            ? "ssh got no answer within %d s".formatted(StatusReader.PATIENCE.toSeconds())
+            : "it has no ssh, and etcd is silent";
+    return new Finding(
+        Severity.UNKNOWN, "no Pi answers from this machine (%s)".formatted(reason), first + power);
+  }
+
+  private String summary() {
+    long members = pis.stream().filter(KnownPi::hasLeader).count();
+    long nodes = pis.stream().filter(pi -> pi.k3s() == KnownPi.K3s.READY).count();
+    return "etcd runs on %d %s".formatted(members, members == 1 ? "Pi" : "Pis")
+        + (nodes == 0 ? "" : ", and K3s on " + nodes);
+  }
+
+  /** Names what this machine has no way to see. What a single Pi does not tell is a finding. */
+  private Optional<String> blindSpot() {
+    String onPis = "disks, services, clocks and backups";
+    List<String> notAsked =
+        KnownPi.names(
+            pis.stream()
+                .filter(pi -> pi.reading().contact() == PiReading.Contact.NOT_ASKED)
+                .toList());
+    if (!commands.isOnPi() && notAsked.size() == pis.size()) {
+      return Optional.of("Not looked at, without ssh: %s.".formatted(onPis));
+    }
+    List<String> unseen = new ArrayList<>();
+    if (!notAsked.isEmpty()) {
+      unseen.add(
+          onPis + " of " + (commands.isOnPi() ? "the other Pis" : Enumeration.and(notAsked)));
+    }
+    if (vitals().findAny().isPresent() && vitals().noneMatch(Vitals::isByRoot)) {
+      unseen.add("backups, keys and `verify`, which only root can see");
+    }
+    return unseen.isEmpty()
+        ? Optional.empty()
+        : Optional.of("Not looked at: %s.".formatted(String.join("; ", unseen)));
+  }
+}

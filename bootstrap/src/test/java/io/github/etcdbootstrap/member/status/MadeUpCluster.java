@@ -1,0 +1,148 @@
+package io.github.etcdbootstrap.member.status;
+
+import io.github.etcdbootstrap.core.command.Console;
+import io.github.etcdbootstrap.core.k3s.K3sNode;
+import io.github.etcdbootstrap.core.k3s.K3sVersion;
+import io.github.etcdbootstrap.core.model.EtcdId;
+import io.github.etcdbootstrap.core.model.Member;
+import io.github.etcdbootstrap.core.model.SystemNote;
+import io.github.etcdbootstrap.core.port.Cluster.ListedMember;
+import io.github.etcdbootstrap.core.port.Cluster.MemberStatus;
+import io.github.etcdbootstrap.core.port.Cluster.MemberStatus.Contact;
+import io.github.etcdbootstrap.core.port.Layout;
+import io.github.etcdbootstrap.core.port.RunOptions;
+import io.github.etcdbootstrap.core.status.Overview;
+import io.github.etcdbootstrap.core.status.OwnersCommands;
+import io.github.etcdbootstrap.core.status.PiReading;
+import io.github.etcdbootstrap.core.status.PiShell;
+import io.github.etcdbootstrap.core.status.Vitals;
+import io.github.etcdbootstrap.member.k3s.VolumeStatus;
+import io.github.etcdbootstrap.member.plan.ExampleCluster;
+import io.github.etcdbootstrap.member.plan.FakeWorld;
+import io.github.etcdbootstrap.member.plan.Session;
+import io.github.etcdbootstrap.member.plan.StatusBuilder;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The answers of a healthy cluster with K3s, which a test then changes. */
+final class MadeUpCluster {
+  final Map<String, PiReading> readings = new HashMap<>();
+  final List<MemberStatus> members = new ArrayList<>();
+  final List<K3sNode> nodes = new ArrayList<>();
+  final List<NodeLimits> limits = new ArrayList<>();
+  final Map<String, Instant> heard = new HashMap<>();
+  final Map<Member, Instant> served = new HashMap<>();
+  final FakeWorld world;
+  boolean hasRecords = true;
+
+  MadeUpCluster(int size, int agents) {
+    world = new FakeWorld(ExampleCluster.config(ExampleCluster.spec(size), 1));
+    for (int number = 1; number <= size; number++) {
+      String name = "x-k3s-m-" + number;
+      ListedMember member =
+          ExampleCluster.listed(
+              new EtcdId(number), name, "https://192.168.7.1%d:2380".formatted(number), true);
+      members.add(
+          StatusBuilder.of(ExampleCluster.FOREIGN_CLUSTER, member)
+              .version(world.config.spec().version().toString())
+              .contact(number == 1 ? Contact.LEADER : Contact.FOLLOWER)
+              .build());
+      addPi(name);
+    }
+    IntStream.rangeClosed(1, agents).forEach(number -> addPi("x-k3s-a-" + number));
+  }
+
+  private void addPi(String name) {
+    nodes.add(new K3sNode(name, "", K3sVersion.read("v1.34.3+k3s1"), List.of(), true));
+    answer(name);
+  }
+
+  long now() {
+    return world.clock.now().getEpochSecond();
+  }
+
+  /** Lets a Pi report as a healthy one does. Of a key that has one value, these lines count. */
+  void answer(String name, String... more) {
+    Stream<String> usual =
+        Stream.of(
+            "cpu 7",
+            "uptime 1100000",
+            "clock " + now(),
+            "celsius 52",
+            "memory 100",
+            "available 59",
+            "free 21000000",
+            "voltage measured",
+            "root yes",
+            "k3s k3s",
+            "file 755 root root 1 " + Layout.K3S_NEEDS,
+            "file 755 root root 1 " + Layout.SNAPSHOT_SCRIPT,
+            "file 644 root root 1 /etc/rc.conf.d/k3s-needs.conf",
+            "backup " + (now() - 11_000));
+    Stream<String> peers = IntStream.rangeClosed(11, 17).mapToObj("peer %02X07A8C0"::formatted);
+    List<String> lines = Stream.of(Stream.of(more), usual, peers).flatMap(some -> some).toList();
+    readings.put(name, PiReading.of(new Vitals(name, PiShell.over("ssh root@" + name), lines)));
+  }
+
+  /** Takes the lines with this beginning out of a Pi's report. */
+  void leaveOut(String name, String beginning) {
+    Vitals old = readings.get(name).vitals().orElseThrow();
+    List<String> lines = old.lines().stream().filter(line -> !line.startsWith(beginning)).toList();
+    readings.put(name, PiReading.of(new Vitals(name, old.shell(), lines)));
+  }
+
+  void stopEtcd(int number) {
+    members.set(
+        number - 1,
+        StatusBuilder.like(members.get(number - 1)).silent(Contact.NO_ANSWER, "no answer").build());
+  }
+
+  void switchOff(int number) {
+    stopEtcd(number);
+    readings.put("x-k3s-m-" + number, PiReading.SILENT);
+  }
+
+  Overview overview() {
+    Instant now = world.clock.now();
+    VolumeStatus.Row photos =
+        new VolumeStatus.Row(
+            "home/photos",
+            "x-k3s-m-3",
+            Optional.of(now.minusSeconds(33_000)),
+            List.of("x-k3s-m-1"),
+            "");
+    ClusterRecords records =
+        new ClusterRecords(
+            nodes,
+            limits,
+            heard,
+            List.of(),
+            List.of(
+                SystemNote.of("x-k3s-m-1")
+                    .updatedOn(LocalDate.ofInstant(now, ZoneOffset.UTC).minusDays(9))),
+            new VolumeStatus(List.of(photos), List.of(), 0, now));
+    Session session =
+        new Session(
+            world.world(new Console(false)),
+            world.config,
+            ExampleCluster.SERVICE_FILES,
+            RunOptions.NONE);
+    MemberStates states = MemberStates.of(members);
+    Answers answers =
+        new Answers(
+            states,
+            Optional.of(records).filter(any -> hasRecords && states.hasMajority()),
+            readings,
+            new NetworkAnswers(served, Optional.empty()));
+    return new Verdict(session, answers, new OwnersCommands("", false))
+        .overview(List.of("spare-1"), (member, vitals) -> List.of());
+  }
+}

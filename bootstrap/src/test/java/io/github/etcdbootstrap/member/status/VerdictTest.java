@@ -1,0 +1,208 @@
+package io.github.etcdbootstrap.member.status;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.UnknownFieldSet;
+import io.github.etcdbootstrap.Phrases;
+import io.github.etcdbootstrap.core.model.Content;
+import io.github.etcdbootstrap.core.model.EtcdId;
+import io.github.etcdbootstrap.core.model.SharedAddress;
+import io.github.etcdbootstrap.core.port.Cluster.ListedMember;
+import io.github.etcdbootstrap.core.port.Cluster.MemberStatus.Contact;
+import io.github.etcdbootstrap.core.port.Seed;
+import io.github.etcdbootstrap.core.status.PiReading;
+import io.github.etcdbootstrap.core.status.PiShell;
+import io.github.etcdbootstrap.core.text.Shell;
+import io.github.etcdbootstrap.member.plan.ExampleCluster;
+import io.github.etcdbootstrap.member.plan.StatusBuilder;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The verdict for faults that the test hosts cannot have, or that need no hosts. */
+class VerdictTest {
+  private final MadeUpCluster cluster = new MadeUpCluster(3, 1);
+
+  private String verdict() {
+    return cluster.overview().verdict();
+  }
+
+  private String remedy() {
+    return cluster.overview().worst().orElseThrow().remedy();
+  }
+
+  private void inSeed(String file, String text) {
+    cluster.world.seed.files.put(file, Content.of(text));
+  }
+
+  @Test
+  void aPiOfTheSeedThatEtcdDoesNotListHasARow() {
+    cluster.members.remove(2);
+    cluster.nodes.remove(2);
+    cluster.readings.put("x-k3s-m-3", PiReading.SILENT);
+    assertThat(verdict()).isEqualTo("Failure: etcd has no member on x-k3s-m-3.");
+    assertThat(cluster.overview().pis().get(2).etcd()).isEqualTo("no member");
+  }
+
+  @Test
+  void aMemberThatHasNotStartedYetHasItsName() {
+    ListedMember unnamed =
+        ExampleCluster.listed(new EtcdId(9), "", "https://192.168.7.13:2380", false);
+    cluster.members.set(
+        2,
+        StatusBuilder.of(ExampleCluster.FOREIGN_CLUSTER, unnamed)
+            .silent(Contact.NO_ANSWER, "")
+            .build());
+    assertThat(verdict()).isEqualTo("Failure: etcd is down on x-k3s-m-3.");
+    assertThat(cluster.overview().pis()).hasSize(4);
+    assertThat(remedy()).isEqualTo("etcd-bootstrap up");
+    cluster.answer("x-k3s-m-1", "up runs");
+    assertThat(remedy()).startsWith("wait");
+  }
+
+  @Test
+  void aFirewallInFrontOfEtcdIsNoOutage() {
+    for (int number = 1; number <= 3; number++) {
+      cluster.stopEtcd(number);
+      cluster.answer("x-k3s-m-" + number, "etcd_server_has_leader 1");
+    }
+    assertThat(verdict())
+        .startsWith("Unknown: etcd has a leader, but does not answer this machine");
+  }
+
+  @Test
+  void whatIsNotKnownIsNeverGood() {
+    cluster.hasRecords = false;
+    assertThat(verdict()).isEqualTo("Unknown: etcd gave no answer about K3s and its volumes.");
+    cluster.hasRecords = true;
+    cluster.heard.put("x-k3s-m-2", cluster.world.clock.now().minusSeconds(600));
+    assertThat(verdict()).isEqualTo("Unknown: K3s has not heard of x-k3s-m-2 for minutes.");
+    cluster.readings.put("x-k3s-a-1", PiReading.SILENT);
+    assertThat(verdict()).isEqualTo("Failure: no answer from the agent x-k3s-a-1 (and 1 more).");
+    cluster.answer("x-k3s-a-1", "stopped k3s-agent");
+    assertThat(verdict()).startsWith("Failure: K3s is down on x-k3s-a-1");
+  }
+
+  @Test
+  void aReportWithoutItsDisksIsUnknown() {
+    cluster.leaveOut("x-k3s-m-2", "free");
+    assertThat(verdict()).isEqualTo("Unknown: x-k3s-m-2 could not be asked.");
+  }
+
+  @Test
+  void whatOnlyRootSeesIsUnknownOnOnePiAndNotLookedAtOnAll() {
+    cluster.leaveOut("x-k3s-m-2", "root");
+    assertThat(verdict()).startsWith("Unknown: ").contains("x-k3s-m-2");
+    List.copyOf(cluster.readings.keySet()).forEach(name -> cluster.leaveOut(name, "root"));
+    assertThat(verdict()).startsWith(Phrases.ALL_IS_WELL).contains("Not looked at: backups");
+  }
+
+  @Test
+  void theServedCertificateCountsWithoutSsh() {
+    cluster.readings.replaceAll((name, reading) -> PiReading.NOT_ASKED);
+    cluster.served.put(
+        cluster.world.config.members().get(1), cluster.world.clock.now().plus(Duration.ofDays(20)));
+    assertThat(verdict()).startsWith("Warning: a certificate on x-k3s-m-2 ends on");
+    assertThat(remedy()).isEqualTo("etcd-bootstrap up");
+  }
+
+  @Test
+  void lateBackupsAreAProblemUnlessTheirCauseIsKnownOrThePiWasOff() {
+    String old = "backup " + (cluster.now() - 200_000);
+    for (String cause : List.of("", "service crond does not run on x-k3s-m-2: x", "uptime 60")) {
+      cluster.answer("x-k3s-m-2", cause, old);
+      cluster.leaveOut("x-k3s-m-2", "backup " + (cluster.now() - 11_000));
+      assertThat(verdict())
+          .startsWith(
+              cause.isEmpty()
+                  ? "Warning: the last two backups of x-k3s-m-2 are missing."
+                  : cause.contains("cron")
+                      ? "Warning: crond does not run on x-k3s-m-2."
+                      : Phrases.ALL_IS_WELL);
+    }
+  }
+
+  @Test
+  void aWrongClockIsNamedUnlessNtpIsAboutToSetIt() {
+    String ahead = "clock " + (cluster.now() + 864_000);
+    cluster.answer("x-k3s-m-3", ahead);
+    assertThat(verdict()).isEqualTo("Warning: the clock of x-k3s-m-3 is 10 d ahead.");
+    cluster.answer("x-k3s-m-3", "clock " + (cluster.now() - 3600), "ntp yes", "uptime 40");
+    assertThat(verdict()).startsWith(Phrases.ALL_IS_WELL);
+    List.copyOf(cluster.readings.keySet())
+        .forEach(name -> cluster.answer(name, ahead, "synchronized yes"));
+    assertThat(verdict()).startsWith("Warning: this machine's clock differs by 10 d");
+  }
+
+  @Test
+  void exactlyOneServerHoldsTheSharedAddress() {
+    inSeed(Seed.K3S_ADDRESS, "192.168.7.50\n");
+    assertThat(verdict()).isEqualTo("Failure: K3s' address 192.168.7.50 is held by no server.");
+    cluster.answer(
+        "x-k3s-m-1", "address 192.168.7.50/32", "file 755 root root 1 " + SharedAddress.CHECK);
+    assertThat(verdict()).startsWith(Phrases.ALL_IS_WELL);
+    cluster.answer("x-k3s-m-3", "address 192.168.7.13/24");
+    assertThat(verdict()).startsWith("Warning: x-k3s-m-3 cannot take over");
+    cluster.answer("x-k3s-m-2", "address 192.168.7.50/32");
+    assertThat(verdict()).startsWith("Failure: x-k3s-m-1 and x-k3s-m-2 hold");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "stolen/stolen.yml, a lockout",
+    "snapshots/restore.yml, a restore",
+    "next/ca.pem, the change to a new CA"
+  })
+  void anUnfinishedJobIsAWarning(String file, String job) {
+    inSeed(file, "x");
+    assertThat(verdict()).startsWith("Warning: " + job + " is not finished");
+  }
+
+  @Test
+  void aNodeThatTakesNoPodsHasFailedUnlessItsOwnerHasCordonedIt() {
+    UnknownFieldSet.Field yes = UnknownFieldSet.Field.newBuilder().addVarint(1).build();
+    ByteString unschedulable = UnknownFieldSet.newBuilder().addField(4, yes).build().toByteString();
+    storeNode(field(2, unschedulable));
+    assertThat(verdict()).startsWith(Phrases.ALL_IS_WELL);
+    assertThat(cluster.overview().findings())
+        .anyMatch(note -> note.remedy().equals("kubectl uncordon x-k3s-a-1"));
+
+    storeNode(
+        field(3, condition("MemoryPressure", "False").concat(condition("DiskPressure", "True"))));
+    assertThat(cluster.overview().worst().orElseThrow().toString())
+        .startsWith("error: the node of x-k3s-a-1 takes no pods: it has DiskPressure\n");
+  }
+
+  private void storeNode(ByteString fields) {
+    ByteString node = field(1, text(1, "x-k3s-a-1")).concat(fields);
+    byte[] stored = ByteString.copyFromUtf8("k8s\0").concat(field(2, node)).toByteArray();
+    cluster.limits.clear();
+    cluster.limits.add(NodeLimits.read(stored).orElseThrow());
+  }
+
+  private static ByteString condition(String type, String status) {
+    return field(4, text(1, type).concat(text(2, status)));
+  }
+
+  private static ByteString text(int number, String text) {
+    return field(number, ByteString.copyFromUtf8(text));
+  }
+
+  private static ByteString field(int number, ByteString bytes) {
+    UnknownFieldSet.Field field =
+        UnknownFieldSet.Field.newBuilder().addLengthDelimited(bytes).build();
+    return UnknownFieldSet.newBuilder().addField(number, field).build().toByteString();
+  }
+
+  @Test
+  void aCommandForAPiReachesItsRootAsItIs() {
+    String line = "echo \"$HOME *\" >>file";
+    assertThat(Shell.split(PiShell.over("ssh root@pi").of(line)))
+        .containsExactly("ssh", "root@pi", line);
+    assertThat(Shell.split(PiShell.over("ssh me@pi doas").of(line)))
+        .containsExactly("ssh", "me@pi", "doas", "sh -c \"echo \\\"\\$HOME *\\\" >>file\"");
+  }
+}
