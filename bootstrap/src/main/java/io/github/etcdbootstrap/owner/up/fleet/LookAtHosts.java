@@ -11,14 +11,8 @@ import io.github.etcdbootstrap.owner.up.step.UpContext;
  * Connects to the named hosts and to all members, waits for those that are starting, and asks each
  * for its state. The run ends here if no host answers, unless one may have started with a spare
  * card.
- *
- * @param mayAdoptSpares true if a later step looks for Pis with spare cards
  */
-public record LookAtHosts(UpContext context, boolean mayAdoptSpares) implements FleetStep {
-  public LookAtHosts(UpContext context) {
-    this(context, true);
-  }
-
+public record LookAtHosts(UpContext context) implements FleetStep {
   @Override
   public StepPlan plan(Fleet fleet) {
     return StepPlan.nothing(run(fleet));
@@ -28,8 +22,7 @@ public record LookAtHosts(UpContext context, boolean mayAdoptSpares) implements 
   public Fleet run(Fleet fleet) {
     HostSurvey survey = context.search().look();
     boolean mayFindSpare =
-        mayAdoptSpares
-            && survey.missing().stream().anyMatch(HostSurvey.Missing::mayBeStarting)
+        survey.missing().stream().anyMatch(HostSurvey.Missing::mayBeStarting)
             && !new SpareCards(context.seed().folder()).all().isEmpty();
     if (!mayFindSpare) {
       survey.requireAnyAnswer();
