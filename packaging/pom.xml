@@ -69,7 +69,7 @@
                 <!-- The generator is among the tests, which a build for use does not compile. -->
                 <delete dir="${completion}"/>
                 <mkdir dir="${completion}"/>
-                <javac srcdir="${built}/../src/test/java" includes="**/cli/CompletionScript.java,**/cli/FishCompletion.java" sourcepath=""
+                <javac srcdir="${built}/../src/test/java" includes="**/cli/CompletionScript.java,**/cli/*Completion.java" sourcepath=""
                     destdir="${completion}" encoding="UTF-8" includeantruntime="false">
                   <compilerarg value="-proc:none"/>
                   <classpath>

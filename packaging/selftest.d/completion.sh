@@ -45,11 +45,22 @@ in_fish() {
 # All commands in the program's help have to be offered.
 offers_every_command() {
     local named
-    named=$(java -jar "$here"/target/release/etcd-bootstrap-[0-9]*.jar --help | sed -n '/^Commands /,/^$/s/^  \([a-z0-9]\+\) .*/\1/p' | xargs)
+    named=$(java -jar "$here"/target/release/etcd-bootstrap-[0-9]*.jar --help |
+        sed -n '/^Commands /,/^Options/s/^  \([a-z0-9 ]*\).*/\1/p' | xargs)
     echo "named: $named"
     [[ -n $named ]]
     completes "$named" ''
 }
+
+# with_seed COMMAND...: runs it in a folder with a seed, and with the program on the PATH.
+with_seed() (
+    mkdir -p "$work/names/seed" && cd "$work/names" || exit
+    echo '{cluster: home, members: {pi-1: 192.168.7.11, pi-2: 192.168.7.12}}' >seed/cluster.yml
+    echo 'worker: root@192.168.7.21' >seed/agents.yml
+    printf '#!/bin/sh\nexec java -jar %q "$@"\n' "$here"/target/release/etcd-bootstrap-[0-9]*.jar >etcd-bootstrap
+    chmod +x etcd-bootstrap
+    PATH=$PWD:$PATH "$@"
+)
 
 check 'bash loads it for etcd-bootstrap'        is_loaded_by_name
 check 'all commands'                            offers_every_command
@@ -61,8 +72,12 @@ check 'the values of an option'                 completes 'auto always never' pl
 check 'the beginning of a value'                completes 'always' --color al
 check 'a path: bash itself offers files'        completes '' bake --root ''
 check 'nothing for an unknown command'          completes '' no-such
+check 'the names of Pis'                        with_seed completes 'pi-1 pi-2 worker' host reboot ''
+check 'a name as the value of an option'        with_seed completes worker up --spare w
+check 'the words of --volume-copies'            completes 'on off' up --volume-copies o
 check 'zsh loads it for etcd-bootstrap'         is_read_by_zsh
 check 'fish: the beginning of a command'        in_fish plan 'etcd-bootstrap pl'
 check 'fish: a subcommand'                      in_fish init 'etcd-bootstrap seed '
 check 'fish: options of a command'              in_fish --root 'etcd-bootstrap bake --r'
 check 'fish: the values of an option'           in_fish always 'etcd-bootstrap plan --color al'
+check 'fish: the names of Pis'                  with_seed in_fish 'pi-1 pi-2' 'etcd-bootstrap card pi'

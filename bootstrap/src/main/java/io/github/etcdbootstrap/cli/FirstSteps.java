@@ -1,7 +1,13 @@
 package io.github.etcdbootstrap.cli;
 
+import io.github.etcdbootstrap.core.seed.SeedNotHere;
+import io.github.etcdbootstrap.core.text.BadInput;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
 
 /** The text for somebody who starts the program on a machine that cannot be a member. */
 final class FirstSteps {
@@ -24,6 +30,23 @@ final class FirstSteps {
           "cluster restore");
 
   private FirstSteps() {}
+
+  /** Replaces the failure of a Pi's command that finds no member's seed on the owner's machine. */
+  static Exception explained(Exception failure, CommandSpec command) {
+    String typed = String.join(" ", Correction.path(command));
+    if (!(failure instanceof SeedNotHere) || !COUNTERPARTS.containsKey(typed)) {
+      return failure;
+    }
+    List<String> words = new ArrayList<>(List.of(COUNTERPARTS.get(typed).split(" ")));
+    for (ArgSpec argument : command.positionalParameters()) {
+      if (words.addAll(argument.originalStringValues())) {
+        words.remove("HOST");
+      }
+    }
+    return new BadInput(
+        "`%s` works only on a Pi with Alpine Linux".formatted(typed),
+        "on your own machine: " + TypedLine.of(words).text());
+  }
 
   /** Returns a remedy with the right command if {@code typed} is a command for a Pi. */
   static Optional<String> insteadOf(String typed, String command) {

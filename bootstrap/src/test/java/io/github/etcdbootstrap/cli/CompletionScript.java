@@ -18,7 +18,10 @@ public final class CompletionScript {
     Path folder = Path.of(args[0]);
     CommandLine program = Main.commandLine(new LiveSessions(), Main.COMMANDS);
     Files.writeString(
-        folder.resolve("etcd-bootstrap.bash"), AutoComplete.bash("etcd-bootstrap", program));
-    Files.writeString(folder.resolve("etcd-bootstrap.fish"), FishCompletion.of(program));
+        folder.resolve("etcd-bootstrap.bash"),
+        AutoComplete.bash("etcd-bootstrap", program) + NameCompletion.bash(program));
+    Files.writeString(
+        folder.resolve("etcd-bootstrap.fish"),
+        FishCompletion.of(program) + NameCompletion.fish(program));
   }
 }

@@ -1,6 +1,5 @@
 package io.github.etcdbootstrap.core.command;
 
-import io.github.etcdbootstrap.core.text.SafeText;
 import java.time.Duration;
 import java.util.Optional;
 import picocli.CommandLine.ITypeConverter;
@@ -24,12 +23,12 @@ public final class WaitOption {
     return seconds;
   }
 
-  /** A length of time in whole seconds. */
+  /** A length of time in whole seconds. Its error says what is expected. */
   public static final class Seconds implements ITypeConverter<Duration> {
     @Override
     public Duration convert(String value) {
       if (!value.matches("\\d{1,9}")) {
-        throw new TypeConversionException(SafeText.text(value) + " is not 0 to 999999999");
+        throw new TypeConversionException("a whole number of seconds, such as 300");
       }
       return Duration.ofSeconds(Long.parseLong(value));
     }

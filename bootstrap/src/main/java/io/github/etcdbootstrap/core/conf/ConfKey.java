@@ -107,6 +107,10 @@ public record ConfKey(
       dangerous bool 3.6.0 skip-client-san-verification: anybody's address could pass for a peer's
       """;
 
+  public static final String METRICS =
+      "Prometheus can scrape each member at https://ADDRESS:2379/metrics, with ca.pem, client.pem"
+          + " and client-key.pem from the seed";
+
   /** How an owner gets what one of the program's keys is usually set for. */
   static final Map<String, String> INSTEAD =
       Map.of(
@@ -116,9 +120,7 @@ public record ConfKey(
           "listen-client-urls",
               "clients reach each member at its address in cluster.yml, on port 2379",
           "advertise-client-urls", "one name for all members goes into `service` in cluster.yml",
-          "listen-metrics-urls",
-              "Prometheus can scrape each member at https://ADDRESS:2379/metrics, with ca.pem,"
-                  + " client.pem and client-key.pem from the seed");
+          "listen-metrics-urls", METRICS);
 
   static final Map<String, ConfKey> ALL = parse(TABLE);
   private static final Map<String, ConfKey> SECURITY = parse(SECURITY_TABLE);

@@ -1,6 +1,7 @@
 package io.github.etcdbootstrap.core.k3s;
 
 import io.github.etcdbootstrap.core.model.HostPath;
+import java.util.List;
 
 /** The parts of the `k3s` command that `up` relies on when it runs that command on a host. */
 public final class K3sCommandLine {
@@ -17,4 +18,12 @@ public final class K3sCommandLine {
   public static final String BEGIN_EMPTY = "--begin-empty";
 
   private K3sCommandLine() {}
+
+  /**
+   * Returns how many words at the start of a list are one option of K3s' server, with its value; 0
+   * if K3s has no such option.
+   */
+  public static int wordsOfOption(List<String> words) {
+    return ServerOptions.wordsOfFirst(words);
+  }
 }

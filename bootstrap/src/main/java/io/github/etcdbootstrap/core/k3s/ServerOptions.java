@@ -144,6 +144,11 @@ record ServerOptions(String source, List<Problem> problems) {
     }
   }
 
+  static int wordsOfFirst(List<String> words) {
+    Option first = Option.read(words);
+    return ALL.contains(first.name()) ? first.countOfWords() - first.more.size() : 0;
+  }
+
   /** Returns a problem for everything that K3s would ignore or reject. */
   static List<Problem> problems(String source, List<String> words) {
     ServerOptions options = new ServerOptions(source, new ArrayList<>());
@@ -159,7 +164,7 @@ record ServerOptions(String source, List<Problem> problems) {
           " " + SafeText.text(word) + " is not an argument of K3s' server",
           ALL.contains(word)
               ? "write --" + word
-              : "write such as --k3s-extra-args '--disable traefik'");
+              : "write it like --k3s-extra-args '--disable traefik'");
     }
     return options.problems;
   }

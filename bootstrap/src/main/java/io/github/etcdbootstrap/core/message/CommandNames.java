@@ -34,7 +34,7 @@ public record CommandNames(String run, String command, String login) {
    */
   private static final Pattern TYPED =
       Pattern.compile(
-          "(?<![\\w./-]|on each: )%1$s(?= (?:%2$s|--help)(?!\\w))|(?<=\\b[Rr]un )(%1$s)\\b(?![./-])"
+          "(?<![\\w./-]|on each: )%1$s(?= (?:%2$s|--help|--version)(?!\\w))|(?<=\\b[Rr]un )(%1$s)\\b(?![./-])"
               .formatted(NAME, COMMANDS));
 
   /** Returns the names for messages that this machine prints for its own user. */

@@ -16,7 +16,7 @@ public final class NearestWord {
    * Returns the most similar word; empty if more than a third of the letters differ. Two swapped
    * letters count as one difference.
    */
-  static Optional<String> nearest(String word, Collection<String> known) {
+  public static Optional<String> nearest(String word, Collection<String> known) {
     if (word.length() > LONGEST) {
       return Optional.empty();
     }

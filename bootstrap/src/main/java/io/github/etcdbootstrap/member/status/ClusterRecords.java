@@ -36,7 +36,7 @@ public record ClusterRecords(
   private static final String LEASES = "/registry/leases/kube-node-lease/";
 
   /** Reads them; empty if no majority gives a whole answer. */
-  static Optional<ClusterRecords> read(Session session, MemberStates members) {
+  public static Optional<ClusterRecords> read(Session session, MemberStates members) {
     try {
       return members
           .endpoint()

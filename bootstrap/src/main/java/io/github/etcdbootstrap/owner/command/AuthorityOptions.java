@@ -5,7 +5,6 @@ import io.github.etcdbootstrap.core.pki.AuthorityFolder;
 import io.github.etcdbootstrap.core.program.SystemClock;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.text.BadInput;
-import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.owner.seed.SeedMaker;
 import java.time.Duration;
@@ -120,8 +119,7 @@ final class AuthorityOptions {
           return Duration.ofDays(days);
         }
       }
-      throw new TypeConversionException(
-          SafeText.text(value) + " is not a period such as 30d or 10y, of at most 100y");
+      throw new TypeConversionException("a period such as 30d or 10y, of at most 100y");
     }
   }
 }

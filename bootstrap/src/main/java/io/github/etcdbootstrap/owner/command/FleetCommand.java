@@ -9,6 +9,7 @@ import io.github.etcdbootstrap.core.model.BootFiles;
 import io.github.etcdbootstrap.core.program.Program;
 import io.github.etcdbootstrap.core.seed.ExposedSecrets;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
+import io.github.etcdbootstrap.core.seed.SeedNotHere;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.owner.seed.SeedMaker;
 import io.github.etcdbootstrap.owner.up.UpOptions;
@@ -109,8 +110,8 @@ public abstract class FleetCommand extends Subcommand implements Callable<Intege
         named.isEmpty() && seed.spec().isEmpty() ? prepared.firstMembers() : named;
     if (destinations.isEmpty() && seed.spec().isEmpty()) {
       throw new BadInput(
-          "no host is named, and there is no seed in " + seed.place(),
-          "name each host: up root@192.168.7.11 root@192.168.7.12 root@192.168.7.13");
+          "there is no seed in %s, and no host is named".formatted(seed.place()),
+          SeedNotHere.remedy() + SeedNotHere.OR_NEW_CLUSTER);
     }
     UpOptions work = work();
     // A mistake in a file that a shutdown does not read must not hold it up.
@@ -136,9 +137,7 @@ public abstract class FleetCommand extends Subcommand implements Callable<Intege
               || job instanceof DestroyJob
               || job instanceof ShutdownJob)
           && seed.spec().isEmpty()) {
-        throw new BadInput(
-            "there is no seed in " + seed.place(),
-            "name the folder with the seed of this cluster: --seed FOLDER");
+        throw new BadInput("there is no seed in " + seed.place(), SeedNotHere.remedy());
       } else if (job instanceof RemovalJob removal) {
         return List.of(login(Destination.of(removal.host()), seed));
       }

@@ -88,7 +88,7 @@ class InstallLineTest {
         "--disable traefk | ' --disable traefk: K3s has no component with this name' | did you mean"
             + " traefik?",
         "disable traefik | ' disable is not an argument of K3s' | write --disable",
-        "-- traefik | ' -- is not an argument of K3s' | write such as --k3s-extra-args '--disable"
+        "-- traefik | ' -- is not an argument of K3s' | write it like --k3s-extra-args '--disable"
             + " traefik'",
       })
   void reportsArgumentsThatK3sWouldIgnore(String typed, String cause, String remedy) {

@@ -74,7 +74,7 @@ class RunOptionsTest {
     assertThat(sessions.options).isEqualTo(RunOptions.LEAVE);
 
     assertThat(sessions.run("apply", "--wait", "5m").err())
-        .contains("--wait", "5m is not 0 to 999999999");
+        .contains("--wait", "does not take `5m`");
   }
 
   @Test
