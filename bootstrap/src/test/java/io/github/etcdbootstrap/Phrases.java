@@ -148,7 +148,7 @@ public final class Phrases {
   public static final String ITS_PODS_CANNOT_BE_FROZEN = "its pods cannot be frozen";
   public static final String IT_HAS_HAD_NONE_ON = "it has had none on";
   public static final String IT_HAS_NOT_COME_BACK =
-      "it has not come back after the restart. The others work on";
+      "it has not come back after the restart. The others keep working";
   public static final String IT_HAS_NO_CHECKSUM = "it has no checksum";
   public static final String IT_IS_ALREADY_IN_USE = "it is already in use by another machine";
   public static final String IT_IS_INTERRUPTED = "It is interrupted";
@@ -229,7 +229,7 @@ public final class Phrases {
       "no certificate was issued: this machine's clock is";
   public static final String NO_CLUSTER_WAS_STARTED = "and no cluster was started";
   public static final String NO_COPIES_FROM = "no copies from";
-  public static final String NO_LONGER_LETS_IN_SSH_KEY = "no longer lets in the ssh key";
+  public static final String NO_LONGER_LETS_IN_SSH_KEY = "no longer accepts the ssh key";
   public static final String NO_MAJORITY_ANSWERS = "no majority answers";
   public static final String NO_MAJORITY_OF_MEMBERS_ANSWERED =
       "no majority of the members answered in time";
@@ -300,7 +300,7 @@ public final class Phrases {
   public static final String THEN_RUN_UMOUNT = "then run umount";
   public static final String THERE_IS_NO_DATA_IN = "there is no data in";
   public static final String THESE_PODS_ARE_REPLACED = "These pods are replaced";
-  public static final String THESE_PODS_DID_NOT_LEAVE = "these pods did not leave in time";
+  public static final String THESE_PODS_DID_NOT_LEAVE = "these pods were not evicted in time";
   public static final String THESE_VOLUMES_OF_K3S = "these volumes of K3s";
   public static final String THE_COPY_OF_THE_SEED = "and the copy of the seed";
   public static final String THIS_CARD_HAS_FIXED_ADDRESS = "this card has the fixed address";

@@ -140,7 +140,7 @@ record MachineRestart(
     return machine
         .host()
         .problem(
-            "it has not come back after the restart. The others work on",
+            "it has not come back after the restart. The others keep working",
             "switch it off and on. If its card is dead, put in a new one; then run: "
                 + context.line().next());
   }

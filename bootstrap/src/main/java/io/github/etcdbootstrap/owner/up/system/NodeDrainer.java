@@ -106,7 +106,7 @@ record NodeDrainer(List<ReachedHost> servers, String node) {
                 .formatted(
                     pods.isEmpty()
                         ? "it could not be drained: " + SafeText.text(end, 300)
-                        : "these pods did not leave in time: " + pods),
+                        : "these pods were not evicted in time: " + pods),
             "find out what blocks them, such as a disruption budget that needs another replica, then run"
                 + " the same command again");
   }
