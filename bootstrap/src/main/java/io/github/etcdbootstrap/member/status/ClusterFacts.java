@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.member.status;
 import io.github.etcdbootstrap.core.model.DiskWarning;
 import io.github.etcdbootstrap.core.model.SystemNote;
 import io.github.etcdbootstrap.core.port.Seed;
+import io.github.etcdbootstrap.core.seed.SpareCards;
 import io.github.etcdbootstrap.core.status.Finding;
 import io.github.etcdbootstrap.core.status.Overview;
 import io.github.etcdbootstrap.core.status.OwnersCommands;
@@ -49,8 +50,11 @@ final class ClusterFacts {
             ? "on"
             : "not set up: " + commands.of("up --alert"));
     if (!commands.isOnPi()) {
-      String cards =
-          spares.isEmpty() ? "none: " + commands.of("card --spare") : String.join(", ", spares);
+      String none =
+          SpareCards.areUnknown(session.world().seed())
+              ? "unknown here: copy seed/spare-cards from your other machine"
+              : "none: " + commands.of("card --spare");
+      String cards = spares.isEmpty() ? none : String.join(", ", spares);
       facts.add(new Overview.Fact("spareCard", "spare card", cards, Optional.empty()));
     }
     updates(records.map(ClusterRecords::systems).orElse(List.of()), isUpRunning);

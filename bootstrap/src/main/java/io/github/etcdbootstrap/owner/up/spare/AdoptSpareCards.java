@@ -79,8 +79,7 @@ public record AdoptSpareCards(
   public Fleet run(Fleet reached) {
     Fleet fleet = withoutReplacedPis(reached);
     Found found = find(fleet);
-    // This machine has never seen the Pi of such a member, so its seed may be from the hosts.
-    if (found.silent.stream().anyMatch(member -> !macAddresses().isKnown(member))
+    if (found.silent.stream().anyMatch(this::mayHaveUnknownCard)
         && context.seed().hasRun(fleet.hosts())
         && hasNoCards()) {
       context.view().say("If you have put in a spare card, " + NO_CARDS);
@@ -105,6 +104,11 @@ public record AdoptSpareCards(
         .spec()
         .map(spec -> fleet.with(new ReplacedPis(spec, macAddresses()).leaveOut(fleet.survey())))
         .orElse(fleet);
+  }
+
+  /** A seed that an older program copied from the hosts has no note, but may not know this Pi. */
+  private boolean mayHaveUnknownCard(Member silent) {
+    return SpareCards.areUnknown(context.seed().folder()) || !macAddresses().isKnown(silent);
   }
 
   private boolean hasNoCards() {

@@ -173,6 +173,19 @@ class AdoptSpareCardsTest {
   }
 
   @Test
+  void aSeedFromThePisSaysThatItLacksTheSpareCards() {
+    step(Optional.empty()).run(fleet(2));
+    assertThat(view.said).isEmpty();
+
+    new SpareCards(seed()).noteSeedFromPis();
+    step(Optional.empty()).run(fleet(3));
+    assertThat(view.said).as("while no Pi is silent").isEmpty();
+
+    step(Optional.empty()).run(fleet(2));
+    assertThat(view.said).singleElement().asString().contains("copy the file spare-cards");
+  }
+
+  @Test
   void twoSpareCardsReplaceTwoDeadOnes() {
     spare(1, "02:00:03");
     spare(2, "02:00:02");
