@@ -50,7 +50,7 @@ public final class StatusCommand extends MemberCommand implements Callable<Integ
   @Option(names = "--json", description = "Print all of it as JSON.")
   private boolean json;
 
-  @Option(names = "--watch", description = "Stay open, and show each change, until Ctrl-C.")
+  @Option(names = "--watch", description = "Stay open, and show each change, until q or Ctrl-C.")
   private boolean watch;
 
   private StatusReader reader;
@@ -66,7 +66,7 @@ public final class StatusCommand extends MemberCommand implements Callable<Integ
   @Override
   public Integer call() {
     if (watch && json) {
-      throw new BadInput("--watch and --json do not go together", "leave one of the two out");
+      throw new BadInput("--watch cannot be combined with --json", "leave one of the two out");
     }
     try (MemberConsole console = new MemberConsole(options.colors())) {
       PiProbe probe = currentReader(console).probe();

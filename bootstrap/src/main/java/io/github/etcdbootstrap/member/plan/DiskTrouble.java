@@ -46,7 +46,7 @@ public final class DiskTrouble {
           new Problem(
               "the disk of %s is nearly full: %s left, and etcd stops when none is"
                   .formatted(mount.point(), SafeText.mebibytes(mount.freeBytes())),
-              "delete what nobody needs, then run etcd-bootstrap. The largest folders:"
+              "delete files that you do not need, then run etcd-bootstrap. The largest folders:"
                   + " du -xm %s | sort -n | tail".formatted(mount.point())));
     }
     return Optional.empty();

@@ -29,8 +29,9 @@ class VerifyHostTest extends ReadOnlyCommandFixture {
     assertThat(full.exit()).isEqualTo(1);
     assertThat(full.out())
         .contains(
-            "disk of /var/lib/etcd: the disk of / is nearly full: 12 MiB left, and etcd" + " stops when none is\n");
-    assertThat(full.err()).contains("  do: delete what nobody needs");
+            "disk of /var/lib/etcd: the disk of / is nearly full: 12 MiB left, and etcd"
+                + " stops when none is\n");
+    assertThat(full.err()).contains("  do: delete files that you do not need");
 
     setDisk(false, 1L << 30);
     sessions.world.cluster.health = () -> OwnHealth.SILENT;

@@ -177,7 +177,7 @@ public final class SshException extends HostFailure {
       return "check that it and the jump host are on, and that this works: ssh ";
     }
     return errors.contains(REJECTED)
-        ? "after failed logins wait some minutes; then check that this works: ssh "
+        ? "after failed logins wait a few minutes; then check that this works: ssh "
         : "check that it is on, and that this works: ssh ";
   }
 

@@ -159,6 +159,6 @@ record PackageUpdate(ReachedHost host, Optional<String> release, HostReport repo
         : Optional.of(
             host.problem(
                 "%s has %d MB free, and the update needs %d MB".formatted(place, free, needed),
-                "delete what nobody needs there, then run the same command again"));
+                "delete files that you do not need there, then run the same command again"));
   }
 }

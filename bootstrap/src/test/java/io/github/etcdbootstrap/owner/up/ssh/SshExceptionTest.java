@@ -137,7 +137,7 @@ class SshExceptionTest {
                 "pi1",
                 "kex_exchange_identification: read: Connection reset by peer\n"
                     + "Connection reset by 192.168.7.11 port 22"))
-        .startsWith("after failed logins wait some minutes");
+        .startsWith("after failed logins wait a few minutes");
     assertThat(
             remedy(
                 "pi1",
