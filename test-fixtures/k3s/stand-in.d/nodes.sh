@@ -31,7 +31,7 @@ list() { # NAME True|Unknown VERSION ADDRESS BOOT-ID
 arguments_as_json() { # server|agent ARGUMENT...
   json="\"$1\""
   shift
-  for key in datastore-endpoint datastore-cafile datastore-certfile datastore-keyfile token agent-token node-label; do
+  for key in datastore-endpoint datastore-cafile datastore-certfile datastore-keyfile token agent-token node-label tls-san; do
     shown=$(setting $key)
     [ "$shown" ] || continue
     case $key in *endpoint | *token) shown='********' ;; esac

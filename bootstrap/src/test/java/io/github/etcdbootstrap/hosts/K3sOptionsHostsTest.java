@@ -120,6 +120,31 @@ class K3sOptionsHostsTest extends K3sCardFixture {
     assertThat(List.of(process(1), process(2))).isEqualTo(done);
   }
 
+  @Test
+  @Order(6)
+  void statusNotesAChangedConfigAndThenTheDifference() {
+    laptop
+        .hosts
+        .shell(2, "sleep 3; echo 'tls-san: two.home.lan' >>/etc/rancher/k3s/config.yaml")
+        .expect(0);
+    String restart = "ssh %s rc-service k3s restart".formatted(Laptop.login(2));
+
+    assertThat(status()).contains(restart).doesNotContain("two.home.lan");
+
+    laptop.hosts.shell(2, "rc-service k3s restart").expect(0);
+    Wait.until("K3s lists the option", Duration.ofMinutes(5), () -> listed(2).contains("two.home"));
+
+    assertThat(status())
+        .contains("--tls-san=two.home.lan on x-k3s-m-2", "--k3s-extra-args")
+        .doesNotContainPattern("config.yaml\\s");
+  }
+
+  private String status() {
+    Result status = laptop.run("status");
+    System.out.println(status);
+    return status.out() + status.err();
+  }
+
   private void saveRegistries(String mirror) throws IOException {
     Files.writeString(
         laptop.seed("registries.yaml"),

@@ -1,6 +1,7 @@
 package io.github.etcdbootstrap.member.status;
 
 import io.github.etcdbootstrap.core.model.Member;
+import io.github.etcdbootstrap.core.model.SharedAddress;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.status.Finding;
 import io.github.etcdbootstrap.core.status.Finding.Severity;
@@ -82,7 +83,10 @@ final class Verdict {
     List<Finding> findings =
         new ArrayList<>(new K3sFindings(pis, answers.records().get(), seed, commands).all());
     try {
-      Seed.k3sAddress(seed)
+      Optional<SharedAddress> shared = Seed.k3sAddress(seed);
+      findings.addAll(
+          new K3sOptionNotes(pis, answers.records().get().nodes(), commands).all(shared));
+      shared
           .map(address -> new AddressFindings(address, pis, commands))
           .ifPresent(address -> findings.addAll(address.all(answers.network().holder())));
     } catch (BadInput e) {

@@ -1,0 +1,46 @@
+package io.github.etcdbootstrap.member.status;
+
+import io.github.etcdbootstrap.core.k3s.DifferingOptions;
+import io.github.etcdbootstrap.core.k3s.K3sNode;
+import io.github.etcdbootstrap.core.model.SharedAddress;
+import io.github.etcdbootstrap.core.status.Finding;
+import io.github.etcdbootstrap.core.status.Finding.Severity;
+import io.github.etcdbootstrap.core.status.OwnersCommands;
+import io.github.etcdbootstrap.core.status.Vitals;
+import io.github.etcdbootstrap.core.text.Enumeration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Notes K3s' servers whose options differ, and settings that K3s has not read yet. */
+record K3sOptionNotes(List<KnownPi> pis, List<K3sNode> nodes, OwnersCommands commands) {
+  /**
+   * Returns the notes.
+   *
+   * @param address the address that the servers share
+   */
+  List<Finding> all(Optional<SharedAddress> address) {
+    Stream<Finding> differing =
+        DifferingOptions.of(nodes, address).stream()
+            .map(
+                found ->
+                    new Finding(
+                        Severity.NOTE, found.difference(), found.remedy(commands.of("up"))));
+    Stream<Finding> unread =
+        pis.stream().flatMap(pi -> pi.vitals().flatMap(vitals -> unread(pi, vitals)).stream());
+    return Stream.concat(differing, unread).toList();
+  }
+
+  private static Optional<Finding> unread(KnownPi pi, Vitals vitals) {
+    List<String> files = vitals.texts("k3s-unread").toList();
+    if (files.isEmpty()) {
+      return Optional.empty();
+    }
+    String restart = "rc-service %s restart".formatted(vitals.k3sService().orElse("k3s"));
+    return Optional.of(
+        new Finding(
+            Severity.NOTE,
+            "%s changed on %s after K3s had started".formatted(Enumeration.and(files), pi.name()),
+            "to apply that, on one Pi at a time: " + vitals.shell().of(restart)));
+  }
+}
