@@ -19,7 +19,7 @@ class K3sTrialScriptTest {
 
   private int run(String action) {
     String script =
-        Program.script("bin/k3s-trial")
+        Program.script("ssh/k3s-trial")
             .text()
             .replace("/etc/etcd-bootstrap", host.toString())
             // It would flush all disks of this machine.

@@ -7,19 +7,16 @@ import io.github.etcdbootstrap.core.model.NodeFile;
 import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.MessageText;
-import io.github.etcdbootstrap.core.program.Program;
 import io.github.etcdbootstrap.core.text.Problem;
-import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.owner.up.host.HostFiles;
 import io.github.etcdbootstrap.owner.up.host.HostResult;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.host.UpStage;
+import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Changes a file that K3s reads at its start, and restarts K3s. If its node does not become ready,
@@ -129,14 +126,8 @@ public record K3sTrial(Progress view) {
   }
 
   private static void run(ReachedHost host, String... arguments) {
-    String line =
-        Stream.concat(
-                Stream.of("sh", "-c", Program.script("bin/k3s-trial").text(), "up"),
-                Stream.of(arguments))
-            .map(Shell::quote)
-            .collect(Collectors.joining(" "));
     host.requireSuccess(
-        host.remote().run(TIMEOUT, line),
+        host.remote().run(TIMEOUT, HostScript.K3S_TRIAL.line(List.of(arguments))),
         "the old settings of K3s cannot be saved or restored",
         "check whether its card is full or worn out, then run the same command again");
   }

@@ -31,6 +31,7 @@ public enum HostScript {
   KEYS,
   K3S,
   K3S_FOLDER,
+  K3S_TRIAL,
   ADDRESS,
   REPORT,
   VITALS,
