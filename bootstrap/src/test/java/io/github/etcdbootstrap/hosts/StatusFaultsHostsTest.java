@@ -195,7 +195,7 @@ class StatusFaultsHostsTest {
     }
     System.out.printf("| %s: %s%n", fault.name(), verdict(screen));
     if (fault.hasCommand()) {
-      Matcher command = FIRST_COMMAND.matcher(screen);
+      Matcher command = FIRST_COMMAND.matcher(screen.split("\nnote: ")[0]);
       assertThat(command.find()).as(screen).isTrue();
       System.out.println("|   " + command.group(1));
       laptop.type(command.group(1), "yes").expect(0);
