@@ -52,6 +52,11 @@ public record ChronySettings(Optional<String> conf, Optional<String> serviceConf
   /** Matches the line for chronyd's options while it is empty. Its name depends on the release. */
   private static final Pattern NO_OPTIONS = Pattern.compile("(?m)^(ARGS|command_args)=\"\"$");
 
+  private static final Pattern ALPINES_SERVICE_LINE =
+      Pattern.compile(
+          "(#.*)?|(CFGFILE|cfgfile)=\"?%s\"?|(?i:FAST_STARTUP)=\"?no\"?|(ARGS|command_args)=\"(-s)?\""
+              .formatted(CONF));
+
   /**
    * Reads the settings of a host.
    *
@@ -89,8 +94,13 @@ public record ChronySettings(Optional<String> conf, Optional<String> serviceConf
   }
 
   /** Returns whether chrony.conf is Alpine's default, with or without this program's lines. */
-  private boolean isAlpines() {
+  public boolean isAlpines() {
     return ALPINES.matcher(confText().replace(ADDED, "")).matches();
+  }
+
+  /** Returns the same for the text of {@link #SERVICE_CONF}. */
+  public static boolean isAlpinesServiceConf(String text) {
+    return text.lines().map(String::strip).allMatch(ALPINES_SERVICE_LINE.asMatchPredicate());
   }
 
   private String confText() {

@@ -13,11 +13,15 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -34,6 +38,9 @@ public record SettingsFolder(OwnersFolder seed, String host) {
   private static final String SAVED = "saved";
 
   private static final String STOLEN = "stolen";
+
+  /** The ID of the card that has got a copy from this machine, and a line for all that it lacks. */
+  private static final String PENDING = "to-retry";
 
   /** Host names know no case, and must not lead to another folder. */
   public SettingsFolder {
@@ -69,6 +76,32 @@ public record SettingsFolder(OwnersFolder seed, String host) {
     return newest().map(SettingsFolder::read);
   }
 
+  /** Returns the files of the last copy of the card before the current one. */
+  public Optional<Map<String, Content>> readOldCard() {
+    return Optional.of(path(OLD_CARD)).filter(Files::isDirectory).map(SettingsFolder::read);
+  }
+
+  /** Notes that a card has got its settings, except these. */
+  public void noteRestored(String card, List<String> pending) {
+    String lines =
+        Stream.concat(Stream.of(card), pending.stream()).collect(Collectors.joining("\n"));
+    folder("").replace(PENDING, Content.of(lines + "\n"), Folder.Access.OWNER_ALONE);
+  }
+
+  /** Returns the names of what a card still lacks; nothing unless this machine has restored it. */
+  public Optional<Set<String>> pending(String card) {
+    List<String> lines =
+        folder("").read(PENDING).stream().flatMap(file -> file.text().lines()).toList();
+    if (lines.isEmpty() || !lines.get(0).equals(card)) {
+      return Optional.empty();
+    }
+    return Optional.of(new LinkedHashSet<>(lines.subList(1, lines.size())));
+  }
+
+  public String pendingPlace() {
+    return path(PENDING).toString();
+  }
+
   private static Map<String, Content> read(Path copy) {
     Map<String, Content> parts = new TreeMap<>();
     try (Stream<Path> files = Files.walk(copy)) {
@@ -94,7 +127,7 @@ public record SettingsFolder(OwnersFolder seed, String host) {
   /**
    * Saves a copy, and keeps the one before it.
    *
-   * @param isOtherCard true to keep that one until there is yet another card
+   * @param isOtherCard true to keep that one for good
    */
   public void save(Map<String, Content> parts, boolean isOtherCard, Instant now) {
     seed.related(seed.nameOf(Seed.PI_SETTINGS)).make(Folder.Access.OWNER_ALONE);
@@ -107,6 +140,9 @@ public record SettingsFolder(OwnersFolder seed, String host) {
       parts.forEach((name, content) -> write(Path.of(UNFINISHED, name), content));
       write(Path.of(UNFINISHED, SAVED), Content.of(now + "\n"));
       if (Files.exists(path(CURRENT))) {
+        if (isOtherCard && Files.exists(path(OLD_CARD))) {
+          move(OLD_CARD, unusedOldName());
+        }
         move(CURRENT, isOtherCard ? OLD_CARD : PREVIOUS);
       }
       move(UNFINISHED, CURRENT);
@@ -116,6 +152,14 @@ public record SettingsFolder(OwnersFolder seed, String host) {
     if (isOtherCard) {
       folder("").remove(STOLEN);
     }
+  }
+
+  private String unusedOldName() {
+    return IntStream.iterate(1, number -> number + 1)
+        .mapToObj(number -> OLD_CARD + "-" + number)
+        .filter(name -> !Files.exists(path(name)))
+        .findFirst()
+        .orElseThrow();
   }
 
   private void write(Path file, Content content) {
@@ -152,15 +196,23 @@ public record SettingsFolder(OwnersFolder seed, String host) {
 
   /** Returns the files of each copy of one host, or of all hosts. */
   public static Stream<Map<String, Content>> copies(OwnersFolder seed, Optional<String> onlyHost) {
-    return onlyHost.map(List::of).orElseGet(() -> hosts(seed)).stream()
-        .map(host -> new SettingsFolder(seed, host))
-        .flatMap(folder -> Stream.of(CURRENT, PREVIOUS, OLD_CARD).map(folder::path))
-        .filter(Files::isDirectory)
-        .map(SettingsFolder::read);
+    return onlyHost
+        .map(host -> List.of(new SettingsFolder(seed, host)))
+        .orElseGet(() -> all(seed))
+        .stream()
+        .flatMap(folder -> folders(folder.path("").toFile()))
+        .map(copy -> read(copy.toPath()));
   }
 
-  private static List<String> hosts(OwnersFolder seed) {
-    File[] folders = new File(seed.place(), Seed.PI_SETTINGS).listFiles(File::isDirectory);
-    return folders == null ? List.of() : Stream.of(folders).map(File::getName).toList();
+  /** Returns the folders of all Pis that have a copy. */
+  public static List<SettingsFolder> all(OwnersFolder seed) {
+    return folders(new File(seed.place(), Seed.PI_SETTINGS))
+        .map(folder -> new SettingsFolder(seed, folder.getName()))
+        .toList();
+  }
+
+  private static Stream<File> folders(File parent) {
+    File[] folders = parent.listFiles(File::isDirectory);
+    return folders == null ? Stream.empty() : Stream.of(folders);
   }
 }

@@ -8,8 +8,8 @@ import java.util.stream.Stream;
  * first one that fits counts. All other lines run `etcd-bootstrap`.
  */
 enum RemoteTask {
-  PACK_SETTINGS("is_older_than_boot"),
-  UNPACK_SETTINGS("is_away"),
+  PACK_SETTINGS("stat_lines"),
+  UNPACK_SETTINGS("put_folder"),
   VITALS("heat_problem"),
   ROUTES("ip route get \\$to"),
   REPORT("part hardware"),

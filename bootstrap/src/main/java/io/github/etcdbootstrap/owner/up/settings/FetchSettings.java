@@ -7,26 +7,30 @@ import io.github.etcdbootstrap.core.model.Ownership;
 import io.github.etcdbootstrap.core.port.Clock;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.MessageText;
+import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.text.BadInput;
-import io.github.etcdbootstrap.core.text.Parse;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.core.text.RandomBytes;
-import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.owner.seed.SettingsFolder;
 import io.github.etcdbootstrap.owner.up.host.HostFiles;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
-import io.github.etcdbootstrap.owner.up.ssh.HostScript;
+import io.github.etcdbootstrap.owner.up.host.Summary;
 import io.github.etcdbootstrap.owner.up.ssh.HostTasks;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.FleetStep;
 import io.github.etcdbootstrap.owner.up.step.StepPlan;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
+import io.github.etcdbootstrap.owner.up.system.SystemRequest;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiFunction;
+import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Copies the owner's part of each Pi to this machine. A failure is only a warning, and the last
@@ -38,26 +42,40 @@ public record FetchSettings(UpContext context, Clock clock) implements FleetStep
 
   private static final int ID_BYTES = 8;
 
+  private static final String OUT_OF_DATE = "the copy of your settings may be out of date";
+
+  /** The settings that a host has now, and its last copy. */
+  private record Found(ReachedHost host, SettingsCopy copy, Optional<SettingsCopy> last) {
+    boolean isChanged() {
+      return !last.equals(Optional.of(copy));
+    }
+  }
+
   @Override
   public StepPlan plan(Fleet fleet) {
-    return plan(fleet.hosts(), context.view()::say, fleet);
+    Set<ReachedHost> unknown = new HashSet<>();
+    List<Found> found = read(fleet.hosts(), context.view()::say, unknown::add);
+    nameAbsentPaths(found, fleet);
+    return StepPlan.changes(lines(fleet.hosts(), found, unknown), fleet);
   }
 
   /** Says what would be fetched from these agents. */
   public StepPlan plan(List<ReachedHost> agents, Fleet fleet) {
-    return plan(agents, said -> {}, fleet);
+    Set<ReachedHost> unknown = new HashSet<>();
+    List<Found> found = read(agents, said -> {}, unknown::add);
+    return StepPlan.changes(lines(agents, found, unknown), fleet);
   }
 
-  private StepPlan plan(List<ReachedHost> hosts, Consumer<String> warnings, Fleet fleet) {
-    List<String> lines =
-        each(
-            hosts,
-            warnings,
-            (host, copy) ->
-                Optional.of(
-                    toFetch(host) + copy.changesSince(folder(host).read().map(SettingsCopy::new))),
-            host -> Optional.of(toFetch(host)));
-    return StepPlan.changes(lines, fleet);
+  private static List<String> lines(
+      List<ReachedHost> hosts, List<Found> found, Set<ReachedHost> unknown) {
+    Map<ReachedHost, String> lines = new HashMap<>();
+    unknown.forEach(host -> lines.put(host, toFetch(host)));
+    found.stream()
+        .filter(Found::isChanged)
+        .forEach(
+            one ->
+                lines.put(one.host(), toFetch(one.host()) + one.copy().changesSince(one.last())));
+    return hosts.stream().filter(lines::containsKey).map(lines::get).toList();
   }
 
   private static String toFetch(ReachedHost host) {
@@ -75,7 +93,7 @@ public record FetchSettings(UpContext context, Clock clock) implements FleetStep
                       fleet.succeeded().contains(host)
                           || host.report().value("settings-id").isPresent())
               .toList();
-      fetch(hosts, context.view()::say);
+      nameAbsentPaths(fetch(hosts, context.view()::say), fleet);
     }
     return fleet;
   }
@@ -85,40 +103,49 @@ public record FetchSettings(UpContext context, Clock clock) implements FleetStep
     fetch(hosts, said -> {});
   }
 
-  private void fetch(List<ReachedHost> hosts, Consumer<String> warnings) {
-    each(hosts, warnings, this::save, host -> Optional.empty()).forEach(context.view()::say);
+  private List<Found> fetch(List<ReachedHost> hosts, Consumer<String> warnings) {
+    List<Found> found = read(hosts, warnings, host -> {});
+    for (Found one : found) {
+      try {
+        if (one.isChanged()) {
+          save(one);
+        }
+      } catch (HostFailure e) {
+        warn(OUT_OF_DATE, e.problem());
+      }
+    }
+    return found;
   }
 
-  /** Does some work for each host whose settings differ from their copy, and returns its lines. */
-  private List<String> each(
-      List<ReachedHost> hosts,
-      Consumer<String> warnings,
-      BiFunction<ReachedHost, SettingsCopy, Optional<String>> work,
-      Function<ReachedHost, Optional<String>> ifUnknown) {
+  /** Reads all hosts at once, except new cards that have yet to get their settings. */
+  private List<Found> read(
+      List<ReachedHost> hosts, Consumer<String> warnings, Consumer<ReachedHost> ifUnknown) {
     List<ReachedHost> installed =
         hosts.stream()
             .filter(host -> !host.report().isInMemory() && host.identity().root())
             .toList();
-    List<String> arguments = new ArrayList<>(List.of(SettingsRules.NEVER));
+    ListedPaths paths;
     try {
-      arguments.addAll(SettingsRules.paths(context.seed().folder(), warnings));
+      paths = ListedPaths.of(context.seed().folder(), warnings);
     } catch (BadInput e) {
       e.problems().forEach(problem -> warn("no settings were fetched", problem));
       return List.of();
     }
-    return HostTasks.map(
+    Set<ReachedHost> unknown = Collections.synchronizedSet(new HashSet<>());
+    List<Optional<Found>> found =
+        HostTasks.map(
             installed,
             host -> {
               try {
-                return changed(host, arguments).flatMap(copy -> work.apply(host, copy));
+                return read(host, paths);
               } catch (HostFailure e) {
-                warn("the copy of your settings may be out of date", e.problem());
-                return ifUnknown.apply(host);
+                warn(OUT_OF_DATE, e.problem());
+                unknown.add(host);
+                return Optional.empty();
               }
-            })
-        .stream()
-        .flatMap(Optional::stream)
-        .toList();
+            });
+    installed.stream().filter(unknown::contains).forEach(ifUnknown);
+    return found.stream().flatMap(Optional::stream).toList();
   }
 
   private void warn(String what, Problem why) {
@@ -127,52 +154,105 @@ public record FetchSettings(UpContext context, Clock clock) implements FleetStep
         .say("warning: %s: %s\n%s".formatted(what, why.cause(), MessageText.toDo(why.remedy())));
   }
 
-  private Optional<SettingsCopy> changed(ReachedHost host, List<String> arguments) {
+  private Optional<Found> read(ReachedHost host, ListedPaths paths) {
     Optional<SettingsCopy> last = folder(host).read().map(SettingsCopy::new);
-    Function<String, Optional<SettingsCopy>> ofCard =
-        id -> last.filter(copy -> copy.card().equals(id));
-    SettingsCopy found =
-        host.question("your settings", HostScript.PACK_SETTINGS.line(arguments))
-            .answer(
-                host.remote(),
-                text ->
-                    Parse.of(
-                        all -> SettingsCopy.parse(all, host.report().macAddresses(), ofCard),
-                        text));
-    boolean isNewCard = found.card().isEmpty() && last.isPresent();
-    return Optional.of(found).filter(copy -> !isNewCard && !last.equals(Optional.of(copy)));
+    CopyMaker maker = new CopyMaker(host, paths, last);
+    Optional<String> id = maker.card().value("card");
+    if (id.isEmpty() && last.filter(copy -> !copy.isOf(maker.card())).isPresent()) {
+      return Optional.empty();
+    }
+    Set<String> pending = id.flatMap(folder(host)::pending).orElse(Set.of());
+    return Optional.of(new Found(host, maker.make(pending), last));
   }
 
-  private Optional<String> save(ReachedHost host, SettingsCopy found) {
+  /** Names the listed paths that no Pi has. While one has not answered, that is unknown. */
+  private void nameAbsentPaths(List<Found> found, Fleet fleet) {
+    if (found.isEmpty() || found.size() < fleet.hosts().size() + fleet.survey().missing().size()) {
+      return;
+    }
+    OwnersFolder seed = context.seed().folder();
+    List<SettingsFolder> answered = found.stream().map(one -> folder(one.host())).toList();
+    Stream<SettingsCopy> ofAgents =
+        SettingsFolder.all(seed).stream()
+            .filter(folder -> answered.stream().noneMatch(one -> one.host().equals(folder.host())))
+            .flatMap(folder -> folder.read().map(SettingsCopy::new).stream());
+    List<String> absent = new ArrayList<>(ListedPaths.of(seed, said -> {}).listed());
+    Stream.concat(found.stream().map(Found::copy), ofAgents)
+        .forEach(copy -> absent.removeAll(copy.exactLines(SettingsCopy.LISTED)));
+    for (String path : absent) {
+      context
+          .view()
+          .say(ListedPaths.warning(seed, path, "no Pi has it", "correct that line, or delete it"));
+    }
+  }
+
+  private void save(Found found) {
+    ReachedHost host = found.host();
     SettingsFolder folder = folder(host);
-    Optional<SettingsCopy> last = folder.read().map(SettingsCopy::new);
-    SettingsCopy copy = found.card().isEmpty() ? found.ofCard(giveId(host)) : found;
-    boolean isOtherCard = last.filter(old -> !old.card().equals(copy.card())).isPresent();
+    Optional<String> known = found.copy().card();
+    String id = known.orElseGet(FetchSettings::newId);
+    if (known.isEmpty()) {
+      giveId(host, id);
+    }
+    SettingsCopy copy = found.copy().with(SettingsCopy.CARD, List.of(id));
+    boolean isOtherCard = found.last().filter(old -> !old.card().equals(copy.card())).isPresent();
     folder.save(copy.parts(), isOtherCard, clock.now());
     context.view().summary().done("backing up your settings", host);
-    if (!copy.lines(SettingsCopy.TOO_LARGE).isEmpty()) {
+    if (isOtherCard && known.isPresent() && folder.pending(id).isEmpty()) {
       warn(
           host.login(),
           new Problem(
-              "these files exceed the limit of 1 MiB each, and of 4 MiB or 200 files in all, so a new card will lack them: "
-                  + SafeText.text(String.join(", ", copy.lines(SettingsCopy.TOO_LARGE)), 1000),
-              "keep a copy yourself, or list less in "
-                  + context.seed().folder().nameOf(SettingsRules.LIST)));
+              "another machine has set up its new card, which may lack your settings",
+              "compare it with the copy of its old card in " + folder.oldCardPlace()));
+    } else if (isOtherCard) {
+      context
+          .view()
+          .say(
+              "%s: %s are kept in %s"
+                  .formatted(
+                      host.login(),
+                      known.isPresent() ? "the settings of its old card" : "its earlier settings",
+                      folder.oldCardPlace()));
     }
-    return Optional.of(
-            "%s: the settings of its old card are kept in %s"
-                .formatted(host.login(), folder.oldCardPlace()))
-        .filter(any -> isOtherCard);
+    nameUnkept(found);
   }
 
-  /** Gives the card of a host a new ID, and returns it. */
-  static String giveId(ReachedHost host) {
-    String id = RandomBytes.hex(ID_BYTES);
+  /** Names what a new card would lack, unless an earlier run has. */
+  private void nameUnkept(Found found) {
+    List<String> lines = new ArrayList<>(found.copy().lines(SettingsCopy.NOT_KEPT));
+    found.last().ifPresent(last -> lines.removeAll(last.lines(SettingsCopy.NOT_KEPT)));
+    if (lines.isEmpty()) {
+      return;
+    }
+    ReachedHost host = found.host();
+    List<String> shown = new ArrayList<>(SettingsText.shortened(lines));
+    if (lines.stream().anyMatch(line -> line.endsWith(UnkeptChanges.NOT_LISTED))) {
+      shown.add(
+          "do: to keep a path, add it as a line to "
+              + context.seed().folder().nameOf(ListedPaths.FILE));
+    }
+    if (lines.stream().anyMatch(LeftOut::isNotBooted)) {
+      shown.add(
+          "do: to keep the boot files: "
+              + context
+                  .line()
+                  .next()
+                  .of(SystemRequest.of(SystemRequest.Work.RESTART, host.name())));
+    }
+    shown.add("The whole list is in %s/%s".formatted(folder(host).place(), SettingsCopy.NOT_KEPT));
+    Summary.list("warning: %s: a new card would lack these changes:".formatted(host.login()), shown)
+        .ifPresent(context.view()::say);
+  }
+
+  static String newId() {
+    return RandomBytes.hex(ID_BYTES);
+  }
+
+  static void giveId(ReachedHost host, String id) {
     host.receive(
         new HostFiles(
             List.of(new NodeFile(CARD_ID, Content.of(id + "\n"), Ownership.root(0644))),
             List.of()));
-    return id;
   }
 
   private SettingsFolder folder(ReachedHost host) {

@@ -4,12 +4,11 @@ import io.github.etcdbootstrap.core.port.Clock;
 import io.github.etcdbootstrap.core.port.Deadline;
 import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.HostFailure;
+import io.github.etcdbootstrap.core.port.MessageText;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.text.Problem;
-import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.owner.seed.SettingsFolder;
 import io.github.etcdbootstrap.owner.up.gate.MemberGate;
-import io.github.etcdbootstrap.owner.up.host.HostReport;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.K3sService;
 import io.github.etcdbootstrap.owner.up.host.Progress;
@@ -17,7 +16,7 @@ import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.host.Summary;
 import io.github.etcdbootstrap.owner.up.host.UpStage;
 import io.github.etcdbootstrap.owner.up.k3s.AgentToken;
-import io.github.etcdbootstrap.owner.up.ssh.HostScript;
+import io.github.etcdbootstrap.owner.up.ssh.NoAnswer;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.FleetStep;
 import io.github.etcdbootstrap.owner.up.step.StepPlan;
@@ -25,23 +24,18 @@ import io.github.etcdbootstrap.owner.up.step.UpContext;
 import io.github.etcdbootstrap.owner.up.system.SystemRequest;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /**
- * Gives a new card what the owner had set on the old one, before etcd and K3s start there. If that
- * fails, the Pi is still repaired, and the next run tries again.
+ * Gives a new card what the owner had set on the old one, before etcd and K3s start there. What
+ * fails does not keep the Pi from being repaired, and the next run tries it again.
  */
 public record RestoreSettings(UpContext context, Clock clock) implements FleetStep {
-  /** Packages may be large, and the mirror slow. */
-  private static final Duration UNPACK_TIMEOUT = Duration.ofHours(1);
-
   private static final Duration START_TIMEOUT = Duration.ofMinutes(10);
   private static final Duration PAUSE = Duration.ofSeconds(2);
-  private static final int LONGEST_LINE = 1000;
 
   @Override
   public StepPlan plan(Fleet fleet) {
@@ -52,21 +46,28 @@ public record RestoreSettings(UpContext context, Clock clock) implements FleetSt
   public StepPlan plan(List<ReachedHost> hosts, Fleet fleet) {
     List<String> lines = new ArrayList<>();
     for (ReachedHost host : hosts) {
-      oldCard(host)
-          .map(copy -> bundle(host, copy, isAgents -> Optional.empty()))
-          .ifPresent(
-              bundle ->
-                  lines.add(
-                      "%s: bring back your settings of %s%s: %s"
-                          .formatted(
-                              host.login(),
-                              folder(host).day(),
-                              folder(host).isStolen() ? ", after asking" : "",
-                              bundle.included().isEmpty()
-                                  ? "there are none"
-                                  : safe(String.join(", ", bundle.included())))));
+      Set<String> pending = pending(host);
+      try {
+        oldCard(host).ifPresent(old -> lines.add(plan(host, old.copy(), pending)));
+      } catch (NoAnswer e) {
+        lines.add(host.login() + ": bring back your settings if its card is new");
+      }
     }
     return StepPlan.changes(lines, fleet);
+  }
+
+  private String plan(ReachedHost host, SettingsCopy copy, Set<String> pending) {
+    if (!pending.isEmpty()) {
+      return "%s: try again to bring back: %s"
+          .formatted(host.login(), SettingsText.safe(String.join(", ", pending)));
+    }
+    List<String> names = CardRestorer.names(copy, copy.isOfPi(host));
+    return "%s: bring back your settings of %s%s: %s"
+        .formatted(
+            host.login(),
+            folder(host).day(),
+            folder(host).isStolen() ? ", after asking" : "",
+            names.isEmpty() ? "there are none" : SettingsText.safe(String.join(", ", names)));
   }
 
   @Override
@@ -84,15 +85,12 @@ public record RestoreSettings(UpContext context, Clock clock) implements FleetSt
     List<HostSurvey.Missing> missing = new ArrayList<>(before.survey().missing());
     int exit = ExitCode.OK;
     for (ReachedHost host : before.hosts()) {
-      boolean needsRestart = false;
+      List<String> bootFiles = List.of();
       try {
-        Optional<SettingsCopy> copy = oldCard(host);
-        needsRestart =
-            copy.isPresent()
-                && isAllowed(host)
-                && unpack(
-                    host,
-                    bundle(host, copy.get(), isAgents -> token(members, isAgents, areAgents)));
+        Optional<OldCard> old = oldCard(host);
+        if (old.isPresent() && (!pending(host).isEmpty() || isAllowed(host))) {
+          bootFiles = restore(host, old.get(), isAgents -> token(members, isAgents, areAgents));
+        }
       } catch (HostFailure e) {
         context
             .view()
@@ -103,7 +101,7 @@ public record RestoreSettings(UpContext context, Clock clock) implements FleetSt
         exit = ExitCode.FAILED;
       }
       try {
-        hosts.add(needsRestart ? restart(host) : host);
+        hosts.add(bootFiles.isEmpty() ? host : restart(host, bootFiles));
       } catch (HostFailure e) {
         missing.add(new HostSurvey.Missing(host.destination(), e.problem()));
       }
@@ -113,23 +111,32 @@ public record RestoreSettings(UpContext context, Clock clock) implements FleetSt
     return before.with(hosts.equals(before.hosts()) ? after : after.again()).withExit(exit);
   }
 
+  /** The copy of a Pi's old card, and the card that is to get it. */
+  private record OldCard(SettingsCopy copy, CardSurvey newCard) {}
+
   /** Returns the copy of the card before this one, unless this one has had its turn. */
-  private Optional<SettingsCopy> oldCard(ReachedHost host) {
-    return host.report().value("settings-id").isPresent()
-        ? Optional.empty()
-        : folder(host).read().map(SettingsCopy::new);
+  private Optional<OldCard> oldCard(ReachedHost host) {
+    Optional<String> id = host.report().value("settings-id");
+    if (id.isPresent() && pending(host).isEmpty()) {
+      return Optional.empty();
+    }
+    return folder(host)
+        .read()
+        .map(SettingsCopy::new)
+        .filter(copy -> !copy.card().equals(id))
+        .or(() -> id.flatMap(any -> folder(host).readOldCard()).map(SettingsCopy::new))
+        .map(copy -> new OldCard(copy, CardSurvey.of(host)))
+        // A Pi that was removed has lost its ID, but not its card.
+        .filter(old -> id.isPresent() || !old.copy().isOf(old.newCard()));
+  }
+
+  /** Returns the names of what an earlier run could not bring back on this card. */
+  private Set<String> pending(ReachedHost host) {
+    return host.report().value("settings-id").flatMap(folder(host)::pending).orElse(Set.of());
   }
 
   private SettingsFolder folder(ReachedHost host) {
     return new SettingsFolder(context.seed().folder(), host.name());
-  }
-
-  private static SettingsBundle bundle(
-      ReachedHost host, SettingsCopy copy, Function<Boolean, Optional<String>> tokens) {
-    return new SettingsBundle(
-        copy,
-        !Collections.disjoint(copy.lines(SettingsCopy.MAC), host.report().macAddresses()),
-        tokens);
   }
 
   private Optional<String> token(
@@ -162,61 +169,90 @@ public record RestoreSettings(UpContext context, Clock clock) implements FleetSt
     } else if (view.confirm("Put them on this card?")) {
       return true;
     }
-    FetchSettings.giveId(host);
+    noteTurn(host, List.of());
     return false;
   }
 
-  /** Returns true if the Pi has to restart for its boot files. */
-  private boolean unpack(ReachedHost host, SettingsBundle bundle) {
+  /** Notes here what is left to do, before the card gets the ID that ends its turn. */
+  private void noteTurn(ReachedHost host, List<String> pending) {
+    Optional<String> known = host.report().value("settings-id");
+    String id = known.orElseGet(FetchSettings::newId);
+    folder(host).noteRestored(id, pending);
+    if (known.isEmpty()) {
+      FetchSettings.giveId(host, id);
+    }
+  }
+
+  /** Returns the boot files for which the Pi has to restart. */
+  private List<String> restore(
+      ReachedHost host, OldCard old, Function<Boolean, Optional<String>> tokens) {
     Progress view = context.view();
     view.begin(host.destination(), UpStage.SETTINGS, "bringing back your settings");
     if (host.isBehind(clock.now())) {
       host.setClock(clock.now());
     }
-    host.receive(bundle.files());
-    HostReport result =
-        HostReport.of(
-            host.remote()
-                .run(UNPACK_TIMEOUT, HostScript.UNPACK_SETTINGS.line(List.of(SettingsRules.NEVER))),
-            host.login() + ": they could not be written",
-            "check whether its card is full, then run the same command again");
-    FetchSettings.giveId(host);
-    String day = folder(host).day();
-    List<String> missing =
-        Stream.concat(result.values("failed").stream(), bundle.leftOut().stream()).toList();
-    list("%s: your settings of %s are back:".formatted(host.login(), day), result.values("done"));
-    list(
-        "%s: the new card has its own, which stay:".formatted(host.login()), result.values("kept"));
-    list("warning: %s: these settings are not back:".formatted(host.login()), missing);
-    view.summary().done("bringing back your settings of " + day, host);
-    missing.forEach(line -> view.summary().lost("on %s, %s".formatted(host.name(), safe(line))));
-    return result.value("restart").isPresent();
+    Set<String> pending = pending(host);
+    String settings =
+        pending.isEmpty() ? "your settings of " + folder(host).day() : "more of your settings";
+    CardRestorer card =
+        new CardRestorer(
+            host,
+            old.newCard(),
+            old.copy(),
+            pending.isEmpty() ? Optional.empty() : Optional.of(pending));
+    card.run(tokens);
+    noteTurn(host, card.pending());
+    String login = host.login();
+    List<String> lost = SettingsText.shortened(card.lost());
+    list("%s: %s are back:".formatted(login, settings), card.back());
+    list("%s: the new card has its own, which stay:".formatted(login), card.own());
+    list("warning: %s: these settings are not back:".formatted(login), lost);
+    Summary.list(
+            "warning: %s: these settings are not back yet:".formatted(login),
+            SettingsText.shortened(card.pendingLines()))
+        .ifPresent(text -> view.say(text + "\n" + MessageText.toDo(tryAgain(host))));
+    if (pending.isEmpty() || !card.back().isEmpty()) {
+      view.summary().done("bringing back " + settings, host);
+    }
+    lost.forEach(line -> view.summary().lost("on %s, %s".formatted(host.name(), line)));
+    if (!card.pending().isEmpty()) {
+      view.sayLast(
+          () -> "%s still lacks some of your settings: %s".formatted(host.name(), tryAgain(host)));
+    }
+    if (!card.unused().isEmpty() && (card.bootFiles().isEmpty() || isRunning(host))) {
+      adviseRestart(host, card.unused());
+    }
+    return card.bootFiles();
+  }
+
+  private String tryAgain(ReachedHost host) {
+    return "the next `up` tries again; to give up on them, delete " + folder(host).pendingPlace();
   }
 
   private void list(String title, List<String> lines) {
-    Summary.list(title, lines.stream().map(RestoreSettings::safe).toList())
+    Summary.list(title, lines.stream().map(SettingsText::safe).toList())
         .ifPresent(context.view()::say);
   }
 
-  /** A repository may have a login in its URL. */
-  private static String safe(String line) {
-    return SafeText.text(line.replaceAll("://[^/\\s]*@", "://…@"), LONGEST_LINE);
+  private static boolean isRunning(ReachedHost host) {
+    return host.report().runsEtcd() || K3sService.on(host).isPresent();
+  }
+
+  private void adviseRestart(ReachedHost host, List<String> names) {
+    String command =
+        context.line().next().of(SystemRequest.of(SystemRequest.Work.RESTART, host.name()));
+    context
+        .view()
+        .sayLast(
+            () ->
+                "%s uses %s after a restart: %s"
+                    .formatted(host.name(), SettingsText.safe(String.join(", ", names)), command));
   }
 
   /** Restarts a Pi on which nothing runs yet. Any other one is left to `host reboot`. */
-  private ReachedHost restart(ReachedHost host) {
-    if (host.report().runsEtcd() || K3sService.on(host).isPresent()) {
-      context
-          .view()
-          .sayLast(
-              () ->
-                  "%s uses its boot files after a restart: %s"
-                      .formatted(
-                          host.name(),
-                          context
-                              .line()
-                              .next()
-                              .of(SystemRequest.of(SystemRequest.Work.RESTART, host.name()))));
+  private ReachedHost restart(ReachedHost host, List<String> bootFiles) {
+    if (isRunning(host)) {
+      adviseRestart(host, bootFiles);
       return host;
     }
     String message = "restarting with your boot files";
@@ -233,6 +269,7 @@ public record RestoreSettings(UpContext context, Clock clock) implements FleetSt
               .hosts()) {
         if (!again.report().value("boot").equals(host.report().value("boot"))) {
           HostSurvey.lockAgain(again);
+          list("%s: it has booted with these, which are back:".formatted(host.login()), bootFiles);
           return again;
         }
       }

@@ -4,31 +4,35 @@ import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.owner.seed.SettingsFolder;
+import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import java.util.ArrayList;
-import java.util.Base64;
-import java.util.Comparator;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The owner's part of one Pi, as the files of its folder on this machine.
+ * The owner's part of one Pi, as the files of its folder on this machine. A copy of an earlier
+ * version has only some of them.
  *
  * @param parts the contents by their paths within that folder
  */
 public record SettingsCopy(Map<String, Content> parts) {
-  /** The card that the copy is of, and the MAC addresses of its Pi. */
+  /** The ID of the card that the copy is of, hashes of its host keys, and its Pi's addresses. */
   static final String CARD = "card";
 
+  static final String HOST_KEYS = "host-keys";
   static final String MAC = "mac-addresses";
 
   static final String FSTAB = "fstab";
@@ -44,140 +48,157 @@ public record SettingsCopy(Map<String, Content> parts) {
   /** The folder of those with which it has not, and the boot in which they were seen. */
   static final String NOT_BOOTED = "not-booted/";
 
-  private static final String BOOT = NOT_BOOTED + "boot";
+  static final String BOOT = NOT_BOOTED + "boot";
+  static final String CTIME = NOT_BOOTED + "ctime";
 
-  /** The lines of fstab for the card's own partitions. */
+  /** The lines of fstab for the card's own partitions, and the UUIDs of the other devices. */
   static final String PARTITIONS = "partitions";
 
-  /** The files and folders, each with its mode and owner, and those that exceed the limit. */
-  private static final String MODES = "modes";
+  static final String UUIDS = "uuids";
 
+  /** The lists on a Pi that only root could read. */
+  static final String SECRET_LISTS = "secret-lists";
+
+  /** K3s' data folder. Only copies that know links and the folders above each file have it. */
+  static final String K3S_DATA = "k3s-data";
+
+  /** The owner's changes that a new card will lack, for people. */
+  static final String NOT_KEPT = "not-kept";
+
+  /** The files that do not come back, since the copy lacks one that they name. */
+  static final String INCOMPLETE = "incomplete";
+
+  /** The listed paths that the Pi has. */
+  static final String LISTED = "listed";
+
+  /** Only earlier versions wrote this. */
   static final String TOO_LARGE = "too-large";
 
+  /** The files and folders, each with its mode and owner; and the links, each with its target. */
+  private static final String MODES = "modes";
+
+  private static final String LINKS = "links";
   private static final String FILES = "files";
+
+  /** The files whose paths not every laptop can store, by a hash of the path. */
+  private static final String ODD_FILES = "odd-names/";
+
+  private static final Pattern PLAIN_NAME = Pattern.compile("[ -~]{0,150}[!-~](?<!\\.DS_Store)");
+  private static final int LONGEST_PLAIN_PATH = 500;
   private static final Pattern ENTRY = Pattern.compile("([0-7]{1,4}) ([\\w.-]+:[\\w.-]+) (/.*)");
   private static final Pattern SECRET =
-      Pattern.compile("(?i)passw|secret|token|private key|auth:|://[^/\\s]*:[^/\\s]*@");
+      Pattern.compile("(?i)passw|pass=|secret|token|private key|auth:|://[^/\\s]*:[^/\\s]*@");
 
-  /**
-   * A file or a folder.
-   *
-   * @param content empty for a folder
-   */
-  record Entry(String mode, String owner, String path, Optional<Content> content) {}
+  /** Names a line of each list for people. */
+  private static final Map<String, UnaryOperator<String>> NAMES =
+      Map.of(
+          FSTAB, line -> new FstabLine(line).name(),
+          PACKAGES, line -> "the package " + ServiceRules.packageName(line),
+          REPOSITORIES, line -> "the repository " + line,
+          SERVICES, line -> "the service " + ServiceRules.name(line));
 
-  /**
-   * Reads the output of the script `pack-settings`.
-   *
-   * @param earlier the last copy of the same card, which knows with what it has booted
-   * @throws IllegalArgumentException if the output is damaged
-   */
-  static SettingsCopy parse(
-      String text, List<String> mac, Function<String, Optional<SettingsCopy>> earlier) {
-    Map<String, List<String>> values = new HashMap<>();
-    Map<String, StringBuilder> data = new LinkedHashMap<>();
-    StringBuilder current = new StringBuilder();
-    for (String line : text.lines().toList()) {
-      String[] words = (line + " ").split(" ", 2);
-      String value = words[1].strip();
-      if (words[0].equals("data")) {
-        current.append(value);
-      } else if (words[0].equals("file")) {
-        current = data.computeIfAbsent(value, any -> new StringBuilder());
+  static String nameOf(String list, String line) {
+    return NAMES.get(list).apply(line);
+  }
+
+  static void put(Map<String, Content> parts, String name, Collection<String> lines) {
+    parts.remove(name);
+    if (!lines.isEmpty()) {
+      parts.put(name, Content.of(String.join("\n", lines) + "\n"));
+    }
+  }
+
+  SettingsCopy with(String name, Collection<String> lines) {
+    Map<String, Content> changed = new TreeMap<>(parts);
+    put(changed, name, lines);
+    return new SettingsCopy(changed);
+  }
+
+  /** Returns the same copy with these files, folders and links in place of its own. */
+  SettingsCopy with(FileTree tree) {
+    Map<String, Content> changed = new TreeMap<>(parts);
+    changed.keySet().removeIf(name -> name.startsWith(FILES + "/") || name.startsWith(ODD_FILES));
+    List<String> modes = new ArrayList<>();
+    List<String> links = new ArrayList<>();
+    Map<String, String> spellings = new HashMap<>();
+    for (FileNode node : tree.nodes()) {
+      String path = node.path();
+      spellings.putIfAbsent(path.toLowerCase(Locale.ROOT), path);
+      if (node.isLink()) {
+        links.add(path + "\t" + node.target().orElseThrow());
       } else {
-        values.computeIfAbsent(words[0], any -> new ArrayList<>()).add(value);
+        modes.add(
+            "%o %s %s%s".formatted(node.mode(), node.owner(), path, node.isFile() ? "" : "/"));
+        String place = isPlain(path, spellings) ? FILES + path : oddPlace(path);
+        tree.content(path).ifPresent(content -> changed.put(place, content));
       }
     }
-    Function<String, List<String>> of = key -> values.getOrDefault(key, List.of());
-    SettingsCopy copy = new SettingsCopy(new TreeMap<>());
-    copy.put(CARD, of.apply("card").stream());
-    copy.put(MAC, mac.stream());
-    copy.put(FSTAB, of.apply("mount").stream().filter(SettingsRules::isOwnersMount));
-    copy.put(PARTITIONS, of.apply("partition").stream());
-    copy.put(PACKAGES, of.apply("package").stream().filter(SettingsRules::isOwnersPackage));
-    copy.put(REPOSITORIES, SettingsRules.ownersRepositories(of.apply("repository")).stream());
-    copy.put(SERVICES, of.apply("service").stream().filter(SettingsRules::isOwnersService));
-    copy.put(CMDLINE, of.apply("word").stream());
-    copy.put(NOT_BOOTED + CMDLINE, of.apply("new-word").stream());
-    copy.put(
-        TOO_LARGE,
-        of.apply("large").stream()
-            .flatMap(line -> entry(line).stream())
-            .map(found -> found.group(3)));
-    List<String> kept = new ArrayList<>();
-    data.forEach(
-        (line, encoded) ->
-            entry(line)
-                .ifPresent(
-                    found -> {
-                      Content content = Content.of(Base64.getDecoder().decode(encoded.toString()));
-                      if (found.group(3).equals("/boot/" + USER_CONFIG)) {
-                        copy.putUserConfig(
-                            content,
-                            !of.apply("booted").isEmpty(),
-                            of.apply("boot"),
-                            earlier.apply(copy.card()));
-                      } else if (SettingsRules.mayKeep(found.group(3))) {
-                        copy.parts.put(FILES + found.group(3), content);
-                        kept.add(line);
-                      }
-                    }));
-    Stream<String> folders =
-        of.apply("folder").stream()
-            .filter(
-                line ->
-                    entry(line)
-                        .filter(
-                            found ->
-                                copy.parts.keySet().stream()
-                                    .anyMatch(
-                                        part -> part.startsWith(FILES + found.group(3) + "/")))
-                        .isPresent());
-    copy.put(
-        MODES,
-        Stream.concat(folders.map(line -> line + "/"), kept.stream())
-            .sorted(Comparator.comparing(line -> line.split(" ", 3)[2])));
-    return copy;
+    put(changed, MODES, modes);
+    put(changed, LINKS, links);
+    return new SettingsCopy(changed);
   }
 
-  private static Optional<Matcher> entry(String line) {
-    return Optional.of(ENTRY.matcher(line)).filter(Matcher::matches);
+  /** On macOS, two names that differ in their case are one file. */
+  private static boolean isPlain(String path, Map<String, String> spellings) {
+    return path.length() <= LONGEST_PLAIN_PATH
+        && Stream.of(path.substring(1).split("/")).allMatch(PLAIN_NAME.asMatchPredicate())
+        && Stream.iterate(path, above -> !above.isEmpty(), FileTree::parent)
+            .allMatch(at -> spellings.getOrDefault(at.toLowerCase(Locale.ROOT), at).equals(at));
   }
 
-  /**
-   * The last usercfg.txt with which the Pi has booted stays until it has booted with a newer one.
-   */
-  private void putUserConfig(
-      Content content, boolean isOlderThanBoot, List<String> boot, Optional<SettingsCopy> earlier) {
-    Optional<Content> proven = earlier.flatMap(copy -> copy.part(USER_CONFIG));
-    boolean wasThereBefore =
-        earlier
-            .filter(
-                copy ->
-                    copy.part(NOT_BOOTED + USER_CONFIG).equals(Optional.of(content))
-                        && !copy.lines(BOOT).equals(boot))
-            .isPresent();
-    if (isOlderThanBoot || wasThereBefore || proven.equals(Optional.of(content))) {
-      parts.put(USER_CONFIG, content);
-    } else {
-      proven.ifPresent(old -> parts.put(USER_CONFIG, old));
-      parts.put(NOT_BOOTED + USER_CONFIG, content);
-      put(BOOT, boot.stream());
+  private static String oddPlace(String path) {
+    return ODD_FILES + Content.of(path).sum();
+  }
+
+  /** Returns the files, folders and links, without the files that the owner has deleted here. */
+  FileTree tree() {
+    FileTree tree = new FileTree();
+    for (String line : exactLines(MODES)) {
+      Matcher entry = ENTRY.matcher(line);
+      if (!entry.matches()) {
+        continue;
+      }
+      String path = entry.group(3).replaceFirst("/$", "");
+      int mode = Integer.parseInt(entry.group(1), 8);
+      Optional<Content> content = part(oddPlace(path)).or(() -> part(FILES + path));
+      if (line.endsWith("/")) {
+        tree.put(FileNode.of(path, FileNode.Kind.FOLDER, mode, entry.group(2)));
+      } else if (content.isPresent()) {
+        tree.put(FileNode.of(path, FileNode.Kind.FILE, mode, entry.group(2)));
+        tree.put(path, content.get());
+      }
     }
+    exactLines(LINKS).stream()
+        .map(line -> line.split("\t"))
+        .filter(words -> words.length == 2)
+        .forEach(words -> tree.put(FileNode.link(words[0], words[1])));
+    return tree;
   }
 
-  private void put(String name, Stream<String> lines) {
-    String text = lines.map(line -> line + "\n").collect(Collectors.joining());
-    if (!text.isEmpty()) {
-      parts.put(name, Content.of(text));
+  /** Returns this copy with those lines and paths of another one that it lacks and that match. */
+  SettingsCopy plus(SettingsCopy other, Predicate<String> names) {
+    FileTree tree = tree();
+    FileTree older = other.tree();
+    for (FileNode node : older.nodes()) {
+      boolean fits =
+          tree.realPlace(node.path()).equals(node.path())
+              && tree.nodesOnWay(node.path()).stream().allMatch(FileNode::isFolder);
+      if (names.test(node.path()) && fits) {
+        older.nodesOnWay(node.path()).stream()
+            .filter(step -> !tree.has(step.path()))
+            .forEach(step -> tree.copy(step, older));
+      }
     }
-  }
-
-  /** Returns the same copy for a card that has just got its ID. */
-  SettingsCopy ofCard(String id) {
-    SettingsCopy copy = new SettingsCopy(new TreeMap<>(parts));
-    copy.put(CARD, Stream.of(id));
-    return copy;
+    SettingsCopy all = with(tree);
+    for (String list : NAMES.keySet()) {
+      Map<String, String> lines = new LinkedHashMap<>();
+      lines(list).forEach(line -> lines.put(nameOf(list, line), line));
+      List<String> taken =
+          other.lines(list).stream().filter(line -> names.test(nameOf(list, line))).toList();
+      taken.forEach(line -> lines.put(nameOf(list, line), line));
+      all = taken.isEmpty() ? all : all.with(list, lines.values());
+    }
+    return all;
   }
 
   Optional<Content> part(String name) {
@@ -185,53 +206,58 @@ public record SettingsCopy(Map<String, Content> parts) {
   }
 
   List<String> lines(String name) {
-    return part(name).stream()
-        .flatMap(text -> text.text().lines())
-        .map(String::strip)
-        .filter(line -> !line.isEmpty())
-        .toList();
+    return exactLines(name).stream().map(String::strip).filter(line -> !line.isEmpty()).toList();
   }
 
-  /** Returns the ID of the card; empty if it has none yet. */
-  String card() {
-    return String.join("", lines(CARD));
+  /** A path may end with a space. */
+  List<String> exactLines(String name) {
+    return part(name).stream().flatMap(text -> text.text().lines()).toList();
   }
 
-  /** Returns the folders and files, without those that the owner has deleted from the copy. */
-  List<Entry> entries() {
-    return lines(MODES).stream()
-        .flatMap(line -> entry(line).stream())
-        .filter(found -> found.group(3).endsWith("/") || parts.containsKey(FILES + found.group(3)))
-        .map(
-            found ->
-                new Entry(
-                    found.group(1),
-                    found.group(2),
-                    found.group(3).replaceFirst("/$", ""),
-                    part(FILES + found.group(3))))
-        .toList();
+  /** Returns the ID of the card, unless it has none yet. */
+  Optional<String> card() {
+    return lines(CARD).stream().findFirst();
+  }
+
+  /** Returns false for a copy of an earlier version, which knows only files and listed folders. */
+  boolean knowsWays() {
+    return part(K3S_DATA).isPresent();
+  }
+
+  /** Returns true if the copy is of this card, though the card may have lost its ID. */
+  boolean isOf(CardSurvey card) {
+    return !Collections.disjoint(lines(HOST_KEYS), card.values("host-key"));
+  }
+
+  boolean isOfPi(ReachedHost host) {
+    return !Collections.disjoint(lines(MAC), host.report().macAddresses());
+  }
+
+  /** Returns the lists on the Pi that only root may read. Without their modes, the lines decide. */
+  List<String> secretLists() {
+    return knowsWays() ? lines(SECRET_LISTS) : listsWithSecrets().toList();
+  }
+
+  private Stream<String> listsWithSecrets() {
+    return Map.of(FSTAB, FstabLine.FILE, REPOSITORIES, PackageRestorer.REPOSITORIES)
+        .entrySet()
+        .stream()
+        .filter(list -> lines(list.getKey()).stream().anyMatch(SECRET.asPredicate()))
+        .map(Map.Entry::getValue);
   }
 
   /** Returns the files that only their owner could read, or that seem to have a password or key. */
-  Stream<String> secrets() {
+  private Stream<String> secrets() {
+    FileTree tree = tree();
     Stream<String> files =
-        entries().stream()
+        tree.nodes().stream()
+            .filter(FileNode::isFile)
             .filter(
-                entry ->
-                    entry
-                        .content
-                        .filter(
-                            text -> entry.mode.endsWith("0") || SECRET.matcher(text.text()).find())
-                        .isPresent())
-            .map(Entry::path);
-    Stream<String> lists =
-        Map.of(FSTAB, "/etc/fstab", REPOSITORIES, "/etc/apk/repositories").entrySet().stream()
-            .filter(
-                list ->
-                    lines(list.getKey()).stream()
-                        .anyMatch(line -> line.contains("pass=") || SECRET.matcher(line).find()))
-            .map(Map.Entry::getValue);
-    return Stream.concat(files, lists);
+                file ->
+                    (file.mode() & 07) == 0
+                        || SECRET.matcher(tree.content(file.path()).orElseThrow().text()).find())
+            .map(FileNode::path);
+    return Stream.concat(files, listsWithSecrets());
   }
 
   /** Names what differs from an earlier copy, for people. */
@@ -240,9 +266,13 @@ public record SettingsCopy(Map<String, Content> parts) {
     List<String> names =
         Stream.concat(parts.keySet().stream(), before.keySet().stream())
             .filter(name -> !part(name).equals(Optional.ofNullable(before.get(name))))
-            .filter(name -> !Set.of(CARD, MAC, MODES, BOOT, PARTITIONS, TOO_LARGE).contains(name))
-            .map(
-                name -> SafeText.text(name.replaceFirst("^(" + FILES + "|" + NOT_BOOTED + ")", "")))
+            .map(name -> name.replaceFirst("^(" + FILES + "|" + NOT_BOOTED + ")", ""))
+            .filter(
+                name ->
+                    name.startsWith("/")
+                        || NAMES.containsKey(name)
+                        || Set.of(CMDLINE, USER_CONFIG, LINKS).contains(name))
+            .map(SafeText::text)
             .distinct()
             .toList();
     return names.isEmpty() ? "" : ": " + String.join(", ", names);

@@ -1,6 +1,8 @@
 package io.github.etcdbootstrap.owner.up.ssh;
 
+import io.github.etcdbootstrap.core.host.CommandInput;
 import io.github.etcdbootstrap.core.host.Commands;
+import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.core.text.Shell;
 import java.time.Duration;
@@ -19,7 +21,8 @@ import java.util.regex.Pattern;
  * @param failure the message if there is no answer; the reason is added
  * @param line one program with its arguments; anything longer needs `sh -c`
  */
-public record HostQuery(String failure, String remedy, Duration timeout, String line) {
+public record HostQuery(
+    String failure, String remedy, Duration timeout, String line, CommandInput input) {
   public static final String BEGIN = "etcd-bootstrap answers:";
   public static final String END = "etcd-bootstrap has answered: ";
 
@@ -35,15 +38,19 @@ public record HostQuery(String failure, String remedy, Duration timeout, String 
 
   /** Makes a question with a timeout of a minute, which is worth asking again if it fails. */
   public HostQuery(String failure, String line) {
-    this(failure, "run the same command again", Duration.ofMinutes(1), line);
+    this(failure, "run the same command again", Duration.ofMinutes(1), line, CommandInput.NONE);
   }
 
   public HostQuery withRemedy(String other) {
-    return new HostQuery(failure, other, timeout, line);
+    return new HostQuery(failure, other, timeout, line, input);
   }
 
   public HostQuery withTimeout(Duration other) {
-    return new HostQuery(failure, remedy, other, line);
+    return new HostQuery(failure, remedy, other, line, input);
+  }
+
+  public HostQuery withInput(Content other) {
+    return new HostQuery(failure, remedy, timeout, line, stdin -> stdin.write(other.bytes()));
   }
 
   /**
@@ -81,7 +88,7 @@ public record HostQuery(String failure, String remedy, Duration timeout, String 
   }
 
   private Commands.Outcome outcome(RemoteHost host) {
-    Commands.Outcome framed = host.ask(timeout, FRAME + line);
+    Commands.Outcome framed = host.ask(timeout, input, FRAME + line);
     String text = framed.out();
     int begin = text.indexOf(BEGIN + "\n");
     int end = text.lastIndexOf("\n" + END);

@@ -48,7 +48,7 @@ class SettingsRulesTest {
         "/etc//shadow"
       })
   void neverKeeps(String path) {
-    assertThat(SettingsRules.mayKeep(path)).isFalse();
+    assertThat(PathRules.PLAIN.mayKeep(path)).isFalse();
   }
 
   @ParameterizedTest
@@ -64,13 +64,13 @@ class SettingsRulesTest {
         "/root/my $(notes)"
       })
   void keeps(String path) {
-    assertThat(SettingsRules.mayKeep(path)).isTrue();
+    assertThat(PathRules.PLAIN.mayKeep(path)).isTrue();
   }
 
   @Test
   void readsTheOwnersListAsWindowsSavesIt() throws IOException {
     String list =
-        "\uFEFF# mine\r\n/etc/motd\r\n \"/opt/my tools/\" \r\n/etc/shadow\r\n~/.profile\r\n/etc/fstab\r\n";
+        "\uFEFF# mine\r\n/etc/motd  # why\r\n \"/opt/my tools/\" \r\n/etc/shadow\r\n~/.profile\r\n/etc/fstab\r\n";
     Files.write(seed.resolve("pi-files"), list.getBytes(StandardCharsets.UTF_16LE));
     Files.writeString(seed.resolve("alert"), "/usr/local/bin/tell-me --loud\n");
     Files.writeString(
@@ -78,14 +78,14 @@ class SettingsRulesTest {
         "/mnt/nas\nexport RESTIC_CACERT='/root/nas.pem'\nAWS_SECRET_ACCESS_KEY=x\n");
     List<String> warnings = new ArrayList<>();
 
-    List<String> paths = SettingsRules.paths(OwnersFolder.at(seed.toString()), warnings::add);
+    ListedPaths paths = ListedPaths.of(OwnersFolder.at(seed.toString()), warnings::add);
 
-    assertThat(paths)
-        .endsWith("/usr/local/bin/tell-me", "/root/nas.pem", "/etc/motd", "/opt/my tools");
+    assertThat(paths.needed()).containsExactly("/usr/local/bin/tell-me", "/root/nas.pem");
+    assertThat(paths.listed()).containsExactly("/etc/motd", "/opt/my tools");
     assertThat(warnings)
         .satisfiesExactly(
             first ->
-                assertThat(first).contains("pi-files: /etc/shadow is not kept, since it belongs"),
+                assertThat(first).contains("pi-files: /etc/shadow is not kept, since accounts"),
             second ->
                 assertThat(second)
                     .contains("~/.profile " + Phrases.IS_NOT_KEPT + ", since it is not the full"));
@@ -105,7 +105,11 @@ class SettingsRulesTest {
         "/swapfile none swap sw 0 0 |"
       })
   void aMountCannotHoldUpTheBoot(String line, String safe) {
-    assertThat(SettingsRules.safeMount(line)).isEqualTo(Optional.ofNullable(safe));
+    assertThat(
+            Optional.of(new FstabLine(line))
+                .filter(FstabLine::mayComeBack)
+                .map(kept -> kept.safe().text()))
+        .isEqualTo(Optional.ofNullable(safe));
   }
 
   @Test
@@ -121,8 +125,7 @@ class SettingsRulesTest {
             "http://other.lan/alpine/edge/main");
 
     assertThat(
-            SettingsRules.ownersRepositories(
-                Stream.concat(alpines.stream(), own.stream()).toList()))
+            ServiceRules.ownersRepositories(Stream.concat(alpines.stream(), own.stream()).toList()))
         .isEqualTo(own);
   }
 
@@ -130,23 +133,61 @@ class SettingsRulesTest {
   void tokensBecomeTheCurrentOnes() {
     Content file =
         Content.of("token: old\r\nagent-token-file: /root/x\nnode-label:\n  token: mine\n");
-    String path = "/etc/rancher/k3s/config.yaml";
 
     assertThat(
-            SettingsRules.withCurrentTokens(
-                    path, file, isAgents -> Optional.of(isAgents ? "a$1" : "s"))
+            K3sFiles.withCurrentTokens(file, isAgents -> Optional.of(isAgents ? "a$1" : "s"))
                 .text())
         .isEqualTo("token: \"s\"\r\nagent-token: \"a$1\"\nnode-label:\n  token: mine\n");
-    assertThat(SettingsRules.withCurrentTokens(path, file, isAgents -> Optional.empty()).text())
+    assertThat(K3sFiles.withCurrentTokens(file, isAgents -> Optional.empty()).text())
         .doesNotContain("old", "/root/x");
-    assertThat(SettingsRules.withCurrentTokens("/etc/own.yaml", file, any -> Optional.of("s")))
-        .isEqualTo(file);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "depend() { provide net; } | true",
+        "depend() { need localmount; before logger net; } | true",
+        "rc_provide=firewall | true",
+        "depend() { before *; } | true",
+        "depend() { need firewall; } | true",
+        "/sbin/ip -6 route flush all | true",
+        "true && ip link set eth0 down | true",
+        "IP=/sbin/ip | true",
+        "iptables-restore </etc/rules | true",
+        "exec /usr/sbin/nft -f /etc/rules | true",
+        "depend() { need net; after firewall; } | false",
+        "use iptables | false",
+        "depend() { before netmount; } | false",
+        "true # ip link set eth0 down | false",
+        "description='Sends the ip address' | false",
+        "k3s --node-ip 1.2.3.4; gzip -9 a; echo $ip a | false"
+      })
+  void knowsAScriptForTheNetwork(String line, boolean changesIt) {
+    FileTree tree = new FileTree();
+    tree.put("/etc/init.d/own", Content.of("#!/sbin/openrc-run\n" + line + "\n"));
+
+    assertThat(ServiceRules.changeNetwork(List.of("/etc/init.d/own"), tree)).isEqualTo(changesIt);
+  }
+
+  @Test
+  void findsThePathsThatATextNames() {
+    String text =
+        """
+        server: https://example.org/a/b # /no/remark
+        args: ["policy=/srv/a.yaml", "log=/srv/logs/a.log"]
+        file: /srv/my file.pem
+        run "${CONF:-/etc/own/../own.conf}" $HOME/not/this
+        """;
+
+    assertThat(NamedPaths.in(text))
+        .contains("/srv/a.yaml", "/srv/logs", "/srv/my file.pem", "/etc/own.conf")
+        .noneMatch(path -> path.matches(".*(example|remark|this|a\\.log).*"));
   }
 
   @Test
   void usercfgNamesNoKernelThatTheNewCardLacks() {
-    assertThat(
-            SettingsRules.safeUserConfig(Content.of("dtoverlay=gpio-fan\nkernel=own.img\n")).text())
+    assertThat(BootSettings.safe(Content.of("dtoverlay=gpio-fan\nkernel=own.img\n")).text())
         .isEqualTo("dtoverlay=gpio-fan\n# The old card had: kernel=own.img\n");
   }
 }

@@ -1,0 +1,148 @@
+package io.github.etcdbootstrap.owner.up.settings;
+
+import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Puts a copy on a card: packages, mounts, files with their modes, services, boot files. */
+final class CardRestorer {
+  private final ReachedHost host;
+  private final SettingsCopy copy;
+  private final NewCard card;
+  private final Map<String, String> leftOut;
+  private final List<String> bootFiles = new ArrayList<>();
+  private final List<String> unused = new ArrayList<>();
+
+  /**
+   * @param pending at a second try, the names of what has failed
+   */
+  CardRestorer(
+      ReachedHost host, CardSurvey survey, SettingsCopy copy, Optional<Set<String>> pending) {
+    this.host = host;
+    this.copy = copy;
+    this.leftOut = LeftOut.of(copy);
+    Predicate<String> isDue =
+        name ->
+            !leftOut.containsKey(name) && pending.map(names -> names.contains(name)).orElse(true);
+    this.card = new NewCard(host, survey, isDue, pending.isPresent());
+  }
+
+  /** Names what a new card would get, unless it has its own. */
+  static List<String> names(SettingsCopy copy, boolean isSamePi) {
+    List<String> names = new ArrayList<>();
+    copy.tree().nodes().stream()
+        .filter(node -> !node.isFolder())
+        .forEach(node -> names.add(node.path()));
+    Stream.of(SettingsCopy.PACKAGES, SettingsCopy.REPOSITORIES, SettingsCopy.SERVICES)
+        .filter(list -> !copy.lines(list).isEmpty())
+        .forEach(list -> names.add("the %s that it lacks".formatted(list)));
+    FstabLine.all(copy.lines(SettingsCopy.FSTAB)).forEach(line -> names.add(line.name()));
+    if (isSamePi) {
+      copy.lines(SettingsCopy.CMDLINE).forEach(word -> names.add(BootSettings.nameOfWord(word)));
+      copy.part(SettingsCopy.USER_CONFIG).ifPresent(any -> names.add(BootSettings.USER_CONFIG));
+    }
+    names.removeAll(LeftOut.of(copy).keySet());
+    return names;
+  }
+
+  /**
+   * Repeats its steps while they get further, since a mount may need a link or a service.
+   *
+   * @param tokens returns the agents' token for true, and otherwise the one of this Pi
+   */
+  void run(Function<Boolean, Optional<String>> tokens) {
+    MountRestorer mounts = new MountRestorer(card, copy);
+    FileRestorer files = new FileRestorer(card, copy, mounts, tokens);
+    PackageRestorer packages = new PackageRestorer(card, copy);
+    files.prepare();
+    if (files.written().stream().anyMatch(path -> path.contains("/ca-certificates/"))) {
+      card.run("trust_authorities");
+    }
+    packages.addRepositories();
+    packages.addPackages();
+    if (files.written().stream().anyMatch(path -> path.startsWith("/etc/modules"))) {
+      card.run("load_modules");
+    }
+    int back;
+    do {
+      back = card.names(NewCard.Fate.BACK).size();
+      mounts.restore();
+      files.restore();
+      new ServiceRestorer(card, copy, mounts).restore();
+    } while (card.names(NewCard.Fate.BACK).size() > back && !pending().isEmpty());
+    bootFiles.addAll(new BootRestorer(card, copy).restore(copy.isOfPi(host)));
+    files.written().stream().filter(this::isOfRunningService).forEach(unused::add);
+  }
+
+  private boolean isOfRunningService(String path) {
+    FileTree tree = copy.tree();
+    return !tree.isFolder(path)
+        && !path.startsWith("/etc/modules")
+        && (host.report().hasK3s() && K3sFiles.settings(tree).contains(path)
+            || card.survey().services().stream()
+                .filter(service -> !service.startsWith("k3s"))
+                .anyMatch(service -> ServiceFiles.of(service, tree).contains(path)));
+  }
+
+  /** Returns the names of settings. A folder is only worth a word if nothing is in it. */
+  private List<String> withoutFolders(Collection<String> names) {
+    FileTree tree = copy.tree();
+    return names.stream()
+        .filter(name -> !tree.isFolder(name) || tree.children(name).isEmpty())
+        .toList();
+  }
+
+  List<String> back() {
+    return withoutFolders(card.names(NewCard.Fate.BACK));
+  }
+
+  List<String> own() {
+    return card.names(NewCard.Fate.OWN);
+  }
+
+  List<String> pending() {
+    return card.names(NewCard.Fate.PENDING);
+  }
+
+  List<String> pendingLines() {
+    Map<String, String> reasons = card.reasons(NewCard.Fate.PENDING);
+    reasons.keySet().retainAll(withoutFolders(pending()));
+    return SettingsText.lines(reasons);
+  }
+
+  /** Returns a line for all that this card will not get. What the fetch has named is said once. */
+  List<String> lost() {
+    Set<String> lines = new LinkedHashSet<>(SettingsText.lines(card.reasons(NewCard.Fate.FAILED)));
+    if (!card.isSecondTry()) {
+      lines.addAll(copy.lines(SettingsCopy.NOT_KEPT));
+      lines.addAll(SettingsText.lines(leftOut));
+      card.survey()
+          .values("repository")
+          .forEach(
+              own ->
+                  lines.removeIf(
+                      line ->
+                          line.startsWith(
+                              SettingsCopy.nameOf(SettingsCopy.REPOSITORIES, own) + ": ")));
+    }
+    return List.copyOf(lines);
+  }
+
+  /** Returns the boot files that are on the card, and with which the Pi has yet to boot. */
+  List<String> bootFiles() {
+    return bootFiles;
+  }
+
+  /** Returns the files of services that were running already, and have not read them. */
+  List<String> unused() {
+    return unused;
+  }
+}

@@ -1,0 +1,51 @@
+package io.github.etcdbootstrap.owner.up.settings;
+
+import io.github.etcdbootstrap.core.host.Commands;
+import io.github.etcdbootstrap.core.model.Content;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Brings back repositories and packages. */
+record PackageRestorer(NewCard card, SettingsCopy copy) {
+  static final String REPOSITORIES = "/etc/apk/repositories";
+
+  /** A repository that does not answer would keep apk from installing anything, Java too. */
+  void addRepositories() {
+    for (String line : copy.lines(SettingsCopy.REPOSITORIES)) {
+      String name = SettingsCopy.nameOf(SettingsCopy.REPOSITORIES, line);
+      if (!card.isOpen(name) || card.survey().values("repository").contains(line)) {
+        continue;
+      }
+      Commands.Outcome checked = card.run(Content.of(line + "\n"), "check_repository");
+      if (checked.succeeded()) {
+        card.edit(
+            REPOSITORIES,
+            copy.secretLists().contains(REPOSITORIES),
+            lines -> Stream.concat(lines.stream(), Stream.of(line)).toList());
+        card.note(name, NewCard.Fate.BACK);
+      } else {
+        card.note(name, NewCard.Fate.PENDING, checked.reason());
+      }
+    }
+  }
+
+  void addPackages() {
+    List<String> installed =
+        card.survey().values("package").stream().map(ServiceRules::packageName).toList();
+    boolean lacksRepository = card.isWaitingFor(copy, SettingsCopy.REPOSITORIES);
+    for (String line : copy.lines(SettingsCopy.PACKAGES)) {
+      String name = SettingsCopy.nameOf(SettingsCopy.PACKAGES, line);
+      if (!card.isOpen(name) || installed.contains(ServiceRules.packageName(line))) {
+        continue;
+      }
+      Commands.Outcome added = card.run("add_package", line);
+      if (added.succeeded()) {
+        card.note(name, NewCard.Fate.BACK);
+      } else if (added.exit() == NewCard.NO_SUCH && !lacksRepository) {
+        card.note(name, NewCard.Fate.FAILED, added.reason());
+      } else {
+        card.note(name, NewCard.Fate.PENDING, added.reason());
+      }
+    }
+  }
+}

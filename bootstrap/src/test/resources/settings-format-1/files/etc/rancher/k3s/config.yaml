@@ -1,0 +1,1 @@
+token-file: /root/token

@@ -1,0 +1,2 @@
+kube-apiserver-arg:
+  - audit-policy-file=/var/lib/rancher/k3s/server/audit.yaml
