@@ -109,6 +109,16 @@ class VitalsScriptTest {
     assertThat(problems()).singleElement().asString().contains("sshd does not run on pi");
   }
 
+  @Test
+  void onlyTheLockOfUpCountsAsARunningUp() throws IOException {
+    host.put("proc/locks", "1: FLOCK  ADVISORY  WRITE 7 b3:02:4711 0 EOF\n");
+    assertThat(at(100).has("up")).as("after a boot, when there is no such file").isFalse();
+    Object inode = Files.getAttribute(host.put("run/etcd-bootstrap/up.lock", ""), "unix:ino");
+    assertThat(at(100).has("up")).isFalse();
+    host.put("proc/locks", "1: FLOCK  ADVISORY  WRITE 7 00:1a:" + inode + " 0 EOF\n");
+    assertThat(at(100).has("up")).isTrue();
+  }
+
   /** A second with a minus sign is one at which the voltage was back. */
   @ParameterizedTest
   @CsvSource({
