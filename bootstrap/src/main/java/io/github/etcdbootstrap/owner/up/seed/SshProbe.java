@@ -7,7 +7,6 @@ import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.program.Program;
 import io.github.etcdbootstrap.core.seed.ClusterFile;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
-import io.github.etcdbootstrap.core.seed.PreparedCards;
 import io.github.etcdbootstrap.core.status.PiProbe;
 import io.github.etcdbootstrap.core.status.PiReading;
 import io.github.etcdbootstrap.core.status.PiShell;
@@ -43,8 +42,7 @@ public final class SshProbe implements PiProbe {
   /** Returns the probe for a seed. It asks nobody if this machine has no ssh. */
   public static PiProbe of(OwnersFolder seed) {
     try {
-      return new SshProbe(
-          seed, Ssh.create(System.getenv()).withKnownHosts(new PreparedCards(seed).knownHosts()));
+      return new SshProbe(seed, Ssh.forSeed(seed));
     } catch (BadInput | HostFailure e) {
       return PiProbe.NONE;
     }

@@ -79,7 +79,7 @@ public final class Ssh implements RemoteHosts, AutoCloseable {
     return create(System.getenv()).withKnownHosts(new PreparedCards(seed).knownHosts());
   }
 
-  public static Ssh create(Map<String, String> environment) {
+  static Ssh create(Map<String, String> environment) {
     return create(environment, "/dev/tty", LOGIN);
   }
 
@@ -89,7 +89,7 @@ public final class Ssh implements RemoteHosts, AutoCloseable {
    * @param terminal the terminal on which ssh and sudo ask questions
    * @param patience how long to wait for a host after a login
    */
-  public static Ssh create(Map<String, String> environment, String terminal, Duration patience) {
+  static Ssh create(Map<String, String> environment, String terminal, Duration patience) {
     Commands commands = Commands.ofUser(environment);
     if (!commands.has("ssh")) {
       throw new BadInput(
@@ -115,7 +115,7 @@ public final class Ssh implements RemoteHosts, AutoCloseable {
    * the keys that it finds for it fits, so an outdated one in the owner's files does not matter.
    * The owner's files are not changed.
    */
-  public Ssh withKnownHosts(String knownHosts) {
+  Ssh withKnownHosts(String knownHosts) {
     // ssh cannot read a file with a quote in its name.
     if (knownHosts.indexOf('"') < 0) {
       options.add("-oGlobalKnownHostsFile=\"%s\" %s".formatted(knownHosts, GLOBAL_KNOWN_HOSTS));
