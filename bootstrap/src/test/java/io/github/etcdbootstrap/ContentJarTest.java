@@ -20,7 +20,10 @@ import org.junit.jupiter.api.Test;
 /** Checks that the JAR contains every class that the program may need, and nothing else. */
 class ContentJarTest {
   private static final Path JAR = Path.of("target/etcd-bootstrap.jar");
-  private static final long MOST = 13_500_000;
+
+  /** Exceeded if an upgrade pulls in another library, or the build no longer drops unused classes. */
+  private static final long MOST_BYTES_OF_LIBRARIES = 9_200_000;
+
   private static final String CLASS = ".class";
 
   private static final String CONSTANTS = "only its constants, which javac has copied";
@@ -80,7 +83,16 @@ class ContentJarTest {
         .noneMatch(entry -> entry.startsWith("org/bouncycastle/jce/provider/"))
         .noneMatch(entry -> entry.matches("(io/vertx|com/fasterxml|io/etcd/jetcd/impl)/.+"))
         .noneMatch(entry -> entry.matches("io/netty/handler/codec/(dns|http3|quic|socksx)/.+"));
-    assertThat(Files.size(JAR)).isLessThan(MOST);
+    assertThat(bytesOfLibraries()).isBetween(1L, MOST_BYTES_OF_LIBRARIES);
+  }
+
+  private static long bytesOfLibraries() throws IOException {
+    try (JarFile jar = new JarFile(JAR.toFile())) {
+      return jar.stream()
+          .filter(entry -> !entry.getName().matches("(io/github/etcdbootstrap|sh|conf|openrc)/.*"))
+          .mapToLong(ZipEntry::getCompressedSize)
+          .sum();
+    }
   }
 
   /** The same sources must give the same bytes. Files of libraries keep their own dates. */
