@@ -79,7 +79,7 @@ public record Registries(Content settings) {
     if (key.equals("mirrors.endpoint") && value instanceof Yaml.Scalar && !value.isEmpty()) {
       throw new BadInput(
           "%s:%d: `endpoint` is not a list".formatted(source, value.line()),
-          "write it such as endpoint: [\"https://mirror.example.com\"]");
+          "write it like endpoint: [\"https://mirror.example.com\"]");
     } else if (key.matches("mirrors.rewrite|configs.*")) {
       entries(source, value);
     }

@@ -39,7 +39,7 @@ public record VolumeChoices(List<String> large, List<String> also, Map<String, I
   public static VolumeChoices read(YamlFields fields) {
     Map<String, Integer> pauses = new TreeMap<>();
     for (String key : pauseKeys(fields).toList()) {
-      String remedy = "write it such as: pause home/photos: 120";
+      String remedy = "write it like this: pause home/photos: 120";
       Optional<String> claim = claim(key.substring(PAUSE.length()).strip());
       if (claim.isEmpty()) {
         fields.problem(key, "does not name a claim with its namespace", remedy);
@@ -69,7 +69,7 @@ public record VolumeChoices(List<String> large, List<String> also, Map<String, I
         key,
         VolumeChoices::claim,
         "a claim with its namespace",
-        "write it such as [\"home/photos\"]");
+        "write it like [\"home/photos\"]");
   }
 
   private static Optional<String> claim(String text) {

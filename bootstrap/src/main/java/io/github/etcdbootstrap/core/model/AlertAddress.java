@@ -121,7 +121,7 @@ public final class AlertAddress {
     } else if (address.matches("https?://.*")) {
       return new BadInput(
           where + " is a web address without a valid host, port or path",
-          "write it such as https://USER:PASSWORD@HOST:PORT/PATH; in a password write %40 for @,"
+          "write it like https://USER:PASSWORD@HOST:PORT/PATH; in a password write %40 for @,"
               + " %2F for /, %3F for ? and %23 for #");
     } else if (address.matches("[a-z][a-z0-9+.-]*://.*")) {
       return new BadInput(

@@ -155,7 +155,7 @@ public record ClusterFile(YamlFields fields) {
   private HostPath dataDir() {
     HostPath path =
         fields
-            .value("data-dir", ClusterFile::path, PATH, "write it such as " + DATA_DIR)
+            .value("data-dir", ClusterFile::path, PATH, "write it like " + DATA_DIR)
             .orElse(DATA_DIR);
     if (SYSTEM_FOLDERS.matcher(path.value()).matches()) {
       fields.problem(
@@ -194,7 +194,7 @@ public record ClusterFile(YamlFields fields) {
         "sources",
         text -> Parse.of(URI::create, text).filter(ClusterFile::isBase),
         "the base of a mirror or a folder",
-        "write it such as https://mirror.example/etcd or file:///media/usb");
+        "write it like https://mirror.example/etcd or file:///media/usb");
   }
 
   private static boolean isBase(URI uri) {
@@ -271,7 +271,7 @@ public record ClusterFile(YamlFields fields) {
     YamlFields said = fields.fields("snapshots").allowOnly(Set.of("every", "keep", "copy-to"));
     Optional<Duration> every =
         said.value(
-            "every", ClusterFile::time, "whole hours or days, at most 31d", "write it such as 12h");
+            "every", ClusterFile::time, "whole hours or days, at most 31d", "write it like 12h");
     Optional<Retention> keep =
         said.value(
             "keep",
@@ -285,7 +285,7 @@ public record ClusterFile(YamlFields fields) {
     return new SnapshotSchedule(
         every.orElse(defaults.every()),
         keep.orElse(defaults.keep()),
-        said.value("copy-to", ClusterFile::path, PATH, "write it such as /media/nas"),
+        said.value("copy-to", ClusterFile::path, PATH, "write it like /media/nas"),
         true);
   }
 

@@ -108,7 +108,7 @@ public record CardNetwork(
       throw new BadInput(
           "%s/%d: expected a network of %d to %d bits"
               .formatted(address, prefix, Subnet.WIDEST, subnet().narrowest()),
-          "write it such as %s/%d".formatted(address, USUAL));
+          "write it like %s/%d".formatted(address, USUAL));
     }
     if (subnet().isWholeNetwork()) {
       throw new BadInput(

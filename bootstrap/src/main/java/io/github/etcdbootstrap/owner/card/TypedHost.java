@@ -21,7 +21,7 @@ public record TypedHost(MemberName name, Optional<IpAddress> address, Optional<I
   private static final Pattern FORM =
       Pattern.compile("([^=@/\\s]+)(?:=(?:(?i:root)@)?\\[?([0-9a-fA-F.:]+)]?(?:/(\\d{1,3}))?)?");
 
-  private static final String EXAMPLE = "write it such as x-k3s-m-1=192.168.7.11";
+  private static final String EXAMPLE = "write it like x-k3s-m-1=192.168.7.11";
 
   /**
    * Reads NAME=ADDRESS, NAME=ADDRESS/PREFIX, or only the NAME of a host that the seed knows.

@@ -85,7 +85,7 @@ public final class CardCommand extends Subcommand implements Callable<Integer> {
     } else if (!isSpare && host.isEmpty()) {
       throw new BadInput(
           "no host is named",
-          "write it such as x-k3s-m-1=192.168.7.11, or --spare for a card that fits any Pi");
+          "write it like x-k3s-m-1=192.168.7.11, or --spare for a card that fits any Pi");
     }
     try (Console console = new Console(options.colors())) {
       if (isSpare) {

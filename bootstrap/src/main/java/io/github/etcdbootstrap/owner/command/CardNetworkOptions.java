@@ -109,6 +109,6 @@ final class CardNetworkOptions {
             () ->
                 new BadInput(
                     "%s %s is not an address".formatted(option, SafeText.text(text)),
-                    "write it such as %s 192.168.7.1".formatted(option)));
+                    "write it like %s 192.168.7.1".formatted(option)));
   }
 }

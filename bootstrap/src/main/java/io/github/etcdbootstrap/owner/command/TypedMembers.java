@@ -46,7 +46,7 @@ final class TypedMembers {
     if (!found.matches()) {
       throw new BadInput(
           "--member is " + SafeText.text(typed) + ", expected NAME=ADDRESS",
-          "write it such as --member node-1=192.168.7.11");
+          "write it like --member node-1=192.168.7.11");
     } else if (IpAddress.read(found.group(2)).isPresent()) {
       return Map.entry(found.group(1), found.group(2));
     } else if (IpAddress.read(found.group(1)).isPresent()) {

@@ -48,7 +48,7 @@ record ListedPaths(List<String> needed, List<String> listed) {
                 seed,
                 line,
                 "it is not the full path of a file or folder",
-                "write it such as /etc/motd"));
+                "write it like /etc/motd"));
       } else if (PathRules.PLAIN.mayKeep(path)) {
         listed.add(path);
       } else if (!path.equals(FstabLine.FILE) && !path.matches("/boot/(usercfg|cmdline)\\.txt")) {

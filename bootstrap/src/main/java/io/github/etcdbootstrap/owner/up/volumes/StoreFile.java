@@ -95,7 +95,7 @@ record StoreFile(String place, Map<String, String> variables, List<String> ignor
     return Optional.of(
         isVariable
             ? new Problem("this line names a second place", "keep only one of them")
-            : new Problem("this line is not a variable", "write it such as AWS_ACCESS_KEY_ID=x"));
+            : new Problem("this line is not a variable", "write it like AWS_ACCESS_KEY_ID=x"));
   }
 
   private static String value(String text) {
