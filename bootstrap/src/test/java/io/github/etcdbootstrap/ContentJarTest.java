@@ -21,7 +21,9 @@ import org.junit.jupiter.api.Test;
 class ContentJarTest {
   private static final Path JAR = Path.of("target/etcd-bootstrap.jar");
 
-  /** Exceeded if an upgrade pulls in another library, or the build no longer drops unused classes. */
+  /**
+   * Exceeded if an upgrade pulls in another library, or the build no longer drops unused classes.
+   */
   private static final long MOST_BYTES_OF_LIBRARIES = 9_200_000;
 
   private static final String CLASS = ".class";

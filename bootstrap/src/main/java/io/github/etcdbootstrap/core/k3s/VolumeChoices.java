@@ -66,10 +66,7 @@ public record VolumeChoices(List<String> large, List<String> also, Map<String, I
       return single.stream().toList();
     }
     return fields.values(
-        key,
-        VolumeChoices::claim,
-        "a claim with its namespace",
-        "write it like [\"home/photos\"]");
+        key, VolumeChoices::claim, "a claim with its namespace", "write it like [\"home/photos\"]");
   }
 
   private static Optional<String> claim(String text) {

@@ -89,7 +89,8 @@ class MemberIdentityTest {
     Host.Identity identity = host("x-k3s-m-1", "127.0.0.1", "::1");
 
     assertThatThrownBy(() -> MemberIdentity.of(ExampleCluster.spec(), identity))
-        .hasMessageContaining("this host, x-k3s-m-1 with no address, matches no single member: its name is in cluster.yml")
+        .hasMessageContaining(
+            "this host, x-k3s-m-1 with no address, matches no single member: its name is in cluster.yml")
         .hasMessageContaining("bring its network up (rc-service networking restart");
   }
 
