@@ -295,6 +295,13 @@ class ArchitectureTest {
   static final ArchRule classNamesAreNotVague =
       noClasses().should().haveNameMatching(".*(Utils?|Helpers?|Impl)");
 
+  @ArchTest
+  static void noClassNameExistsTwice(JavaClasses all) {
+    assertThat(all.stream().filter(JavaClass::isTopLevelClass).map(JavaClass::getSimpleName))
+        .filteredOn(name -> !name.equals("package-info"))
+        .doesNotHaveDuplicates();
+  }
+
   private static ArchRule hasNoCyclesWithin(String home) {
     return slices().assignedFrom(new ClassesOf(home)).should().beFreeOfCycles();
   }

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Puts the boot files with which a Pi has booted on its new card. */
-record BootRestorer(NewCard card, SettingsCopy copy) {
+record BootRestorer(TargetCard card, SettingsCopy copy) {
   private static final String ANOTHER_PI = "this is another Pi";
 
   /** Returns the names of those that take a restart. */
@@ -27,10 +27,10 @@ record BootRestorer(NewCard card, SettingsCopy copy) {
           file ->
               card.note(
                   BootSettings.USER_CONFIG,
-                  NewCard.Fate.FAILED,
+                  TargetCard.Fate.FAILED,
                   ANOTHER_PI + ". It had: " + String.join("; ", BootSettings.settings(file))));
       words.forEach(
-          word -> card.note(BootSettings.nameOfWord(word), NewCard.Fate.FAILED, ANOTHER_PI));
+          word -> card.note(BootSettings.nameOfWord(word), TargetCard.Fate.FAILED, ANOTHER_PI));
     }
     return placed;
   }
@@ -41,7 +41,7 @@ record BootRestorer(NewCard card, SettingsCopy copy) {
     if (present
         .filter(own -> !own.equals(file) && !BootSettings.settings(own).isEmpty())
         .isPresent()) {
-      card.note(BootSettings.USER_CONFIG, NewCard.Fate.OWN);
+      card.note(BootSettings.USER_CONFIG, TargetCard.Fate.OWN);
     } else {
       write(path, file, List.of(BootSettings.USER_CONFIG), placed);
     }
@@ -61,11 +61,11 @@ record BootRestorer(NewCard card, SettingsCopy copy) {
       String name = BootSettings.nameOfWord(word);
       boolean isThere = card.survey().values("word").contains(word);
       if (lines[0].isBlank()) {
-        card.note(name, NewCard.Fate.FAILED, "this card has no such file");
+        card.note(name, TargetCard.Fate.FAILED, "this card has no such file");
       } else if (isThere && running.contains(" " + word + " ")) {
-        card.note(name, NewCard.Fate.BACK);
+        card.note(name, TargetCard.Fate.BACK);
       } else if (!isThere && hasOwnValue(word)) {
-        card.note(name, NewCard.Fate.OWN);
+        card.note(name, TargetCard.Fate.OWN);
       } else {
         first.append(isThere ? "" : " " + word);
         names.add(name);
@@ -83,7 +83,7 @@ record BootRestorer(NewCard card, SettingsCopy copy) {
   }
 
   private Optional<Content> read(String path) {
-    PiFiles files = card.look(List.of(path));
+    RemoteFileReader files = card.look(List.of(path));
     files.read(List.of(path));
     return files.tree().content(files.tree().real(path));
   }
@@ -93,7 +93,7 @@ record BootRestorer(NewCard card, SettingsCopy copy) {
     if (outcome.succeeded()) {
       placed.addAll(names);
     } else {
-      names.forEach(name -> card.note(name, NewCard.Fate.PENDING, outcome.reason()));
+      names.forEach(name -> card.note(name, TargetCard.Fate.PENDING, outcome.reason()));
     }
   }
 }

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 final class CardRestorer {
   private final ReachedHost host;
   private final SettingsCopy copy;
-  private final NewCard card;
+  private final TargetCard card;
   private final Map<String, String> leftOut;
   private final List<String> bootFiles = new ArrayList<>();
   private final List<String> unused = new ArrayList<>();
@@ -32,7 +32,7 @@ final class CardRestorer {
     Predicate<String> isDue =
         name ->
             !leftOut.containsKey(name) && pending.map(names -> names.contains(name)).orElse(true);
-    this.card = new NewCard(host, survey, isDue, pending.isPresent());
+    this.card = new TargetCard(host, survey, isDue, pending.isPresent());
   }
 
   /** Names what a new card would get, unless it has its own. */
@@ -73,11 +73,11 @@ final class CardRestorer {
     }
     int back;
     do {
-      back = card.names(NewCard.Fate.BACK).size();
+      back = card.names(TargetCard.Fate.BACK).size();
       mounts.restore();
       files.restore();
       new ServiceRestorer(card, copy, mounts).restore();
-    } while (card.names(NewCard.Fate.BACK).size() > back && !pending().isEmpty());
+    } while (card.names(TargetCard.Fate.BACK).size() > back && !pending().isEmpty());
     bootFiles.addAll(new BootRestorer(card, copy).restore(copy.isOfPi(host)));
     files.written().stream().filter(this::isOfRunningService).forEach(unused::add);
   }
@@ -86,10 +86,10 @@ final class CardRestorer {
     FileTree tree = copy.tree();
     return !tree.isFolder(path)
         && !path.startsWith("/etc/modules")
-        && (host.report().hasK3s() && K3sFiles.settings(tree).contains(path)
+        && (host.report().hasK3s() && OwnK3sSettings.settings(tree).contains(path)
             || card.survey().services().stream()
                 .filter(service -> !service.startsWith("k3s"))
-                .anyMatch(service -> ServiceFiles.of(service, tree).contains(path)));
+                .anyMatch(service -> ServiceDependencies.of(service, tree).contains(path)));
   }
 
   /** Returns the names of settings. A folder is only worth a word if nothing is in it. */
@@ -101,26 +101,27 @@ final class CardRestorer {
   }
 
   List<String> back() {
-    return withoutFolders(card.names(NewCard.Fate.BACK));
+    return withoutFolders(card.names(TargetCard.Fate.BACK));
   }
 
   List<String> own() {
-    return card.names(NewCard.Fate.OWN);
+    return card.names(TargetCard.Fate.OWN);
   }
 
   List<String> pending() {
-    return card.names(NewCard.Fate.PENDING);
+    return card.names(TargetCard.Fate.PENDING);
   }
 
   List<String> pendingLines() {
-    Map<String, String> reasons = card.reasons(NewCard.Fate.PENDING);
+    Map<String, String> reasons = card.reasons(TargetCard.Fate.PENDING);
     reasons.keySet().retainAll(withoutFolders(pending()));
     return SettingsText.lines(reasons);
   }
 
   /** Returns a line for all that this card will not get. What the fetch has named is said once. */
   List<String> lost() {
-    Set<String> lines = new LinkedHashSet<>(SettingsText.lines(card.reasons(NewCard.Fate.FAILED)));
+    Set<String> lines =
+        new LinkedHashSet<>(SettingsText.lines(card.reasons(TargetCard.Fate.FAILED)));
     if (!card.isSecondTry()) {
       lines.addAll(copy.lines(SettingsCopy.NOT_KEPT));
       lines.addAll(SettingsText.lines(leftOut));

@@ -36,7 +36,7 @@ final class CardSurvey {
     added = new TreeSet<>(values.getOrDefault("added", List.of()));
     changed = new TreeSet<>();
     values("changed").forEach(path -> changed.add(path.replaceFirst("/$", "")));
-    unreadable = values("error").stream().map(PiFiles::pathOfError).toList();
+    unreadable = values("error").stream().map(RemoteFileReader::pathOfError).toList();
   }
 
   static CardSurvey of(ReachedHost host) {

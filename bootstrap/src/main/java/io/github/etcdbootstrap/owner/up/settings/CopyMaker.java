@@ -23,7 +23,7 @@ final class CopyMaker {
   private final FileTree before;
   private final OwnersFiles owners;
   private final CardSurvey card;
-  private final PiFiles pi;
+  private final RemoteFileReader pi;
   private final FileTree tree;
   private final List<FstabLine> mounts;
   private final Map<String, String> unkept = new TreeMap<>();
@@ -37,7 +37,7 @@ final class CopyMaker {
     this.last = last;
     this.before = last.map(SettingsCopy::tree).orElseGet(FileTree::new);
     this.card = CardSurvey.of(host);
-    this.pi = new PiFiles(host);
+    this.pi = new RemoteFileReader(host);
     this.tree = pi.tree();
     this.mounts = card.ownersMounts();
     this.owners = new OwnersFiles(pi, card, paths);
@@ -83,8 +83,8 @@ final class CopyMaker {
   private SettingsCopy withLists(SettingsCopy copy, Map<String, String> refused) {
     Stream<String> packages = card.values("package").stream().filter(ServiceRules::isOwnersPackage);
     List<String> incomplete = new ArrayList<>();
-    for (String file : K3sFiles.settings(tree)) {
-      firstRefused(K3sFiles.namedBy(file, tree), refused)
+    for (String file : OwnK3sSettings.settings(tree)) {
+      firstRefused(OwnK3sSettings.namedBy(file, tree), refused)
           .ifPresent(path -> incomplete.add(file + "\t" + path));
     }
     return copy.with(SettingsCopy.CARD, card.values("card"))

@@ -11,7 +11,9 @@ final class Defaults {
   /** The files that {@link #isDefault} has to read. */
   static final List<String> FILES =
       List.of(
-          ChronySettings.CONF.value(), ChronySettings.SERVICE_CONF.value(), K3sFiles.REGISTRIES);
+          ChronySettings.CONF.value(),
+          ChronySettings.SERVICE_CONF.value(),
+          OwnK3sSettings.REGISTRIES);
 
   private Defaults() {}
 
@@ -22,7 +24,7 @@ final class Defaults {
       return new ChronySettings(text, Optional.empty()).isAlpines();
     } else if (node.path().equals(ChronySettings.SERVICE_CONF.value())) {
       return text.filter(ChronySettings::isAlpinesServiceConf).isPresent();
-    } else if (node.path().equals(K3sFiles.REGISTRIES)) {
+    } else if (node.path().equals(OwnK3sSettings.REGISTRIES)) {
       return text.filter(Registries::isFromSeed).isPresent();
     }
     return node.path().equals("/etc/localtime")

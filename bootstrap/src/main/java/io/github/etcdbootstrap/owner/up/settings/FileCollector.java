@@ -37,7 +37,7 @@ final class FileCollector {
       Pattern.compile(
           "/etc/([^/]*|network/interfaces|(apk|runlevels|init\\.d|conf\\.d)/.*)|/boot/.*|.*/(busybox|authorized_keys)");
 
-  private final PiFiles pi;
+  private final RemoteFileReader pi;
   private final FileTree tree;
   private final CardSurvey card;
   private final PathRules rules;
@@ -48,7 +48,8 @@ final class FileCollector {
   private int files;
   private long bytes;
 
-  FileCollector(PiFiles pi, CardSurvey card, PathRules rules, Predicate<FileNode> isOwners) {
+  FileCollector(
+      RemoteFileReader pi, CardSurvey card, PathRules rules, Predicate<FileNode> isOwners) {
     this.pi = pi;
     this.tree = pi.tree();
     this.card = card;
@@ -118,7 +119,7 @@ final class FileCollector {
 
   private void addBelow(String folder, List<FileNode> nodes) {
     List<FileNode> children = tree.children(folder);
-    if (children.size() > PiFiles.MOST_NAMES) {
+    if (children.size() > RemoteFileReader.MOST_NAMES) {
       refused.put(folder, "it has more than 1,000 names, of which only some are kept");
     }
     for (FileNode child : children) {
@@ -191,7 +192,7 @@ final class FileCollector {
       return;
     } else if (node.kind() == FileNode.Kind.OTHER) {
       refused.put(path, NO_FILE);
-    } else if (node.isFile() && pi.size(path) > PiFiles.LARGEST_FILE) {
+    } else if (node.isFile() && pi.size(path) > RemoteFileReader.LARGEST_FILE) {
       refused.put(path, "it is larger than 1 MiB; keep a copy yourself");
     } else if (node.isFile() && (files == MOST_FILES || bytes + pi.size(path) > MOST_BYTES)
         || seen.size() > MOST_NODES && !node.isFile()) {

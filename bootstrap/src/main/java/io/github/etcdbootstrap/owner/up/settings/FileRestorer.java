@@ -16,7 +16,7 @@ import java.util.function.Supplier;
 
 /** Brings back folders, links and files, with their modes and owners. */
 final class FileRestorer {
-  private final NewCard card;
+  private final TargetCard card;
   private final SettingsCopy copy;
   private final MountRestorer mounts;
   private final FileTree old;
@@ -36,7 +36,7 @@ final class FileRestorer {
    * @param tokens returns the agents' token for true, and otherwise the one of this Pi
    */
   FileRestorer(
-      NewCard card,
+      TargetCard card,
       SettingsCopy copy,
       MountRestorer mounts,
       Function<Boolean, Optional<String>> tokens) {
@@ -44,11 +44,11 @@ final class FileRestorer {
     this.copy = copy;
     this.mounts = mounts;
     this.old = copy.tree();
-    this.settingsOfK3s = K3sFiles.settings(old);
+    this.settingsOfK3s = OwnK3sSettings.settings(old);
     for (String path : settingsOfK3s) {
       old.content(path)
           .filter(file -> card.isOpen(path))
-          .map(file -> K3sFiles.withCurrentTokens(file, tokens))
+          .map(file -> OwnK3sSettings.withCurrentTokens(file, tokens))
           .filter(file -> !old.content(path).equals(Optional.of(file)))
           .ifPresent(file -> withTokens.put(path, file));
     }
@@ -99,7 +99,7 @@ final class FileRestorer {
       paths.addAll(old.way(node.path()));
       needs(node).forEach(path -> paths.addAll(old.way(path)));
     }
-    PiFiles files = card.look(paths);
+    RemoteFileReader files = card.look(paths);
     now = files.tree();
     rules = PathRules.of(card.survey(), now);
     files.read(
@@ -113,16 +113,16 @@ final class FileRestorer {
     Optional<String> disk = mounts.absentDisk(name);
     Optional<String> missing = missingNeed(node);
     if (disk.isPresent()) {
-      card.note(name, NewCard.Fate.PENDING, "it needs " + disk.get());
+      card.note(name, TargetCard.Fate.PENDING, "it needs " + disk.get());
     } else if (!rules.mayKeep(here.path()) || node.isLink() && !mayLeadTo(here)) {
-      card.note(name, NewCard.Fate.FAILED, "a link leads to what never comes back");
+      card.note(name, TargetCard.Fate.FAILED, "a link leads to what never comes back");
     } else if (now.way(here.path()).stream().anyMatch(unreadable::contains)) {
-      card.note(name, NewCard.Fate.PENDING, FileCollector.UNREADABLE);
+      card.note(name, TargetCard.Fate.PENDING, FileCollector.UNREADABLE);
     } else if (missing.isPresent()) {
       boolean mayCome = isAnythingPending(missing.get());
       card.note(
           name,
-          mayCome ? NewCard.Fate.PENDING : NewCard.Fate.FAILED,
+          mayCome ? TargetCard.Fate.PENDING : TargetCard.Fate.FAILED,
           "it needs " + missing.get() + ", which is not back");
     } else if (node.isFolder()) {
       restoreFolder(name, here);
@@ -149,7 +149,7 @@ final class FileRestorer {
     } else if (!settingsOfK3s.contains(node.path())) {
       return List.of();
     }
-    return K3sFiles.namedBy(node.path(), old).stream()
+    return OwnK3sSettings.namedBy(node.path(), old).stream()
         .filter(
             path ->
                 old.end(path).filter(FileNode::isFile).isPresent()
@@ -186,9 +186,9 @@ final class FileRestorer {
     if (present.isEmpty() && !now.has(folder.path())) {
       put(name, folder, () -> putFolder(folder));
     } else if (present.filter(FileNode::isFolder).isEmpty()) {
-      card.note(name, NewCard.Fate.OWN);
+      card.note(name, TargetCard.Fate.OWN);
     } else if (present.get().hasAccessOf(folder) || !mayChange(present.get(), folder)) {
-      card.note(name, NewCard.Fate.BACK);
+      card.note(name, TargetCard.Fate.BACK);
     } else {
       put(name, folder, () -> putFolder(folder));
     }
@@ -211,16 +211,16 @@ final class FileRestorer {
   private void restoreLink(String name, FileNode link) {
     Optional<FileNode> present = now.node(link.path());
     if (present.equals(Optional.of(link))) {
-      card.note(name, NewCard.Fate.BACK);
+      card.note(name, TargetCard.Fate.BACK);
     } else if (present.filter(FileNode::isFolder).isPresent()
         && !card.run("has_no_files", link.path()).succeeded()) {
       card.note(
           name,
-          NewCard.Fate.FAILED,
+          TargetCard.Fate.FAILED,
           "it was a link to %s, but this card has files in a folder there"
               .formatted(old.real(name)));
     } else if (present.filter(other -> !other.isFolder() && !isFree(other)).isPresent()) {
-      card.note(name, NewCard.Fate.OWN);
+      card.note(name, TargetCard.Fate.OWN);
     } else {
       put(name, link, () -> card.run("put_link", link.path(), link.target().orElseThrow()));
     }
@@ -239,11 +239,11 @@ final class FileRestorer {
             && !now.isRootsAlone(FileTree.parent(original.path()));
     FileNode file = isExposed || withTokens.containsKey(name) ? original.forRootAlone() : original;
     if (present.filter(other -> other.isFolder() || !isSame && !isFree(other)).isPresent()) {
-      card.note(name, NewCard.Fate.OWN);
+      card.note(name, TargetCard.Fate.OWN);
     } else if (isSame && (present.get().hasAccessOf(file) || isClosedByOwner(present.get()))) {
-      card.note(name, NewCard.Fate.BACK);
+      card.note(name, TargetCard.Fate.BACK);
     } else if (present.isPresent() && !isSame && mayBeOfOldPackage(name)) {
-      card.note(name, NewCard.Fate.FAILED, "the copy does not say whether you had changed it");
+      card.note(name, TargetCard.Fate.FAILED, "the copy does not say whether you had changed it");
     } else {
       put(name, file, () -> card.write(file, content));
       now.put(file.path(), content);
@@ -256,7 +256,9 @@ final class FileRestorer {
 
   /** Earlier copies have the unchanged files of packages too, and scripts of two releases clash. */
   private boolean mayBeOfOldPackage(String path) {
-    return !copy.knowsWays() && !written.contains(path) && path.startsWith(ServiceFiles.SCRIPTS);
+    return !copy.knowsWays()
+        && !written.contains(path)
+        && path.startsWith(ServiceDependencies.SCRIPTS);
   }
 
   /**
@@ -266,7 +268,7 @@ final class FileRestorer {
     for (String step : now.way(path)) {
       FileNode folder = FileNode.of(step, FileNode.Kind.FOLDER, 0700, FileNode.ROOT);
       if (now.has(step) && !now.isFolder(now.real(step))) {
-        card.note(name, NewCard.Fate.FAILED, step + " is not a folder on this card");
+        card.note(name, TargetCard.Fate.FAILED, step + " is not a folder on this card");
         return false;
       } else if (!now.has(step) && putFolder(folder).succeeded()) {
         now.put(folder);
@@ -283,18 +285,18 @@ final class FileRestorer {
     if (outcome.succeeded()) {
       written.add(node.path());
       now.put(node);
-      card.note(name, NewCard.Fate.BACK);
-    } else if (outcome.exit() == NewCard.NO_SUCH) {
+      card.note(name, TargetCard.Fate.BACK);
+    } else if (outcome.exit() == TargetCard.NO_SUCH) {
       written.add(node.path());
       now.put(node.forRootAlone());
       card.note(
           name,
           card.isWaitingFor(copy, SettingsCopy.PACKAGES)
-              ? NewCard.Fate.PENDING
-              : NewCard.Fate.FAILED,
+              ? TargetCard.Fate.PENDING
+              : TargetCard.Fate.FAILED,
           "only root can read it, since it cannot be given to " + node.owner());
     } else {
-      card.note(name, NewCard.Fate.PENDING, outcome.reason());
+      card.note(name, TargetCard.Fate.PENDING, outcome.reason());
     }
   }
 }

@@ -100,7 +100,7 @@ final class LeftOut {
         reasons.put(path, "it names a partition of the old card");
       } else if (!node.isFolder()
           && runsByItself(path)
-          && ServiceRules.changeNetwork(ServiceFiles.ofScript(path, tree), tree)) {
+          && ServiceRules.changeNetwork(ServiceDependencies.ofScript(path, tree), tree)) {
         reasons.put(path, ServiceRules.LOCKS_OUT);
       }
     }
@@ -116,7 +116,7 @@ final class LeftOut {
     return RUNS_BY_ITSELF.matcher(path).matches()
         || path.matches("/etc/(conf|init)\\.d/[^/]+")
             && ServiceRules.isAlpines(ServiceRules.name(path))
-            && !K3sFiles.SERVICE_SETTINGS.contains(path);
+            && !OwnK3sSettings.SERVICE_SETTINGS.contains(path);
   }
 
   static String needs(String path) {

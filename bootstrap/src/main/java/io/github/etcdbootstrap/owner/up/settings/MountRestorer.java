@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /** Brings back the owner's lines of fstab, and mounts them. */
 final class MountRestorer {
 
-  private final NewCard card;
+  private final TargetCard card;
   private final SettingsCopy copy;
   private final FileTree old;
   private final Set<String> mounted;
@@ -22,7 +22,7 @@ final class MountRestorer {
   /** The line for each mount point that this run has written. */
   private final Map<String, FstabLine> written = new HashMap<>();
 
-  MountRestorer(NewCard card, SettingsCopy copy) {
+  MountRestorer(TargetCard card, SettingsCopy copy) {
     this.card = card;
     this.copy = copy;
     this.old = copy.tree();
@@ -67,13 +67,13 @@ final class MountRestorer {
             .findFirst();
     Optional<String> obstacle = obstacle(line);
     if (present.isPresent() && !List.of(original, line).contains(present.get())) {
-      card.note(name, NewCard.Fate.OWN);
+      card.note(name, TargetCard.Fate.OWN);
     } else if (present.isEmpty() && card.isSecondTry() && linkOnWay(line).isEmpty()) {
-      card.note(name, NewCard.Fate.FAILED, "its line was removed from this card");
+      card.note(name, TargetCard.Fate.FAILED, "its line was removed from this card");
     } else if (card.survey().isOnSystemDisk(line) && !mounted.contains(old.real(line.point()))) {
-      card.note(name, NewCard.Fate.FAILED, line.source() + " is now on the system's disk");
+      card.note(name, TargetCard.Fate.FAILED, line.source() + " is now on the system's disk");
     } else if (obstacle.isPresent()) {
-      card.note(name, NewCard.Fate.PENDING, obstacle.get());
+      card.note(name, TargetCard.Fate.PENDING, obstacle.get());
     } else {
       mount(line, present);
     }
@@ -114,7 +114,7 @@ final class MountRestorer {
     present.ifPresent(there -> written.putIfAbsent(point, there));
     if (mounted.contains(point) || line.isManual() && line.source().startsWith("/dev/")) {
       write(point, line);
-      card.note(name, NewCard.Fate.BACK);
+      card.note(name, TargetCard.Fate.BACK);
     } else if ((card.isSecondTry() || mayHaveData(point))
         && !card.run("has_no_files", point).succeeded()) {
       // Nor may the next boot mount it.
@@ -123,7 +123,7 @@ final class MountRestorer {
       }
       card.note(
           name,
-          NewCard.Fate.FAILED,
+          TargetCard.Fate.FAILED,
           "its disk would hide the files that were written into that folder on the card; move them, and mount it yourself");
     } else {
       tryMount(line, point);
@@ -143,10 +143,10 @@ final class MountRestorer {
       mounted.add(point);
     }
     if (failure.isEmpty() || line.isManual()) {
-      card.note(line.name(), NewCard.Fate.BACK);
+      card.note(line.name(), TargetCard.Fate.BACK);
     } else {
       card.note(
-          line.name(), NewCard.Fate.PENDING, line.point() + " is not mounted: " + failure.get());
+          line.name(), TargetCard.Fate.PENDING, line.point() + " is not mounted: " + failure.get());
     }
   }
 

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 final class OwnersFiles {
   private static final List<String> USUAL =
       List.of(
-          K3sFiles.FOLDER,
+          OwnK3sSettings.FOLDER,
           "/etc/conf.d/k3s",
           "/etc/conf.d/k3s-agent",
           "/etc/localtime",
@@ -29,7 +29,7 @@ final class OwnersFiles {
           "/etc/msmtprc",
           "/usr/local/share/ca-certificates");
 
-  private final PiFiles pi;
+  private final RemoteFileReader pi;
   private final FileTree tree;
   private final CardSurvey card;
   private final List<FstabLine> mounts;
@@ -37,7 +37,7 @@ final class OwnersFiles {
 
   private final Map<String, Set<String>> filesOfServices = new TreeMap<>();
 
-  OwnersFiles(PiFiles pi, CardSurvey card, ListedPaths paths) {
+  OwnersFiles(RemoteFileReader pi, CardSurvey card, ListedPaths paths) {
     this.pi = pi;
     this.tree = pi.tree();
     this.card = card;
@@ -55,8 +55,8 @@ final class OwnersFiles {
     List<String> toRead = new ArrayList<>(Defaults.FILES);
     toRead.add(card.userConfig());
 
-    toRead.addAll(K3sFiles.SCRIPTS);
-    ownersServices().forEach(service -> toRead.addAll(ServiceFiles.readByOpenRc(service)));
+    toRead.addAll(OwnK3sSettings.SCRIPTS);
+    ownersServices().forEach(service -> toRead.addAll(ServiceDependencies.readByOpenRc(service)));
     pi.stat(
         Stream.of(
                 toRead,
@@ -65,8 +65,8 @@ final class OwnersFiles {
                 manifests(),
                 mountFolders(),
                 paths.listed(),
-                ServiceFiles.HOMES,
-                ServiceFiles.PROGRAMS,
+                ServiceDependencies.HOMES,
+                ServiceDependencies.PROGRAMS,
                 PathRules.anchors(card),
                 UnkeptChanges.paths(card))
             .flatMap(List::stream)
@@ -124,7 +124,9 @@ final class OwnersFiles {
     files.takeFilesIn(manifests());
     files.takeFilesIn(ofAlpine);
     if (!ownersServices().isEmpty()) {
-      pi.list(Stream.concat(ServiceFiles.HOMES.stream(), ServiceFiles.PROGRAMS.stream()).toList());
+      pi.list(
+          Stream.concat(ServiceDependencies.HOMES.stream(), ServiceDependencies.PROGRAMS.stream())
+              .toList());
       untilComplete(this::namedByServices, named -> takeForServices(named, files), files);
     }
     files.takeWhole(paths.listed());
@@ -143,8 +145,8 @@ final class OwnersFiles {
   }
 
   private Set<String> namedByK3s() {
-    return Stream.concat(K3sFiles.settings(tree).stream(), K3sFiles.SCRIPTS.stream())
-        .flatMap(file -> K3sFiles.namedBy(file, tree).stream())
+    return Stream.concat(OwnK3sSettings.settings(tree).stream(), OwnK3sSettings.SCRIPTS.stream())
+        .flatMap(file -> OwnK3sSettings.namedBy(file, tree).stream())
         .collect(Collectors.toCollection(LinkedHashSet::new));
   }
 
@@ -155,17 +157,17 @@ final class OwnersFiles {
   private Set<String> namedByServices() {
     Set<String> all = new LinkedHashSet<>();
     for (String service : ownersServices()) {
-      Set<String> named = new LinkedHashSet<>(ServiceFiles.of(service, tree));
-      List<String> ofPackage = card.pathsOfPackageWith(ServiceFiles.SCRIPTS + service);
+      Set<String> named = new LinkedHashSet<>(ServiceDependencies.of(service, tree));
+      List<String> ofPackage = card.pathsOfPackageWith(ServiceDependencies.SCRIPTS + service);
       // The package of Alpine's own services has half of /etc.
       if (card.services().stream()
           .noneMatch(
               other ->
                   ServiceRules.isAlpines(other)
-                      && ofPackage.contains(ServiceFiles.SCRIPTS + other))) {
+                      && ofPackage.contains(ServiceDependencies.SCRIPTS + other))) {
         card.differences().stream()
             .filter(path -> ofPackage.contains(path) || ofPackage.contains(FileTree.parent(path)))
-            .forEach(path -> named.addAll(ServiceFiles.ofScript(path, tree)));
+            .forEach(path -> named.addAll(ServiceDependencies.ofScript(path, tree)));
       }
       filesOfServices.put(service, named);
       all.addAll(named);
@@ -195,8 +197,8 @@ final class OwnersFiles {
                 services.stream()
                     .anyMatch(
                         service ->
-                            ServiceFiles.readByOpenRc(service).contains(path)
-                                || ServiceFiles.isNamedAfter(path.split("/")[2], service)))
+                            ServiceDependencies.readByOpenRc(service).contains(path)
+                                || ServiceDependencies.isNamedAfter(path.split("/")[2], service)))
         .toList();
   }
 }

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Brings back repositories and packages. */
-record PackageRestorer(NewCard card, SettingsCopy copy) {
+record PackageRestorer(TargetCard card, SettingsCopy copy) {
   static final String REPOSITORIES = "/etc/apk/repositories";
 
   /** A repository that does not answer would keep apk from installing anything, Java too. */
@@ -22,9 +22,9 @@ record PackageRestorer(NewCard card, SettingsCopy copy) {
             REPOSITORIES,
             copy.secretLists().contains(REPOSITORIES),
             lines -> Stream.concat(lines.stream(), Stream.of(line)).toList());
-        card.note(name, NewCard.Fate.BACK);
+        card.note(name, TargetCard.Fate.BACK);
       } else {
-        card.note(name, NewCard.Fate.PENDING, checked.reason());
+        card.note(name, TargetCard.Fate.PENDING, checked.reason());
       }
     }
   }
@@ -40,11 +40,11 @@ record PackageRestorer(NewCard card, SettingsCopy copy) {
       }
       Commands.Outcome added = card.run("add_package", line);
       if (added.succeeded()) {
-        card.note(name, NewCard.Fate.BACK);
-      } else if (added.exit() == NewCard.NO_SUCH && !lacksRepository) {
-        card.note(name, NewCard.Fate.FAILED, added.reason());
+        card.note(name, TargetCard.Fate.BACK);
+      } else if (added.exit() == TargetCard.NO_SUCH && !lacksRepository) {
+        card.note(name, TargetCard.Fate.FAILED, added.reason());
       } else {
-        card.note(name, NewCard.Fate.PENDING, added.reason());
+        card.note(name, TargetCard.Fate.PENDING, added.reason());
       }
     }
   }

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Starts the owner's services once their files are back, and turns on those that run. */
-record ServiceRestorer(NewCard card, SettingsCopy copy, MountRestorer mounts) {
+record ServiceRestorer(TargetCard card, SettingsCopy copy, MountRestorer mounts) {
   void restore() {
     for (String link : copy.lines(SettingsCopy.SERVICES)) {
       String name = SettingsCopy.nameOf(SettingsCopy.SERVICES, link);
@@ -21,19 +21,22 @@ record ServiceRestorer(NewCard card, SettingsCopy copy, MountRestorer mounts) {
   private void restore(String name, String link) {
     String service = ServiceRules.name(link);
     FileTree tree = withScriptsOfCard(service);
-    Set<String> files = ServiceRules.isAlpines(service) ? Set.of() : ServiceFiles.of(service, tree);
+    Set<String> files =
+        ServiceRules.isAlpines(service) ? Set.of() : ServiceDependencies.of(service, tree);
     Optional<String> pending = firstPending(files, tree);
     Optional<String> failed = firstFailed(files, tree);
     if (ServiceRules.changeNetwork(files, tree)) {
-      card.note(name, NewCard.Fate.FAILED, ServiceRules.LOCKS_OUT);
+      card.note(name, TargetCard.Fate.FAILED, ServiceRules.LOCKS_OUT);
     } else if (failed.isPresent()) {
-      card.note(name, NewCard.Fate.FAILED, "it needs " + failed.get() + ", which is not back");
+      card.note(name, TargetCard.Fate.FAILED, "it needs " + failed.get() + ", which is not back");
     } else if (pending.isPresent()) {
-      card.note(name, NewCard.Fate.PENDING, "it needs " + pending.get());
-    } else if (!tree.has(ServiceFiles.SCRIPTS + service)) {
+      card.note(name, TargetCard.Fate.PENDING, "it needs " + pending.get());
+    } else if (!tree.has(ServiceDependencies.SCRIPTS + service)) {
       boolean mayCome = card.isWaitingFor(copy, SettingsCopy.PACKAGES);
       card.note(
-          name, mayCome ? NewCard.Fate.PENDING : NewCard.Fate.FAILED, "no package has brought it");
+          name,
+          mayCome ? TargetCard.Fate.PENDING : TargetCard.Fate.FAILED,
+          "no package has brought it");
     } else {
       start(name, link);
     }
@@ -48,11 +51,11 @@ record ServiceRestorer(NewCard card, SettingsCopy copy, MountRestorer mounts) {
             || card.isWaitingFor(copy, SettingsCopy.PACKAGES)
             || card.isWaitingFor(copy, SettingsCopy.FSTAB);
     if (started.succeeded()) {
-      card.note(name, NewCard.Fate.BACK);
+      card.note(name, TargetCard.Fate.BACK);
     } else {
       card.note(
           name,
-          mayWorkLater ? NewCard.Fate.PENDING : NewCard.Fate.FAILED,
+          mayWorkLater ? TargetCard.Fate.PENDING : TargetCard.Fate.FAILED,
           "it does not start: " + started.reason());
     }
   }
@@ -63,13 +66,13 @@ record ServiceRestorer(NewCard card, SettingsCopy copy, MountRestorer mounts) {
     Set<String> read = new HashSet<>();
     while (true) {
       List<String> scripts =
-          ServiceFiles.of(service, tree).stream()
+          ServiceDependencies.of(service, tree).stream()
               .filter(path -> path.matches("/etc/(init|conf)\\.d/.*") && read.add(path))
               .toList();
       if (scripts.isEmpty()) {
         return tree;
       }
-      PiFiles files = card.look(scripts);
+      RemoteFileReader files = card.look(scripts);
       files.read(scripts);
       scripts.stream()
           .flatMap(path -> files.tree().nodesOnWay(path).stream())
@@ -81,11 +84,11 @@ record ServiceRestorer(NewCard card, SettingsCopy copy, MountRestorer mounts) {
     return files.stream()
         .flatMap(path -> mounts.absentDisk(path).stream())
         .findFirst()
-        .or(() -> first(files, tree, card.names(NewCard.Fate.PENDING)));
+        .or(() -> first(files, tree, card.names(TargetCard.Fate.PENDING)));
   }
 
   private Optional<String> firstFailed(Set<String> files, FileTree tree) {
-    List<String> failed = new ArrayList<>(card.names(NewCard.Fate.FAILED));
+    List<String> failed = new ArrayList<>(card.names(TargetCard.Fate.FAILED));
     failed.addAll(LeftOut.of(copy).keySet());
     return first(files, tree, failed);
   }

@@ -119,7 +119,7 @@ final class ServiceRules {
             || path.matches(".*\\.(sh|start|stop)|.*/(conf\\.d|init\\.d|crontabs|s?bin)/[^/]*");
     return FIREWALL_TOOL.matcher(code).find()
         || isScript && (IP_COMMAND.matcher(code).find() || ORDER.matcher(code).find())
-        || path.startsWith(ServiceFiles.SCRIPTS) && isNetworks(name(path));
+        || path.startsWith(ServiceDependencies.SCRIPTS) && isNetworks(name(path));
   }
 
   private static boolean isNetworks(String service) {

@@ -41,14 +41,15 @@ final class UnkeptChanges {
   /** This program owns keepalived's files if it has put this script beside them. */
   private static final String KEEPALIVED_CHECK = "/etc/keepalived/k3s-ready";
 
-  private final PiFiles pi;
+  private final RemoteFileReader pi;
   private final FileTree tree;
   private final CardSurvey card;
   private final PathRules rules;
   private final Predicate<FileNode> isOwners;
   private final Map<String, String> unkept = new TreeMap<>();
 
-  UnkeptChanges(PiFiles pi, CardSurvey card, PathRules rules, Predicate<FileNode> isOwners) {
+  UnkeptChanges(
+      RemoteFileReader pi, CardSurvey card, PathRules rules, Predicate<FileNode> isOwners) {
     this.pi = pi;
     this.tree = pi.tree();
     this.card = card;

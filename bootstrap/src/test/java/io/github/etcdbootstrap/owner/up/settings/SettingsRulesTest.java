@@ -135,10 +135,10 @@ class SettingsRulesTest {
         Content.of("token: old\r\nagent-token-file: /root/x\nnode-label:\n  token: mine\n");
 
     assertThat(
-            K3sFiles.withCurrentTokens(file, isAgents -> Optional.of(isAgents ? "a$1" : "s"))
+            OwnK3sSettings.withCurrentTokens(file, isAgents -> Optional.of(isAgents ? "a$1" : "s"))
                 .text())
         .isEqualTo("token: \"s\"\r\nagent-token: \"a$1\"\nnode-label:\n  token: mine\n");
-    assertThat(K3sFiles.withCurrentTokens(file, isAgents -> Optional.empty()).text())
+    assertThat(OwnK3sSettings.withCurrentTokens(file, isAgents -> Optional.empty()).text())
         .doesNotContain("old", "/root/x");
   }
 

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Knows the owner's settings of K3s: the files that they name, and the tokens in them. */
-final class K3sFiles {
+final class OwnK3sSettings {
   static final String FOLDER = "/etc/rancher/k3s";
   static final String REGISTRIES = FOLDER + "/registries.yaml";
 
@@ -30,7 +30,7 @@ final class K3sFiles {
   private static final Pattern NOT_READ =
       Pattern.compile("(?i)(write-kubeconfig|token[-_]file)[\"']?[ \\t]*[:= ][ \\t]*\\S+");
 
-  private K3sFiles() {}
+  private OwnK3sSettings() {}
 
   /** Returns the paths of the files that K3s reads by itself, with links resolved. */
   static List<String> settings(FileTree tree) {

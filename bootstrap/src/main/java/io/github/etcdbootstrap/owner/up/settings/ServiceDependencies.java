@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  * Finds what belongs to a service: its script and settings, what is named after it, the services
  * that it needs, and all that these files name in turn. It goes as far as a tree knows the files.
  */
-final class ServiceFiles {
+final class ServiceDependencies {
   static final String SCRIPTS = "/etc/init.d/";
   private static final String SETTINGS = "/etc/conf.d/";
 
@@ -27,19 +27,19 @@ final class ServiceFiles {
   private final FileTree tree;
   private final Set<String> paths = new LinkedHashSet<>();
 
-  private ServiceFiles(FileTree tree) {
+  private ServiceDependencies(FileTree tree) {
     this.tree = tree;
   }
 
   static Set<String> of(String service, FileTree tree) {
-    ServiceFiles files = new ServiceFiles(tree);
+    ServiceDependencies files = new ServiceDependencies(tree);
     files.addService(service);
     return files.paths;
   }
 
   /** Returns a script with what it names. */
   static Set<String> ofScript(String path, FileTree tree) {
-    ServiceFiles files = new ServiceFiles(tree);
+    ServiceDependencies files = new ServiceDependencies(tree);
     files.add(path);
     return files.paths;
   }

@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 /**
  * Reads paths on a Pi with the script `pack-settings`, many at a time, and remembers the answers.
  */
-final class PiFiles {
+final class RemoteFileReader {
   /** The script lists one name more, which shows that a folder has too many. */
   static final int MOST_NAMES = 1000;
 
@@ -44,7 +44,7 @@ final class PiFiles {
   private final Set<String> listed = new HashSet<>();
   private final Set<String> unreadable = new TreeSet<>();
 
-  PiFiles(ReachedHost host) {
+  RemoteFileReader(ReachedHost host) {
     this.host = host;
   }
 

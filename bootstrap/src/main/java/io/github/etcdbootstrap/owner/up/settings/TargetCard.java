@@ -16,7 +16,7 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /** A card that gets settings back: makes changes there, and notes the fate of each setting. */
-final class NewCard {
+final class TargetCard {
   /** Packages may be large, and the mirror slow. */
   private static final Duration TIMEOUT = Duration.ofHours(1);
 
@@ -43,7 +43,7 @@ final class NewCard {
    * @param survey the card before any change
    * @param isDue tells by its name whether a setting is to be brought back
    */
-  NewCard(ReachedHost host, CardSurvey survey, Predicate<String> isDue, boolean isSecondTry) {
+  TargetCard(ReachedHost host, CardSurvey survey, Predicate<String> isDue, boolean isSecondTry) {
     this.host = host;
     this.survey = survey;
     this.isDue = isDue;
@@ -100,8 +100,8 @@ final class NewCard {
   }
 
   /** Returns these paths as they are now. */
-  PiFiles look(Collection<String> paths) {
-    PiFiles files = new PiFiles(host);
+  RemoteFileReader look(Collection<String> paths) {
+    RemoteFileReader files = new RemoteFileReader(host);
     files.stat(paths);
     return files;
   }
@@ -139,7 +139,7 @@ final class NewCard {
    * @throws HostFailure if that fails
    */
   void edit(String path, boolean isSecret, UnaryOperator<List<String>> change) {
-    PiFiles files = look(List.of(path));
+    RemoteFileReader files = look(List.of(path));
     files.read(List.of(path));
     FileTree tree = files.tree();
     if (!files.unreadable().isEmpty()) {
