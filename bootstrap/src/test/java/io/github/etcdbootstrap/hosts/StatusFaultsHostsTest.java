@@ -96,7 +96,7 @@ class StatusFaultsHostsTest {
         .startsWith(Phrases.ALL_IS_WELL + ": " + Phrases.ETCD_RUNS_ON + " 3 Pis.\n");
     assertThat(laptop.hosts.exec(2, "etcd-bootstrap", "status").out())
         .startsWith(Phrases.ALL_IS_WELL)
-        .contains(Faults.NOT_LOOKED_AT);
+        .contains(Phrases.NOT_LOOKED_AT);
   }
 
   @Test
@@ -163,7 +163,7 @@ class StatusFaultsHostsTest {
     assertThat(screen).doesNotContain("warning: ", "error: ");
 
     Files.delete(laptop.key().resolveSibling("key"));
-    System.out.println(screen + await(Phrases.ALL_IS_WELL, Faults.NOT_LOOKED_AT));
+    System.out.println(screen + await(Phrases.ALL_IS_WELL, Phrases.NOT_LOOKED_AT));
   }
 
   private Stream<DynamicTest> rows(List<Fault> all) {

@@ -63,6 +63,7 @@ record OwnersCluster(UpSeed seed, ClusterSpec spec) {
    * @throws BadInput if one belongs to another cluster
    */
   List<ReachedHost> requireAny(HostSurvey members) {
+    members.requireAnyAnswer();
     if (members.hosts().isEmpty()) {
       Problem first = members.missing().get(0).problem();
       throw new HostFailure("no Pi can be asked: " + first.cause(), first.remedy());

@@ -117,7 +117,7 @@ record UpSteps(UpContext context, AlpineInstallation alpine, OwnersFolder work, 
   private List<FleetStep> inspect(UpOptions options, RestoreDecision restore) {
     return List.of(
         new ReadBackup(restore),
-        new LookAtHosts(context),
+        new LookAtHosts(context, options.job(RemovalJob.class).isEmpty()),
         new CheckNewAgents(context, options.agents()),
         new LockHosts(view()),
         new CheckFilesForK3s(options.k3s().files()),
@@ -225,7 +225,7 @@ record UpSteps(UpContext context, AlpineInstallation alpine, OwnersFolder work, 
 
   /** Returns the steps of a job that runs in place of all others, and so repairs nothing. */
   Optional<List<FleetStep>> alone(Job job, boolean yes) {
-    FleetStep look = new LookAtHosts(context);
+    FleetStep look = new LookAtHosts(context, /* adoptsSpareCards= */ false);
     if (job instanceof DestroyJob) {
       FleetStep takeSeed = new TakeNewerSeed(seed().sync(), view());
       return Optional.of(

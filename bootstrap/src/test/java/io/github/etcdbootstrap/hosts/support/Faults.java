@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts.support;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Phrases;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -9,8 +10,6 @@ import java.util.stream.Stream;
 /** The faults that `status` has to find on three members and an agent. */
 public record Faults(Laptop laptop) {
   public static final int AGENT = 4;
-  public static final String NO_PI_ANSWERS = "no Pi answers from this machine";
-  public static final String NOT_LOOKED_AT = "Not looked at";
 
   /** The host whose `date` is a wrapper, so that its clock can be set without this machine's. */
   public static final int WITH_OWN_CLOCK = 3;
@@ -255,13 +254,13 @@ public record Faults(Laptop laptop) {
               List.of(
                   "up", "up --plan", "host reboot x-k3s-m-2", "cluster restore", "volume list")) {
             assertThat(laptop.run(command).expect(1).err())
-                .contains(Faults.NO_PI_ANSWERS)
+                .contains(Phrases.NO_PI_ANSWERS)
                 .doesNotContain("card", "restore");
           }
           assertThat(laptop.run("status").expect(1).out()).doesNotContain("new card", "restore");
         };
     return Fault.of("the laptop has no network", UNKNOWN, 1, cause, () -> holds(1, ALL_ARE_HEALTHY))
-        .naming(Faults.NO_PI_ANSWERS)
+        .naming(Phrases.NO_PI_ANSWERS)
         .undoneBy(() -> hosts().fromOutside("ip", "route", "del", "throw", PIS_NETWORK).expect(0));
   }
 }

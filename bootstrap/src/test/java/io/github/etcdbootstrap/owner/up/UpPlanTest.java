@@ -296,7 +296,11 @@ class UpPlanTest {
   @Test
   void hostsAndSeedCannotBeChanged() {
     UpContext readOnly = readOnly(hosts);
-    Fleet found = new LookAtHosts(readOnly).plan(Fleet.unknown()).after().orElseThrow();
+    Fleet found =
+        new LookAtHosts(readOnly, /* adoptsSpareCards= */ true)
+            .plan(Fleet.unknown())
+            .after()
+            .orElseThrow();
     for (UnaryOperator<Fleet> change :
         List.<UnaryOperator<Fleet>>of(
             fleet -> run(new UpdateSeed(readOnly, new SystemClock()), fleet),

@@ -11,8 +11,10 @@ import io.github.etcdbootstrap.owner.up.step.UpContext;
  * Connects to the named hosts and to all members, waits for those that are starting, and asks each
  * for its state. The run ends here if no host answers, unless one may have started with a spare
  * card.
+ *
+ * @param adoptsSpareCards true if the search for spare cards comes before any other work
  */
-public record LookAtHosts(UpContext context) implements FleetStep {
+public record LookAtHosts(UpContext context, boolean adoptsSpareCards) implements FleetStep {
   @Override
   public StepPlan plan(Fleet fleet) {
     return StepPlan.nothing(run(fleet));
@@ -22,7 +24,8 @@ public record LookAtHosts(UpContext context) implements FleetStep {
   public Fleet run(Fleet fleet) {
     HostSurvey survey = context.search().look();
     boolean mayFindSpare =
-        survey.missing().stream().anyMatch(HostSurvey.Missing::mayBeStarting)
+        adoptsSpareCards
+            && survey.missing().stream().anyMatch(HostSurvey.Missing::mayBeStarting)
             && !new SpareCards(context.seed().folder()).all().isEmpty();
     if (!mayFindSpare) {
       survey.requireAnyAnswer();

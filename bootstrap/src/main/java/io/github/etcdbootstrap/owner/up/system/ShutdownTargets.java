@@ -41,6 +41,7 @@ record ShutdownTargets(List<Machine> machines, List<Problem> leftOut) {
   static ShutdownTargets find(UpContext context) {
     List<Listed> listed = listed(context);
     HostSurvey survey = survey(context, listed.stream().map(Listed::login).toList());
+    survey.requireAnyAnswer();
     List<Machine> machines = new ArrayList<>();
     List<Problem> leftOut = new ArrayList<>();
     for (Listed pi : listed) {

@@ -22,6 +22,7 @@ import io.github.etcdbootstrap.owner.bake.TestMedium;
 import io.github.etcdbootstrap.owner.seed.SeedMaker;
 import io.github.etcdbootstrap.owner.up.FakeRemote;
 import io.github.etcdbootstrap.owner.up.RecordedProgress;
+import io.github.etcdbootstrap.owner.up.fleet.LookAtHosts;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
@@ -125,19 +126,30 @@ class AdoptSpareCardsTest {
     return pi;
   }
 
-  private AdoptSpareCards step(Optional<String> named) {
+  private UpContext context() {
     SeedMaker maker =
         SeedMaker.quiet(seed(), seed().related(top.resolve("ca").toString()), new SystemClock());
     Content none = Content.of("");
-    UpContext hosts =
-        new UpContext(
-            new UpSeed(seed(), maker, "k3s", Optional.empty()),
-            new TypedCommand(List.of(), typed, Duration.ZERO, new SuggestedCommand("")),
-            network,
-            new BootFiles(none, none, none, none, none),
-            view,
-            terminal);
-    return new AdoptSpareCards(hosts, named, stolen, new SystemClock());
+    return new UpContext(
+        new UpSeed(seed(), maker, "k3s", Optional.empty()),
+        new TypedCommand(List.of(), typed, Duration.ZERO, new SuggestedCommand("")),
+        network,
+        new BootFiles(none, none, none, none, none),
+        view,
+        terminal);
+  }
+
+  private AdoptSpareCards step(Optional<String> named) {
+    return new AdoptSpareCards(context(), named, stolen, new SystemClock());
+  }
+
+  @Test
+  void aJobThatLooksForNoSpareCardSuspectsThisMachineAtOnce() {
+    spare(1, "02:00:03");
+
+    assertThat(new LookAtHosts(context(), true).run(Fleet.unknown()).hosts()).isEmpty();
+    assertThatThrownBy(() -> new LookAtHosts(context(), false).run(Fleet.unknown()))
+        .hasMessageStartingWith(Phrases.NO_PI_ANSWERS);
   }
 
   /** Returns the first members as healthy, and the others as silent. */
