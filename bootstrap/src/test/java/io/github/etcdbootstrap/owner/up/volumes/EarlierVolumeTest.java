@@ -134,6 +134,6 @@ class EarlierVolumeTest {
         .asString()
         .contains("2026-11-21", "good", "192.168.7.11, elsewhere");
     assertThat(list.failures())
-        .containsExactly("x-k3s-m-3: no copies from 192.168.7.12: it does not answer");
+        .containsExactly("x-k3s-m-3: the store 192.168.7.12 cannot be read: it does not answer");
   }
 }

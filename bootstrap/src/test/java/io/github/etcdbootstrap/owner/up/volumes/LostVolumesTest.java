@@ -134,7 +134,7 @@ class LostVolumesTest {
   void noCopyIsNeverConcludedWhileAStoreIsOff() {
     host.switchOff(FakeStores.SECOND);
     view.yes = true;
-    refuses("it may have a copy; no copies from 192.168.7.12", PHOTOS);
+    refuses("it may have a copy; the store 192.168.7.12 cannot be read", PHOTOS);
     view.typed = "empty";
     restore(PHOTOS);
     assertThat(host.changes()).containsExactly("create " + PHOTOS.folder());
