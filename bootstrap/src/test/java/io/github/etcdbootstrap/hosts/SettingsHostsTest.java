@@ -40,6 +40,8 @@ class SettingsHostsTest {
   private static final String SYSTEM =
       """
       /opt/ssh/apk/install
+      # Alpine's localmount does this at each boot, and that of a test host does not.
+      sed -i '1a mount -a' /etc/local.d/test.start
       apk del k3s tool
       sed -i '1a case $* in *curl* | *restic* | *rest-server* | *jq*) exec /opt/ssh/k3s/apk "$@" ;; esac' /sbin/apk
       echo root=UUID=$RANDOM modules=ext4 quiet >/boot/cmdline.txt
