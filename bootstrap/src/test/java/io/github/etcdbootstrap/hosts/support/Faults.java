@@ -257,6 +257,8 @@ public record Faults(Laptop laptop) {
                 .contains(Phrases.NO_PI_ANSWERS)
                 .doesNotContain("card", "restore");
           }
+          // The seed remembers a restore from the moment it is typed, and `status` would name it.
+          assertThat(laptop.seed("snapshots/restore.yml").toFile().delete()).isTrue();
           assertThat(laptop.run("status").expect(1).out()).doesNotContain("new card", "restore");
         };
     return Fault.of("the laptop has no network", UNKNOWN, 1, cause, () -> holds(1, ALL_ARE_HEALTHY))
