@@ -159,8 +159,10 @@ class StatusFaultsHostsTest {
         .forEach(host -> laptop.hosts.exec(host, "/opt/ssh/start-user", "doas").expect(0));
     Path logins = laptop.seed("ssh.yml");
     Files.writeString(logins, "x-k3s-m-1: pi@ADDRESS\nx-k3s-m-3: pi@ADDRESS\n");
-    String screen = await("Unknown", "x-k3s-m-1 and x-k3s-m-3");
-    assertThat(screen).doesNotContain("warning: ", "error: ");
+    String screen = await("Unknown", "x-k3s-m-1");
+    assertThat(screen)
+        .contains("pi@192.168.7.11", "pi@192.168.7.13")
+        .doesNotContain("warning: ", "error: ");
 
     Files.delete(laptop.key().resolveSibling("key"));
     System.out.println(screen + await(Phrases.ALL_IS_WELL, Phrases.NOT_LOOKED_AT));
