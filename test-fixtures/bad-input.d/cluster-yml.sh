@@ -33,7 +33,7 @@ cluster_yml() {
     bad  'yml: a host called pi_1'         2 ".members.pi_1. is not a host name${nl}underscores are not allowed in host names: rename the host" members_are 'pi_1: 192.168.7.11'
     bad  'yml: an octet of 256'            2 '.members.x-k3s-m-1. has 192.168.7.256, expected an IPv4 or IPv6 address' members_are 'x-k3s-m-1: 192.168.7.256'
     bad  'yml: a name as address'          2 '.members.x-k3s-m-1. has pi.local, expected an IPv4'     members_are 'x-k3s-m-1: pi.local'
-    bad  'yml: the address 0.0.0.0'        2 '.members.x-k3s-m-1. has 0.0.0.0, which is not an address'   members_are 'x-k3s-m-1: 0.0.0.0'
+    bad  'yml: the address 0.0.0.0'        2 '.members.x-k3s-m-1. has 0.0.0.0, which is not the address'   members_are 'x-k3s-m-1: 0.0.0.0'
     bad  'yml: a warning about two members' 3 'warning: 2 members tolerate no more failures than 1 would'  even_count
     bad  'yml: version 3.8'                2 '.etcd.version. is 3.8.0, but only etcd 3.5, 3.6 and 3.7 are supported'              yml_edit 's/^  version.*/  version: 3.8.0/'
     bad  'yml: a version with two parts'   2 '.etcd.version. is a decimal number .3.5.'               yml_edit 's/^  version.*/  version: 3.5/'
