@@ -313,7 +313,6 @@ public final class Phrases {
   public static final String THIS_HOST_CLOCK_SAYS = "this host's clock says";
   public static final String THIS_HOST_IS = "this host is";
   public static final String THIS_HOST_USES = "this host uses";
-  public static final String THIS_IS_ANOTHER_PI = "this is another Pi. It had";
   public static final String THIS_MAKES_ALL_OLD_KEYS_USELESS = "This makes all old keys useless";
   public static final String THIS_RESTARTS_K3S_ON = "This restarts K3s on";
   public static final String THIS_RESTORES = "This restores";

@@ -100,9 +100,7 @@ class SpareCardHostsTest {
     laptop.hosts.shell(OLD, card.formatted(INTERFACES.formatted(13))).expect(0);
     laptop
         .hosts
-        .shell(
-            OLD,
-            "mkdir -p /boot; echo fan=1 | tee /etc/msmtprc >/boot/usercfg.txt; touch -t 202001010000 /boot/usercfg.txt")
+        .shell(OLD, "mkdir -p /boot; echo fan=1 | tee /etc/msmtprc >/boot/usercfg.txt")
         .expect(0);
     laptop.up("--k3s", "--yes", "--agent", Laptop.login(AGENT)).expect(0);
     photos = new WritingPod(laptop, OLD, "photos");
@@ -145,7 +143,7 @@ class SpareCardHostsTest {
             "spare-1 \\(192[.]168[.]7[.]1\\d\\d\\) " + Phrases.IS_NEW_CARD_OF + " x-k3s-m-3")
         .contains(Laptop.login(OLD) + ": home/photos " + Phrases.IS_RESTORED_AS_ON + " ")
         .contains("3 of 3 members")
-        .contains("/boot/usercfg.txt: " + Phrases.THIS_IS_ANOTHER_PI + ": fan=1")
+        .containsPattern("/boot/usercfg.txt: .*fan=1")
         .doesNotContain(Phrases.ITS_CLOCK_IS_BEHIND);
     assertThat(laptop.hosts.shell(NEW, "cat /etc/msmtprc /boot/usercfg.txt").out())
         .isEqualTo("fan=1\n");

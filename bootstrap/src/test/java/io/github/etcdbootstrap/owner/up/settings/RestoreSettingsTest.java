@@ -5,7 +5,6 @@ import static io.github.etcdbootstrap.owner.up.settings.OwnersRuns.lacking;
 import static io.github.etcdbootstrap.owner.up.settings.OwnersRuns.section;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.model.ChronySettings;
 import io.github.etcdbootstrap.owner.seed.SettingsFolder;
 import java.io.IOException;
@@ -270,7 +269,7 @@ class RestoreSettingsTest extends OnFolderPi {
 
     assertThat(owner.upWithNewCard())
         .contains(
-            Phrases.THIS_IS_ANOTHER_PI + ": fan=1",
+            "this is another Pi. It had: fan=1",
             "quirks=1 in /boot/cmdline.txt: this is another Pi");
     assertThat(pi.path("boot/usercfg.txt")).doesNotExist();
   }
