@@ -101,8 +101,8 @@ class SettingsHostsTest {
       """;
 
   /**
-   * What etcd, K3s, this program and the test's ssh server write, and lists that are compared by
-   * line.
+   * Files that etcd, K3s, this program and the test's ssh server write, and lists that are compared
+   * by line.
    */
   private static final String NOT_THE_OWNERS =
       "/(etc|var/lib|usr/local/lib)/(etcd|volume-store|rancher/node|kubelet).*|/etc/ssh/host_key.*|/etc/(fstab|apk/repositories)"

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 
 /** Says what a change of K3s' options does beyond the restart of the servers. */
 public final class OptionEffects {
-  /** What K3s deletes with each of its components (manifests/ and pkg/deploy there). */
+  /** The objects that K3s deletes with each component (manifests/ and pkg/deploy there). */
   private static final Map<String, String> DELETED =
       Map.of(
           "traefik",

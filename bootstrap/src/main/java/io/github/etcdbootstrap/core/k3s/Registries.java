@@ -124,7 +124,7 @@ public record Registries(Content settings) {
     return parts[0].equals(HEADER + Content.of(settings + "\n").sum());
   }
 
-  /** Returns whether a node's file has these settings, whoever has written it. */
+  /** Returns whether a node's file has these settings, no matter who wrote it. */
   public boolean areIn(String onNode) {
     String own = onNode.replaceFirst("^" + Pattern.quote(HEADER) + ".*\n?", "");
     return own.strip().equals(settings.text().strip());

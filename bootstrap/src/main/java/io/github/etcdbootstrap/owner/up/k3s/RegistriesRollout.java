@@ -23,7 +23,7 @@ public record RegistriesRollout(Optional<Registries> wanted, Progress view) {
   private static final HostPath SAVED = HostPath.of(Registries.FILE + ".before");
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
-  /** What a node's file needs. */
+  /** The change that a node's file needs. */
   private enum Need {
     NOTHING(""),
     /** The owner's file has the settings of the seed, so that it follows the seed from now on. */

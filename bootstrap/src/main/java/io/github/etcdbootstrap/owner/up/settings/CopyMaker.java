@@ -162,7 +162,7 @@ final class CopyMaker {
     return unseen;
   }
 
-  /** What cannot be seen is not empty: it stays as the last copy has it, with the links to it. */
+  /** Keeps unreadable paths, and the links to them, as the last copy has them. */
   private SettingsCopy withUnseen(SettingsCopy copy, SettingsCopy last) {
     Set<String> unseen = unseen();
 
