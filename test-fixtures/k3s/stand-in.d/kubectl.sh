@@ -20,20 +20,23 @@ show_nodes() { # REQUEST
     }'
 }
 
+# Fails a request, as the API server does while etcd elects a leader.
+timed_out() { echo "refused Error from server: etcdserver: request timed out"; }
+
 # Prints the value that a node has, as `kubectl` does.
 of_node() { # KEY
-  found=$(value "$1") && echo "${found:-<none>}"
+  found=$(value "$1") && echo "${found:-<none>}" || timed_out
 }
 
 # Closes a node, and moves its pods away, unless a test lets one stay.
 drain() { # NODE
-  store put "$closed$1" true >/dev/null
-  stays=$(value "$staying$1")
-  if [ "$stays" ]; then
+  if ! store put "$closed$1" true >/dev/null || ! stays=$(value "$staying$1"); then
+    timed_out
+  elif [ "$stays" ]; then
     echo "refused error: unable to drain node \"$1\" due to error: error when evicting pods/\"${stays#*/}\" -n \"${stays%/*}\":" \
       "global timeout reached: 5m0s, continuing command..."
   else
-    store del "$pods$1" >/dev/null
+    store del "$pods$1" >/dev/null || timed_out
   fi
 }
 
@@ -93,7 +96,7 @@ answer() {
         case $request in
           *=yes) store put "$marked${request%% *}" yes ;;
           *) store del "$marked${request%% *}" ;;
-        esac >/dev/null
+        esac >/dev/null || timed_out
         ;;
       "get pv -o json") show_volumes ;;
       "annotate --overwrite nodes --all etcd-bootstrap/volume-list="*) store put /stand-in/volume-list "${request#*=}" >/dev/null ;;
@@ -105,14 +108,15 @@ answer() {
         if store put "/registry/configmaps/default/${request##* }" made >/dev/null; then
           echo "configmap/${request##* } created"
         else
-          echo "refused Error from server: etcdserver: request timed out"
+          timed_out
         fi
         ;;
-      "cordon "*) store put "$closed${request#cordon }" true >/dev/null ;;
-      "uncordon "*) store del "$closed${request#uncordon }" >/dev/null ;;
+      "cordon "*) store put "$closed${request#cordon }" true >/dev/null || timed_out ;;
+      "uncordon "*) store del "$closed${request#uncordon }" >/dev/null || timed_out ;;
       "drain "*) node=${request#drain } && drain "${node%% *}" ;;
       "get pods -A --field-selector spec.nodeName="*"custom-columns="*)
-        node=${request#*nodeName=} && value "$pods${node%% *}"
+        node=${request#*nodeName=}
+        value "$pods${node%% *}" || timed_out
         ;;
       "get node "*) node=${request#get node } && value "$lines${node%% *}" | show_nodes "$request" ;;
       "get lease "*) node=${request#get lease } && value "$alive${node%% *}" ;;
