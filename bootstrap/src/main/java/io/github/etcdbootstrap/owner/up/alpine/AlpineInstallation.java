@@ -15,6 +15,7 @@ import io.github.etcdbootstrap.owner.up.host.HostReport;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.seed.ErasedCards;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import io.github.etcdbootstrap.owner.up.ssh.HostTasks;
 import io.github.etcdbootstrap.owner.up.ssh.RemoteHost;
@@ -130,8 +131,7 @@ public record AlpineInstallation(
   private HostSurvey noted(HostSurvey survey) {
     onDisk(survey).forEach(host -> host.report().value("card").ifPresent(cards()::markUsed));
     erased().remove(onDisk(survey).toList());
-    return new HostSurvey(
-        survey.hosts(), survey.missing().stream().map(erased()::explained).toList());
+    return erased().explained(survey);
   }
 
   private PreparedCards cards() {

@@ -28,7 +28,7 @@ public record LookAtHosts(UpContext context, boolean adoptsSpareCards) implement
             && survey.missing().stream().anyMatch(HostSurvey.Missing::mayBeStarting)
             && !new SpareCards(context.seed().folder()).all().isEmpty();
     if (!mayFindSpare) {
-      survey.requireAnyAnswer();
+      context.requireAnyAnswer(survey);
     }
     return fleet.with(survey);
   }

@@ -178,7 +178,7 @@ public record AdoptSpareCards(
           .ifPresentOrElse(member -> found.adopt(pi, member), () -> found.others.add(pi));
     }
     if (found.adopted.isEmpty() && found.others.isEmpty()) {
-      fleet.survey().requireAnyAnswer();
+      context.requireAnyAnswer(fleet.survey());
     }
     wanted
         .filter(found.silent::contains)

@@ -13,6 +13,7 @@ import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.host.UpOutcome;
+import io.github.etcdbootstrap.owner.up.seed.ErasedCards;
 import io.github.etcdbootstrap.owner.up.seed.Inventory;
 import io.github.etcdbootstrap.owner.up.seed.PreflightResult;
 import io.github.etcdbootstrap.owner.up.seed.SshLogins;
@@ -51,6 +52,13 @@ public record UpContext(
    */
   public PreflightResult check(HostSurvey survey) {
     return PreflightResult.of(survey, seed, line, new SystemClock().now());
+  }
+
+  /**
+   * Suspects this machine if no Pi answers, unless one may have lost power during its installation.
+   */
+  public void requireAnyAnswer(HostSurvey survey) {
+    new ErasedCards(seed.folder()).explained(survey).requireAnyAnswer();
   }
 
   /** Returns how a run ended on the hosts that this command is about. */

@@ -19,6 +19,7 @@ import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.owner.up.RecordedProgress;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.seed.ErasedCards;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import io.github.etcdbootstrap.owner.up.ssh.HostQuery;
 import io.github.etcdbootstrap.owner.up.ssh.RemoteHost;

@@ -1,4 +1,4 @@
-package io.github.etcdbootstrap.owner.up.alpine;
+package io.github.etcdbootstrap.owner.up.seed;
 
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.port.Folder;
@@ -15,16 +15,16 @@ import java.util.stream.Collectors;
  * The hosts whose cards this machine began to erase, and which have not booted from them since. A
  * file in the seed has their addresses.
  */
-record ErasedCards(Folder seed) {
+public record ErasedCards(Folder seed) {
   private static final String FILE = "erased-cards";
 
   /** Notes that the cards of these hosts are about to be erased. */
-  void add(List<ReachedHost> hosts) {
+  public void add(List<ReachedHost> hosts) {
     change(hosts, Set::add);
   }
 
   /** Notes that these hosts have booted from their cards. */
-  void remove(List<ReachedHost> hosts) {
+  public void remove(List<ReachedHost> hosts) {
     change(hosts, Set::remove);
   }
 
@@ -47,11 +47,16 @@ record ErasedCards(Folder seed) {
         .orElseGet(TreeSet::new);
   }
 
+  /** Explains for each missing host whether it was being installed. */
+  public HostSurvey explained(HostSurvey survey) {
+    return new HostSurvey(survey.hosts(), survey.missing().stream().map(this::explained).toList());
+  }
+
   /**
    * Explains why a host may be missing: if it loses power while its card is erased, it cannot boot
    * again.
    */
-  HostSurvey.Missing explained(HostSurvey.Missing missing) {
+  public HostSurvey.Missing explained(HostSurvey.Missing missing) {
     return all().contains(missing.destination().host())
         ? new HostSurvey.Missing(
             missing.destination(),
