@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.core.pki;
 
 import io.github.etcdbootstrap.core.port.Certificates;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.TimeFormat;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -43,7 +44,7 @@ record CertificateFinding(Kind kind, String file, Problem problem) {
     } else if (now.isAfter(to.minus(Certificates.NOTICE))) {
       String text =
           "expires on %s, in %d days: renew it on the machine with the CA key"
-                  .formatted(to, Duration.between(now, to).toDays())
+                  .formatted(TimeFormat.day(to), Duration.between(now, to).toDays())
               + " (etcd-bootstrap certs renew, or cfssl gencert), then run again on each host";
       return List.of(of(Kind.EXPIRES_SOON, link.file(), text, ""));
     }

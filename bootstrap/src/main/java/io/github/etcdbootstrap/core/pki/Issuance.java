@@ -11,6 +11,7 @@ import io.github.etcdbootstrap.core.port.Folder;
 import io.github.etcdbootstrap.core.port.RefusedChange;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.TimeFormat;
 import java.security.KeyPair;
 import java.security.PublicKey;
 import java.time.Duration;
@@ -206,7 +207,7 @@ public record Issuance(
     if (opened.end().plus(TOLERANCE).isBefore(validity.to())) {
       log.accept(
           "%s: the CA certificate expires on %s, and so do the certificates issued now,"
-                  .formatted(seed.nameOf(CA), opened.end())
+                  .formatted(seed.nameOf(CA), TimeFormat.day(opened.end()))
               + " sooner than you asked for");
     }
   }
@@ -237,7 +238,7 @@ public record Issuance(
 
   private Authority newAuthority(String cluster, Instant now) {
     Authority created = authority.create(cluster, Validity.of(now, length));
-    log.accept("created a certificate authority, valid until " + created.end());
+    log.accept("created a certificate authority, valid until " + TimeFormat.day(created.end()));
     return created;
   }
 

@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.core.pki;
 import io.github.etcdbootstrap.core.model.CertificateFiles;
 import io.github.etcdbootstrap.core.port.Folder;
 import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.core.text.TimeFormat;
 import java.security.PublicKey;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
@@ -90,7 +91,7 @@ record SeedPair(Profile profile, Optional<PublicKey> key, Optional<String> reaso
     }
     Instant end = leaf.certificate().getNotAfter().toInstant();
     if (now.isAfter(end)) {
-      faults.add("expired on " + end);
+      faults.add("expired on " + TimeFormat.day(end));
     }
     return faults;
   }

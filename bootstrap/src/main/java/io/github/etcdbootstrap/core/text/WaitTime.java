@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 /** The time at the end of a line of progress, such as `(1:20 of 5:00 min)`. */
 public final class WaitTime {
   private static final Pattern SUFFIX =
-      Pattern.compile(" \\((\\d{1,6}):(\\d\\d)( of [\\d:]+ min\\))$");
+      Pattern.compile(" \\((\\d{1,6}):(\\d\\d)( of [\\d:]+ min\\)| min of \\d+ h\\))$");
 
   private WaitTime() {}
 
@@ -17,7 +17,10 @@ public final class WaitTime {
   }
 
   public static String of(Duration waited, Duration timeout) {
-    return " (" + digits(waited) + " of " + minutes(timeout) + ")";
+    boolean isInHours =
+        timeout.toHours() > 1 && timeout.equals(Duration.ofHours(timeout.toHours()));
+    String limit = isInHours ? " min of " + timeout.toHours() + " h" : " of " + minutes(timeout);
+    return " (" + digits(waited) + limit + ")";
   }
 
   /** Returns a time such as `1:20 min`. */

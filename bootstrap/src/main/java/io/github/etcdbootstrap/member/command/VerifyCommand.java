@@ -16,6 +16,7 @@ import io.github.etcdbootstrap.core.status.OwnersCommands;
 import io.github.etcdbootstrap.core.status.VitalsFindings;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.core.text.Remedy;
+import io.github.etcdbootstrap.core.text.TimeFormat;
 import io.github.etcdbootstrap.member.facts.SnapshotAge;
 import io.github.etcdbootstrap.member.k3s.AddressHolder;
 import io.github.etcdbootstrap.member.k3s.VolumeStatus;
@@ -26,7 +27,6 @@ import io.github.etcdbootstrap.member.plan.Plan;
 import io.github.etcdbootstrap.member.plan.ServedCertificates;
 import io.github.etcdbootstrap.member.plan.Session;
 import io.github.etcdbootstrap.member.wiring.Sessions;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -253,7 +253,7 @@ public final class VerifyCommand extends MemberCommand implements Callable<Integ
         lines.add(
             snapshots
                 .newest()
-                .map(when -> "no snapshot since " + Instant.ofEpochSecond(when.getEpochSecond()))
+                .map(when -> "no snapshot since " + TimeFormat.day(when))
                 .orElse("no snapshot is taken"));
       } else {
         snapshots.trouble().ifPresent(lines::add);

@@ -54,7 +54,7 @@ class CertificateCheckTest {
     assertThat(check().expiring())
         .singleElement()
         .asString()
-        .startsWith("/seed/client.pem expires on 2027-01-21T00:00:00Z, in 59 days: renew it ");
+        .startsWith("/seed/client.pem expires on 2027-01-21, in 59 days: renew it ");
     assertThat(
             new CertificateCheck(seed, TestSeed.at(TestAuthority.NOW))
                 .check(TestSeed.config(), Depth.UNCHANGED)

@@ -367,7 +367,7 @@ class ApplyCommandTest {
   void warnsOfExpiryEvenIfTheMemberIsNotHealthy() {
     FakeSessions sessions = on(1);
     sessions.run("apply");
-    String ends = "client.pem expires on 2027-01-01T00:00:00Z";
+    String ends = "client.pem expires on 2027-01-01";
     sessions.world.certificates =
         new Certificates.Verdict(List.of(), List.of(), List.of(), List.of(ends), Instant.EPOCH);
     assertThat(sessions.run("apply").err()).isEqualTo("warning: " + ends + "\n");

@@ -174,7 +174,7 @@ class VerifyHostTest extends ReadOnlyCommandFixture {
     Ran bad = sessions.run("verify", "--unattended");
     assertThat(bad.exit()).isEqualTo(1);
     assertThat(bad.out())
-        .matches("differs from the seed: /var/lib/etcd\nno snapshot since 20[0-9T:-]*Z\n");
+        .matches("differs from the seed: /var/lib/etcd\nno snapshot since 20[0-9-]*\n");
   }
 
   private void snapshotOf(Instant taken) {

@@ -8,6 +8,7 @@ import io.github.etcdbootstrap.core.port.Host;
 import io.github.etcdbootstrap.core.port.PortConflicts;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.core.text.SafeText;
+import io.github.etcdbootstrap.core.text.TimeFormat;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -247,11 +247,11 @@ public record HostSurvey(List<ReachedHost> hosts, List<Missing> missing) {
           if (line.equals("busy")) {
             waited.set(true);
             progress.step(
-                host.destination(), "waiting for another `up` to finish there, for up to a day");
+                host.destination(), "waiting for another `up` to finish there", LONGEST_LOCK);
           } else if (line.equals("updating")) {
             waited.set(true);
             progress.step(
-                host.destination(), "waiting for an interrupted update to finish, for up to a day");
+                host.destination(), "waiting for an interrupted update to finish", LONGEST_LOCK);
           } else if (line.equals("locked")) {
             locked.complete(null);
           }

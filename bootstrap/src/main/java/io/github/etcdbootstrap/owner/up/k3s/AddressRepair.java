@@ -77,7 +77,8 @@ record AddressRepair(SharedAddress address, List<ReachedHost> servers, Progress 
   }
 
   private boolean restart(ReachedHost host) {
-    view.step(host.destination(), "restarting keepalived, since no server holds K3s' address");
+    view.step(
+        host.destination(), "restarting keepalived, since no server holds K3s' address", TIMEOUT);
     boolean isRestarted =
         host.remote().run(TIMEOUT, HostScript.ADDRESS.line(List.of("restart"))).succeeded();
     if (isRestarted) {

@@ -247,7 +247,7 @@ public record AddressSetup(UpSeed seed, ClusterSpec spec, Progress view, String 
     HostTasks.map(
         sharing,
         host -> {
-          view.step(host.destination(), "giving up K3s' address");
+          view.step(host.destination(), "giving up K3s' address", INSTALL_TIMEOUT);
           return host.remote().run(INSTALL_TIMEOUT, HostScript.ADDRESS.line(List.of("stop")));
         });
     view.end();

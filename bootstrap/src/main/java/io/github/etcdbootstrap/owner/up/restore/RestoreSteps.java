@@ -82,7 +82,7 @@ record RestoreSteps(SeedSnapshots here, ClusterSpec spec, Progress view, Instant
 
   /** Sends the data to the host and checks it there, before anything is stopped. */
   private void sendData(ReachedHost host) {
-    view.step(host.destination(), "copying the data to restore");
+    view.step(host.destination(), "copying the data to restore", TRANSFER_TIMEOUT);
     host.requireSuccess(
         shell(
             host,

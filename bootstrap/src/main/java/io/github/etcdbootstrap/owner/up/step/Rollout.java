@@ -5,6 +5,7 @@ import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.model.NodeFile;
 import io.github.etcdbootstrap.core.port.Clock;
 import io.github.etcdbootstrap.core.port.HostFailure;
+import io.github.etcdbootstrap.core.text.TimeFormat;
 import io.github.etcdbootstrap.owner.up.host.EtcdDownloads;
 import io.github.etcdbootstrap.owner.up.host.HostFiles;
 import io.github.etcdbootstrap.owner.up.host.HostReport;
@@ -12,7 +13,6 @@ import io.github.etcdbootstrap.owner.up.host.HostResult;
 import io.github.etcdbootstrap.owner.up.host.PlannedApply;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
-import io.github.etcdbootstrap.owner.up.host.TimeFormat;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import io.github.etcdbootstrap.owner.up.ssh.HostTasks;
@@ -215,7 +215,7 @@ public final class Rollout {
       if (!missing.isIrrelevantToEtcd()) {
         int count = missing.missing().size();
         String what = count == 1 ? "copying 1 file" : "copying %d files".formatted(count);
-        progress.step(host.destination(), what);
+        progress.step(host.destination(), what, ReachedHost.TRANSFER_TIMEOUT);
       }
       host.receive(missing);
       progress.idle(host.destination(), "has its files");

@@ -2,7 +2,7 @@ package io.github.etcdbootstrap.owner.up.volumes;
 
 import io.github.etcdbootstrap.core.k3s.K3sNode;
 import io.github.etcdbootstrap.core.k3s.LocalVolume;
-import io.github.etcdbootstrap.owner.up.host.TimeFormat;
+import io.github.etcdbootstrap.core.text.TimeFormat;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;

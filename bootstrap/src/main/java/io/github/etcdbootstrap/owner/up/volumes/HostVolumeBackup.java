@@ -41,7 +41,8 @@ public record HostVolumeBackup(ReachedHost host) {
     }
     view.step(
         host.destination(),
-        "copying its volumes" + (read ? " once more, and reading the copies" : ""));
+        "copying its volumes" + (read ? " once more, and reading the copies" : ""),
+        TIMEOUT);
     List<String> arguments = new ArrayList<>(List.of("copy-now"));
     if (read) {
       arguments.add("--read");

@@ -118,7 +118,7 @@ record NodeStores(UpSeed seed, List<Member> members, ReachedHost host, String no
 
   private Optional<String> restore(LocalVolume volume, List<VolumeCopy> sources, Instant now) {
     VolumeCopy copy = sources.get(0);
-    view.step(host.destination(), "restoring " + volume.claim());
+    view.step(host.destination(), "restoring " + volume.claim(), LostVolumes.RESTORE_TIMEOUT);
     Commands.Outcome ended =
         run(
             LostVolumes.RESTORE_TIMEOUT,

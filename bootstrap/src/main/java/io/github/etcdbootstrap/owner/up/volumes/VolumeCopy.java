@@ -3,7 +3,7 @@ package io.github.etcdbootstrap.owner.up.volumes;
 import io.github.etcdbootstrap.core.k3s.LocalVolume;
 import io.github.etcdbootstrap.core.text.Age;
 import io.github.etcdbootstrap.core.text.Parse;
-import io.github.etcdbootstrap.owner.up.host.TimeFormat;
+import io.github.etcdbootstrap.core.text.TimeFormat;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;

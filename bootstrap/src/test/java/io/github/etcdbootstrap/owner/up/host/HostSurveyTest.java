@@ -57,6 +57,6 @@ class HostSurveyTest {
     assertThat(take()).isTrue();
     assertThat(progress.said)
         .containsExactly(
-            "x-k3s-m-2: " + Phrases.WAITING_FOR_ANOTHER_UP_TO_FINISH + ", for up to a day");
+            "x-k3s-m-2: " + Phrases.WAITING_FOR_ANOTHER_UP_TO_FINISH + " (0:00 min of 24 h)");
   }
 }
