@@ -4,7 +4,6 @@ import io.github.etcdbootstrap.core.text.Parse;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** An IPv4 or IPv6 address in its canonical form (RFC 5952), without a zone. */
@@ -55,10 +54,13 @@ public record IpAddress(String value) {
    * (RFC 5952, 4.2).
    */
   private static String shortened(String address) {
+    String padded = ":" + address + ":";
     for (int zeros = 8; zeros > 1; zeros--) {
-      Matcher run = Pattern.compile("(^|:)0(:0){%d}(:|$)".formatted(zeros - 1)).matcher(address);
-      if (run.find()) {
-        return run.replaceFirst("::");
+      int at = padded.indexOf(":0".repeat(zeros) + ":");
+      if (at >= 0) {
+        return address.substring(0, Math.max(at - 1, 0))
+            + "::"
+            + address.substring(Math.min(at + 2 * zeros, address.length()));
       }
     }
     return address;

@@ -4,12 +4,15 @@ import io.github.etcdbootstrap.core.text.Unchecked;
 import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.Locale;
+import java.util.regex.Pattern;
 
 /** A SHA-256 checksum (FIPS 180-4) as 64 hexadecimal digits in lower case. */
 public record Sha256(String hex) {
+  private static final Pattern FORM = Pattern.compile("[0-9a-f]{64}");
+
   public Sha256 {
     hex = hex.toLowerCase(Locale.ROOT);
-    if (!hex.matches("[0-9a-f]{64}")) {
+    if (!FORM.matcher(hex).matches()) {
       throw new IllegalArgumentException("not a SHA-256 sum (64 hex digits): " + hex);
     }
   }

@@ -62,7 +62,7 @@ final class MisnamedFiles {
   static List<String> of(Path folder, String name) {
     return name.contains("/") || Files.exists(folder.resolve(name), LinkOption.NOFOLLOW_LINKS)
         ? List.of(name)
-        : files(folder).stream().filter(file -> shouldHave(file, name)).toList();
+        : names(folder).filter(file -> shouldHave(file, name)).sorted().toList();
   }
 
   /** No rule changes the first letter. Comparing it saves most of the time for a missing file. */
@@ -80,7 +80,11 @@ final class MisnamedFiles {
   }
 
   static List<String> files(Path folder) {
-    return entries(folder).map(file -> file.getFileName().toString()).toList();
+    return names(folder).sorted().toList();
+  }
+
+  private static Stream<String> names(Path folder) {
+    return Stream.ofNullable(folder.toFile().list()).flatMap(Stream::of);
   }
 
   /** Returns the entries of a folder, sorted. */

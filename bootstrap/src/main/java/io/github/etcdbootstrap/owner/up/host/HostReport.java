@@ -299,7 +299,12 @@ public final class HostReport {
 
   /** Returns true if the host has this file with the same contents. */
   public boolean has(NodeFile file) {
-    return file.content().sum().equals(sums().get(file.path()));
+    String start = file.content().sum() + "  /";
+    return values("sum").stream()
+        .anyMatch(
+            line ->
+                line.startsWith(start)
+                    && HostPath.of(line.substring(start.length() - 1)).equals(file.path()));
   }
 
   /** Returns true if there may be a K3s token. The command `k3s` decides which one is used. */
