@@ -51,6 +51,7 @@ uninstall() {
     make_folder "$LIB"
     lock
     each remove
+    rm -rf "${XDG_CACHE_HOME:-${HOME:-}/.cache}/etcd-bootstrap/classes" 2>/dev/null
     undo
     rmdir "$LIB" 2>/dev/null
     printf '%s\n' "etcd-bootstrap is removed from $prefix; your seed and the downloads in ~/.cache/etcd-bootstrap stay"

@@ -109,6 +109,9 @@
               <target xmlns:if="ant:if" xmlns:unless="ant:unless">
                 <loadfile property="flags" srcFile="${project.basedir}/etcd-bootstrap">
                   <filterchain>
+                    <linecontainsregexp>
+                      <regexp pattern="^ *(exec .*)?-X"/>
+                    </linecontainsregexp>
                     <tokenfilter>
                       <stringtokenizer suppressdelims="true"/>
                       <containsregex pattern="^(-X.*)" replace="\1,"/>

@@ -57,7 +57,7 @@ tagged() { # ARCHITECTURE
 
 # The image starts Java with the same -X flags as the launcher.
 starts_as_the_launcher_does() { # ARCHITECTURE
-    diff <(entrypoint "$1" | grep '^-X') <(sed -n '/^main() /,/^}/p' "$here/etcd-bootstrap" | grep -o -e '-X[^ ]*')
+    diff <(entrypoint "$1" | grep '^-X') <(sed -n '/^jvm() /,/^}/p' "$here/etcd-bootstrap" | grep -o -e '-X[^ ]*')
     [[ $(entrypoint "$1" | sed -n '1p;$p' | xargs) == "/usr/lib/jvm/java/bin/java /$program" ]]
 }
 

@@ -23,11 +23,14 @@ install_on_laptop() { # SIDE JAR <INSTALL.SH
 }
 
 measure_cpu() { # SIDE SIDE
-    local side time
+    local side time task
     for side; do
         progress "round $round, $side"
         first_up "$side"
-        # The first day after an installation is not a quiet one.
+        cpu_on_host early-run "$side" etcd-bootstrap
+        cpu_on_host early-status "$side" 'etcd-bootstrap status'
+        # The launcher makes its archives of classes in a command's second run, and on a host in the first night.
+        for task in status status up; do cpu_on_laptop learning "$side" "$task"; done
         cpu_on_host first-night "$side" "$(cron_line 2) && run-parts /etc/periodic/daily"
         for ((time = 0; time < cpu_times; time++)); do
             cpu_on_host run "$side" etcd-bootstrap
@@ -42,6 +45,7 @@ measure_cpu() { # SIDE SIDE
 first_up() { # SIDE
     local before
     fresh_laptop
+    rm -rf "$work/$1/cache"
     echo /bin/true >"$work/laptop/seed/alert"
     before=$(cpu_since_boot)
     cpu_on_laptop laptop-first "$1" up --ca-dir "$work/ca-3" root@192.168.7.1{1,2,3}
@@ -66,8 +70,8 @@ cpu_on_host() { # WHAT SIDE LINE
 }
 
 cpu_on_laptop() { # WHAT SIDE ARGUMENT...
-    on_laptop "$("$hosts" build)/bin/busybox" time -f "$cost" "$work/$2/bin/etcd-bootstrap" "${@:3}" \
-        </dev/null >"$work/out-1" 2>"$work/err-1" || failed "$2: $1 ended with $?" 1
+    on_laptop env XDG_CACHE_HOME="$work/$2/cache" "$("$hosts" build)/bin/busybox" time -f "$cost" \
+        "$work/$2/bin/etcd-bootstrap" "${@:3}" </dev/null >"$work/out-1" 2>"$work/err-1" || failed "$2: $1 ended with $?" 1
     note_cpu "$1" "$2"
 }
 
@@ -83,7 +87,9 @@ print_cpu() { # ROUNDS COMMIT
     cpu_row '`status` on a host' status
     cpu_row 'a quiet day with alerts' day
     cpu_row 'one host in a first `up`' first
-    cpu_row 'its first daily jobs' first-night
+    cpu_row 'a run before its first night' early-run
+    cpu_row '`status` before its first night' early-status
+    cpu_row 'its first night, with `verify`' first-night
     cpu_row 'the laptop in a first `up`' laptop-first
     cpu_row 'the laptop in a quiet `up`' laptop-up
     cpu_row 'the laptop in `status`' laptop-status

@@ -2,14 +2,22 @@ package io.github.etcdbootstrap.core.model;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** The bytes of a small file. They may be secret, so they are never printed. */
 public final class Content {
   private final byte[] bytes;
+  private final Function<byte[], Sha256> checksum;
   private Sha256 sum;
 
   private Content(byte[] bytes) {
+    this(bytes, Sha256::of);
+  }
+
+  private Content(byte[] bytes, Function<byte[], Sha256> checksum) {
     this.bytes = bytes;
+    this.checksum = checksum;
   }
 
   public static Content of(byte[] bytes) {
@@ -18,6 +26,11 @@ public final class Content {
 
   public static Content of(String text) {
     return new Content(text.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** Returns the same content, whose checksum is computed in a faster way. */
+  public Content summedBy(Supplier<Sha256> faster) {
+    return new Content(bytes, any -> faster.get());
   }
 
   public byte[] bytes() {
@@ -31,7 +44,7 @@ public final class Content {
   /** Returns the checksum. It is computed only once, because that takes a while for a JAR. */
   public synchronized Sha256 sum() {
     if (sum == null) {
-      sum = Sha256.of(bytes);
+      sum = checksum.apply(bytes);
     }
     return sum;
   }

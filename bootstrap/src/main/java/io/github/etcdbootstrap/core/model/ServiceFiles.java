@@ -12,6 +12,7 @@ import java.util.function.Supplier;
  * @param etcdctl the script that runs etcdctl for commands that come by ssh
  * @param snapshots the hourly cron script for snapshots
  * @param disk the hourly cron script that notices a disk that wears out
+ * @param classes the nightly cron script for the launcher's archive of classes
  * @param defrag the weekly cron script
  * @param alert the cron script that runs every 15 minutes
  * @param alertSender the script that sends its messages
@@ -26,6 +27,7 @@ public record ServiceFiles(
     Content etcdctl,
     Content snapshots,
     Content disk,
+    Content classes,
     Content defrag,
     Content alert,
     Content alertSender,

@@ -1,11 +1,13 @@
 package io.github.etcdbootstrap.core.program;
 
+import io.github.etcdbootstrap.core.host.Sha256sum;
 import io.github.etcdbootstrap.core.model.BootFiles;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.model.NodeFile;
 import io.github.etcdbootstrap.core.model.Ownership;
 import io.github.etcdbootstrap.core.model.ServiceFiles;
+import io.github.etcdbootstrap.core.model.Sha256;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Shell;
@@ -44,6 +46,7 @@ public final class Program {
         resource("/sh/bin/etcdctl"),
         script("cron/etcd-snapshot"),
         script("cron/etcd-disk"),
+        resource("/sh/cron/etcd-classes"),
         resource("/sh/cron/etcd-defrag"),
         script("cron/etcd-alert"),
         resource("/sh/cron/send-alert"),
@@ -145,7 +148,15 @@ public final class Program {
             "this program runs from the folder " + jar + ", but bake has to copy its JAR",
             "run it with java -jar etcd-bootstrap.jar");
       }
-      return Content.of(Files.readAllBytes(jar));
+      return Content.of(Files.readAllBytes(jar)).summedBy(() -> sumOf(jar));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static Sha256 sumOf(Path file) {
+    try {
+      return new Sha256sum().start(file).get();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

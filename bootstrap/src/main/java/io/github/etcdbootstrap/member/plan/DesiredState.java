@@ -165,6 +165,7 @@ public record DesiredState(
     return List.of(
         new NodeFile(Layout.SNAPSHOT_SCRIPT, fillIn(serviceFiles.snapshots(), config), PROGRAM),
         new NodeFile(Layout.DISK_SCRIPT, fillIn(serviceFiles.disk(), config), PROGRAM),
+        new NodeFile(Layout.CLASSES_SCRIPT, serviceFiles.classes(), PROGRAM),
         new NodeFile(Layout.DEFRAG_SCRIPT, serviceFiles.defrag(), PROGRAM),
         new NodeFile(Layout.ALERT_SENDER, fillIn(serviceFiles.alertSender(), config), PROGRAM),
         new NodeFile(Layout.ALERT_SCRIPT, fillIn(serviceFiles.alert(), config), PROGRAM));

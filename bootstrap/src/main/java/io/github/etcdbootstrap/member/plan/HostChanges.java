@@ -259,6 +259,7 @@ public record HostChanges(
                 Layout.PROFILE,
                 Layout.SNAPSHOT_SCRIPT,
                 Layout.DISK_SCRIPT,
+                Layout.CLASSES_SCRIPT,
                 Layout.DEFRAG_SCRIPT,
                 Layout.ALERT_SCRIPT)
             .contains(path)

@@ -52,6 +52,8 @@ final class WantedFiles {
         Stream.of(
                 PROGRAMS.stream().filter(program -> !there.isProgram(program)),
                 wanted.files().stream()
+                    // An older build lacks this script, which only saves time.
+                    .filter(file -> isSameBuild || !file.path().equals(Layout.CLASSES_SCRIPT))
                     .filter(
                         file ->
                             !there.isInstalled(file.path(), file.ownership())

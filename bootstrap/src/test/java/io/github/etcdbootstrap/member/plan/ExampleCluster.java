@@ -57,6 +57,7 @@ public final class ExampleCluster {
                   + "KEEP=@KEEP@\n"),
           Content.of("#!/bin/sh\n# Written by etcd-bootstrap.\nMEMBER=@MEMBER@\n"),
           Content.of("#!/bin/sh\n# Written by etcd-bootstrap.\n"),
+          Content.of("#!/bin/sh\n# Written by etcd-bootstrap.\n"),
           Content.of("#!/bin/sh\n# Written by etcd-bootstrap.\nMEMBERS='@MEMBERS@'\n"),
           Content.of("#!/bin/sh\n# Written by etcd-bootstrap.\n"),
           List::of);

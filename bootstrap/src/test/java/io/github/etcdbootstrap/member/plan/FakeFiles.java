@@ -43,6 +43,7 @@ abstract class FakeFiles implements Host {
             "/etc/network/if-pre-up.d",
             "/etc/periodic/15min",
             "/etc/periodic/hourly",
+            "/etc/periodic/daily",
             "/etc/periodic/weekly",
             "/usr/bin",
             "/usr/local/bin",

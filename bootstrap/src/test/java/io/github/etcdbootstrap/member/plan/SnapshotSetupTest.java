@@ -33,6 +33,7 @@ class SnapshotSetupTest extends ObservedHost {
           ExampleCluster.SERVICE_FILES.etcdctl(),
           ExampleCluster.SERVICE_FILES.snapshots(),
           ExampleCluster.SERVICE_FILES.disk(),
+          ExampleCluster.SERVICE_FILES.classes(),
           ExampleCluster.SERVICE_FILES.defrag(),
           ExampleCluster.SERVICE_FILES.alert(),
           ExampleCluster.SERVICE_FILES.alertSender(),
