@@ -357,6 +357,21 @@ class UpRestoreHostsTest {
     }
   }
 
+  @Test
+  @Tag("up")
+  void thePlainCommandStartsARestoredMemberThatHasNeverRun() {
+    // The restore ends after it has written the birth, since it cannot mark its member.
+    String marks = "/var/lib/etcd-bootstrap/marks";
+    String trap = "mount --bind %1$s %1$s && mount -o remount,ro,bind %1$s".formatted(marks);
+    List.of(1, 2, 3).forEach(host -> laptop.hosts.shell(host, trap).expect(0));
+    assertThat(laptop.onTerminal("k3s", "up", "--restore", snapshot()).exit()).isNotZero();
+    List.of(1, 2, 3).forEach(host -> laptop.hosts.shell(host, "umount " + marks).expect(0));
+
+    laptop.up().expect(0);
+    assertThat(get(3, "before")).isEqualTo("snapshot");
+    assertThat(get(3, "later")).isEmpty();
+  }
+
   private void startK3s() {
     for (int host : new int[] {1, 2, 3}) {
       laptop.hosts.shell(host, K3S).expect(0);

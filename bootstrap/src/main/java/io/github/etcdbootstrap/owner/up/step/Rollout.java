@@ -106,9 +106,9 @@ public final class Rollout {
   public List<HostResult> run(boolean rejoining) {
     List<HostResult> results = new ArrayList<>(copyFiles());
     if (rejoining) {
+      // The restored member may never have run. The others refuse until it does, and are retried.
       applyCommand = List.of("apply", "--rejoin");
-    }
-    if (!hasRun) {
+    } else if (!hasRun) {
       return results.isEmpty() ? startFirstMembers() : results;
     }
     List<ReachedHost> ready = without(results);

@@ -58,6 +58,20 @@ class RolloutTest {
     assertThat(hosts.get(1).applied).containsExactly("--wait 120 --new-birth x-k3s-0b1e55ed");
   }
 
+  /** The others refuse until the restored member runs, which an interruption can prevent. */
+  @Test
+  void startsARestoredMemberThatHasNeverRun() {
+    Map<ReachedHost, HostFiles> all = new LinkedHashMap<>();
+    hosts.forEach(host -> all.put(host.reached(), NOTHING));
+    hosts.get(1).exits.put("plan", ExitCode.REFUSED);
+    Rollout rollout =
+        new Rollout(all, false, Optional.empty(), () -> done.add("founding"), clock, progress);
+
+    assertThat(rollout.run(true)).hasSize(3).allMatch(HostResult::succeeded);
+    assertThat(hosts).allSatisfy(host -> assertThat(host.applied).containsExactly("--rejoin"));
+    assertThat(done).doesNotContain("founding");
+  }
+
   /** The other members would wait for it in vain. */
   @Test
   void startsNoFirstMemberIfOneWouldRefuse() {
