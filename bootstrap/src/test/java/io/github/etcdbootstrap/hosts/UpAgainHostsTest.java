@@ -319,6 +319,19 @@ class UpAgainHostsTest {
     assertThat(laptop.hosts.shell(1, "ls -d /tmp/up.*").exit()).isNotZero();
   }
 
+  /** The signal to start reaches the program on its input, which passes through doas here. */
+  @Test
+  void startsTheFirstMembersWithAPassword() {
+    Assumptions.assumeTrue(Files.exists(Path.of("/usr/bin/doas")), "it is not here");
+    laptop.forget();
+    laptop.newCards(1, 2, 3);
+    laptop.seedWithRelease(3);
+    laptop.hosts.exec(1, "/opt/ssh/start-user", "doas").expect(0);
+    String[] all = {"up", "pi@" + TestHosts.address(1), Laptop.login(2), Laptop.login(3)};
+
+    assertThat(laptop.onTerminal("secret", all).expect(0).out()).contains(Phrases.ALL_IS_WELL);
+  }
+
   private void hasTheAcknowledgedWrite(int host) {
     String own = "ETCDCTL_ENDPOINTS=https://127.0.0.1:2379 etcdctl get --print-value-only ";
     String get = ". /etc/profile; " + own + "acknowledged";
