@@ -25,7 +25,7 @@ timed_out() { echo "refused Error from server: etcdserver: request timed out"; }
 
 # Prints the value that a node has, as `kubectl` does.
 of_node() { # KEY
-  found=$(value "$1") && echo "${found:-<none>}" || timed_out
+  if found=$(value "$1"); then echo "${found:-<none>}"; else timed_out; fi
 }
 
 # Closes a node, and moves its pods away, unless a test lets one stay.
