@@ -364,7 +364,9 @@ class UpRestoreHostsTest {
     String marks = "/var/lib/etcd-bootstrap/marks";
     String trap = "mount --bind %1$s %1$s && mount -o remount,ro,bind %1$s".formatted(marks);
     List.of(1, 2, 3).forEach(host -> laptop.hosts.shell(host, trap).expect(0));
-    assertThat(laptop.onTerminal("k3s", "up", "--restore", snapshot()).exit()).isNotZero();
+    Result failed = laptop.onTerminal("k3s", "up", "--restore", snapshot());
+    assertThat(failed.exit()).isNotZero();
+    assertThat(failed.out()).contains("etcd is stopped").doesNotContain("First stop");
     List.of(1, 2, 3).forEach(host -> laptop.hosts.shell(host, "umount " + marks).expect(0));
 
     laptop.up().expect(0);

@@ -80,7 +80,10 @@ public final class RestoreCommand extends MemberCommand implements Callable<Inte
     Optional<HostPath> named = Optional.ofNullable(file).map(Program::absolute).map(HostPath::of);
     Optional<ClusterRestore.Source> source = restoration.choose(named);
     if (source.isPresent()) {
-      console.result(offer(session, source.get()));
+      // `up` has asked the owner, and takes the other steps itself.
+      if (!console.isForUp()) {
+        console.result(offer(session, source.get()));
+      }
       if (!yes && !console.isYes("Continue?")) {
         restoration.giveUp();
         console.result("nothing was changed\n");
@@ -90,7 +93,7 @@ public final class RestoreCommand extends MemberCommand implements Callable<Inte
     }
     boolean ofK3s = source.map(s -> s.content().ofK3s()).orElse(true);
     int exit = finish(console, session, ofK3s);
-    if (source.isEmpty()) {
+    if (source.isEmpty() && !console.isForUp()) {
       console.result("To restore other data: rc-service etcd stop; etcd-bootstrap restore FILE\n");
     }
     return exit;
@@ -180,7 +183,9 @@ public final class RestoreCommand extends MemberCommand implements Callable<Inte
             + ", restored at "
             + when
             + " as a cluster of one.");
-    console.result(next(session, ofK3s));
+    if (!console.isForUp()) {
+      console.result(next(session, ofK3s));
+    }
     return ExitCode.OK;
   }
 

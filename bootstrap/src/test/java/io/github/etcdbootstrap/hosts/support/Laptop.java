@@ -222,11 +222,16 @@ public final class Laptop implements AutoCloseable {
     Path log = home.resolve("log");
     TestFolder.remove(log);
     Background<Result> run = Background.begin(() -> onTerminal(typed, arguments));
-    Wait.until("it says " + said, UP, () -> run.hasEnded() || text(log).contains(said));
-    assertThat(text(log)).as("the output of a run that has to reach this step").contains(said);
+    Wait.until("it says " + said, UP, () -> run.hasEnded() || unwrapped(log).contains(said));
+    assertThat(unwrapped(log)).as("the output of a run that has to reach this step").contains(said);
     String pid = text(home.resolve("pid")).strip();
     LocalCommand.run(Map.of(), UP, List.of("kill", "-INT", pid)).expect(0);
     run.end();
+  }
+
+  /** Joins the lines of a terminal's log, since a step may be wrapped at any space. */
+  private static String unwrapped(Path log) {
+    return text(log).replaceAll("\\e\\[[0-9;?]*[a-zA-Z]", "").replaceAll("\\s+", " ");
   }
 
   public static String text(Path file) {
@@ -286,8 +291,8 @@ public final class Laptop implements AutoCloseable {
     String[] logged =
         Stream.concat(Stream.of(arguments), Stream.of(">log", "2>&1")).toArray(String[]::new);
     Background<Result> run = Background.begin(() -> up(logged));
-    Wait.until("it says " + said, UP, () -> run.hasEnded() || text(log).contains(said));
-    assertThat(text(log)).as("the output of a run that has to reach this step").contains(said);
+    Wait.until("it says " + said, UP, () -> run.hasEnded() || unwrapped(log).contains(said));
+    assertThat(unwrapped(log)).as("the output of a run that has to reach this step").contains(said);
     event.run();
     Result ended = run.end();
     return new Result(ended.command(), ended.exit(), text(log), ended.err(), ended.took());

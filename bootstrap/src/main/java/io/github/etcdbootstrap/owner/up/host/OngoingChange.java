@@ -9,15 +9,18 @@ import java.util.regex.Pattern;
 public final class OngoingChange {
   private static final Pattern VERB =
       Pattern.compile(
-          "^(add|allow|check|copy|create|forget|give|install|keep|link|make|move|note|prepare|promote"
+          "(?<=^|, |, and )(add|allow|check|copy|create|forget|give|install|keep|link|make|move|note|prepare|promote"
               + "|record|remember|remove|restart|restore|save|start|stop|take|tell|update|wait|write)(?= )");
 
   private OngoingChange() {}
 
   /** Returns "restarting etcd" for "restart etcd". Other lines stay as they are. */
   public static String of(String line) {
+    if (!VERB.matcher(line).lookingAt()) {
+      return line;
+    }
     return VERB.matcher(line)
-        .replaceFirst(
+        .replaceAll(
             verb ->
                 switch (verb.group()) {
                   case "stop" -> "stopping";

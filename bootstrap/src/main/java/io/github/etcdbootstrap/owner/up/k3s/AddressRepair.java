@@ -81,6 +81,7 @@ record AddressRepair(SharedAddress address, List<ReachedHost> servers, Progress 
         host.destination(), "restarting keepalived, since no server holds K3s' address", TIMEOUT);
     boolean isRestarted =
         host.remote().run(TIMEOUT, HostScript.ADDRESS.line(List.of("restart"))).succeeded();
+    view.idle(host.destination(), isRestarted ? "keepalived restarted" : "failed");
     if (isRestarted) {
       view.summary().done("restarted keepalived", host);
     }

@@ -45,6 +45,7 @@ public record KeyRotation(UpSeed seed, Progress view) {
   public void createToken(ReachedHost server) {
     view.step(server.destination(), "generating a new token for K3s");
     run(server, "token", "");
+    view.idle(server.destination(), "token generated");
   }
 
   /** Saves the newest token in the seed, and writes it into the settings of all servers. */

@@ -19,6 +19,7 @@ record LastSnapshot(SeedSnapshots here, Progress view, Instant now) {
     if (healthy.isPresent()) {
       view.step(healthy.get().destination(), "saving a last snapshot on this machine");
       here.create("saved", healthy.get(), now);
+      view.idle(healthy.get().destination(), "snapshot saved");
     } else {
       here.fetchNewest(hosts, now, view);
     }

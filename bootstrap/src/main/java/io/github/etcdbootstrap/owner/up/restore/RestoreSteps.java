@@ -98,6 +98,7 @@ record RestoreSteps(SeedSnapshots here, ClusterSpec spec, Progress view, Instant
               "etcd cannot read the snapshot, so nothing was changed",
               "choose another file: etcd-bootstrap cluster restore FILE");
     }
+    view.idle(host.destination(), "has the data to restore");
   }
 
   /** Saves a snapshot of the running cluster on this machine; no copy stays on the host. */
@@ -110,7 +111,9 @@ record RestoreSteps(SeedSnapshots here, ClusterSpec spec, Progress view, Instant
       return pending;
     }
     view.step(healthy.get().destination(), "saving a snapshot of the current data");
-    return kept(pending, here.create(REPLACED, healthy.get(), now));
+    String file = here.create(REPLACED, healthy.get(), now);
+    view.idle(healthy.get().destination(), "snapshot saved");
+    return kept(pending, file);
   }
 
   /** Copies the database file if the cluster does not answer. A new card has none. */
@@ -149,6 +152,7 @@ record RestoreSteps(SeedSnapshots here, ClusterSpec spec, Progress view, Instant
                     .formatted(HostPath.of(STOPPED).parent(), STOPPED)
                 + RemoteService.STOP_K3S,
             "K3s does not stop");
+    view.idle(host.destination(), "K3s is stopped");
   }
 
   static void startK3s(ReachedHost host) {
@@ -164,6 +168,7 @@ record RestoreSteps(SeedSnapshots here, ClusterSpec spec, Progress view, Instant
           host.label() + ": etcd was stopped, but is still running",
           "check `etcd-bootstrap status` for the cause, then run it again");
     }
+    view.idle(host.destination(), "etcd is stopped");
   }
 
   private static Commands.Outcome shell(

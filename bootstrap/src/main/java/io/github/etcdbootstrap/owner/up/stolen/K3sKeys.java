@@ -184,6 +184,7 @@ record K3sKeys(UpSeed seed, Theft theft, Progress view, Instant now) {
     view.step(server.destination(), "stopping K3s on all servers");
     new RemoteService(server).run(RemoteService.STOP_K3S, "K3s does not stop");
     rotation().run(server, "certificates", "");
+    view.idle(server.destination(), "K3s is stopped");
   }
 
   /** Deletes the tokens of `k3s token create`, which the new authorities do not change. */
@@ -198,6 +199,7 @@ record K3sKeys(UpSeed seed, Theft theft, Progress view, Instant now) {
   private void restartPods(ReachedHost server) {
     view.step(server.destination(), "restarting the pods of K3s, so that they trust its new keys");
     rotation().run(server, "pods", theft.node().orElse(""));
+    view.idle(server.destination(), "pods restarted");
   }
 
   private boolean tell(List<HostResult> ended) {

@@ -68,6 +68,7 @@ public record HostVolumeBackup(ReachedHost host) {
         failed.put(volume, SafeText.text(why, LONGEST_REASON));
       }
     }
+    view.idle(host.destination(), failed.isEmpty() ? "volumes copied" : "failed");
     return failed;
   }
 

@@ -142,6 +142,7 @@ public record LostVolumes(
         install(stores.host(), node);
       }
       CopyList copies = stores.list(reached);
+      view.idle(stores.host().destination(), "copies listed");
       if (!copies.failed().isEmpty()) {
         view.say("warning: %s: %s".formatted(stores.host().label(), copies.failures()));
       }

@@ -127,6 +127,7 @@ record NodeStores(UpSeed seed, List<Member> members, ReachedHost host, String no
             Stream.concat(
                 Stream.of("restore", "--for-up", copy.name()),
                 sources.stream().map(source -> source.store() + "=" + source.snapshot())));
+    view.idle(host.destination(), ended.succeeded() ? "volume restored" : "failed");
     if (!ended.succeeded()) {
       return Optional.of(SafeText.text(ended.reason(), LONGEST_REASON));
     } else if (new VolumeFolders(host)

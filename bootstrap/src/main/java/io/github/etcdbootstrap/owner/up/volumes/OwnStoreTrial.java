@@ -40,6 +40,7 @@ record OwnStoreTrial(SmallFiles seed, Progress view) {
     view.detail(host.destination(), "trying the place in " + name);
     Commands.Outcome ended =
         VolumeScript.K3S_VOLUMES.run(host, TIMEOUT, OutputListener.NONE, "try");
+    view.idle(host.destination(), "");
     if (ended.succeeded()) {
       host.receive(new HostFiles(List.of(tried), List.of()));
       view.say("%s: the place in %s works".formatted(host.label(), name));
