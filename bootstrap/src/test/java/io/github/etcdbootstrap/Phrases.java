@@ -86,8 +86,10 @@ public final class Phrases {
   public static final String ETCD_RUNS_ON = "etcd runs on";
   public static final String ETCD_THAT_RUNS_HERE_SAYS_SO = "the etcd that runs here says so";
   public static final String ETCD_WAITS_FOR_ETCD_BOOTSTRAP = "etcd waits for etcd-bootstrap";
+  public static final String ETCD_IS_STOPPED = "etcd is stopped";
   public static final String EXPIRED_ON = "expired on";
   public static final String EXPIRES_ON = "expires on";
+  public static final String FIRST_STOP = "First stop";
   public static final String FIRST_MEMBERS_START_TOGETHER = "the first members start together";
   public static final String FIRST_MESSAGE_WAS_SENT = "A first message was sent";
   public static final String FORM_A_LOOP = "form a loop";

@@ -366,7 +366,7 @@ class UpRestoreHostsTest {
     List.of(1, 2, 3).forEach(host -> laptop.hosts.shell(host, trap).expect(0));
     Result failed = laptop.onTerminal("k3s", "up", "--restore", snapshot());
     assertThat(failed.exit()).isNotZero();
-    assertThat(failed.out()).contains("etcd is stopped").doesNotContain("First stop");
+    assertThat(failed.out()).contains(Phrases.ETCD_IS_STOPPED).doesNotContain(Phrases.FIRST_STOP);
     List.of(1, 2, 3).forEach(host -> laptop.hosts.shell(host, "umount " + marks).expect(0));
 
     laptop.up().expect(0);
