@@ -6,7 +6,7 @@ import io.github.etcdbootstrap.core.model.NodeConfig;
 import io.github.etcdbootstrap.core.port.FileState;
 import io.github.etcdbootstrap.core.port.Host;
 import io.github.etcdbootstrap.core.port.Refusal;
-import java.time.Instant;
+import io.github.etcdbootstrap.core.text.TimeFormat;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -92,7 +92,7 @@ public record Deployments(Host host, NodeConfig config, ServerSettings settings,
   }
 
   private static String words(Host.LastWrite written) {
-    Instant when = Instant.ofEpochSecond(written.when().getEpochSecond());
+    String when = TimeFormat.utc(written.when());
     return String.format(Locale.ROOT, ", %.1f MB, last written %s", written.bytes() / 1e6, when);
   }
 }

@@ -32,7 +32,8 @@ record CertificateFinding(Kind kind, String file, Problem problem) {
     Instant from = link.certificate().getNotBefore().toInstant();
     Instant to = link.certificate().getNotAfter().toInstant();
     String bounds =
-        "is valid from %s to %s, but this host's clock says %s".formatted(from, to, now);
+        "is valid from %s to %s, but this host's clock says %s"
+            .formatted(TimeFormat.utc(from), TimeFormat.utc(to), TimeFormat.utc(now));
     if (now.isBefore(from)) {
       String remedy = "set the clock: start chronyd or ntpd, or use `date -u -s`";
       return List.of(of(Kind.NOT_YET_VALID, link.file(), bounds, remedy));

@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.core.pki;
 import io.github.etcdbootstrap.core.port.Clock;
 import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.port.RefusedChange;
+import io.github.etcdbootstrap.core.text.TimeFormat;
 import java.time.Instant;
 
 /**
@@ -33,7 +34,8 @@ public final class IssuingClock {
   private static RefusedChange refused(String problem, Instant now, Instant bound) {
     return new RefusedChange(
         Refusal.mayPass(
-            "no certificate was issued: this machine's clock is " + problem.formatted(now, bound),
+            "no certificate was issued: this machine's clock is "
+                + problem.formatted(TimeFormat.utc(now), TimeFormat.utc(bound)),
             "set the clock: start chronyd or ntpd, or use `date -u -s`",
             "then run again"));
   }

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.core.port;
 
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.HostPath;
+import io.github.etcdbootstrap.core.text.TimeFormat;
 import java.util.Optional;
 
 /**
@@ -31,7 +32,7 @@ public record AlertState(boolean on, Optional<String> trouble, String summary) {
             .or(
                 () ->
                     line(host, Layout.ALERT_SENT)
-                        .map(when -> "the last message was sent at " + when))
+                        .map(when -> "the last message was sent at " + TimeFormat.utc(when)))
             .orElse("this host has sent no message since it was booted");
     return new AlertState(true, trouble, summary);
   }

@@ -13,6 +13,7 @@ import io.github.etcdbootstrap.core.port.RunOptions;
 import io.github.etcdbootstrap.core.program.Program;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.SafeText;
+import io.github.etcdbootstrap.core.text.TimeFormat;
 import io.github.etcdbootstrap.member.facts.SnapshotAge;
 import io.github.etcdbootstrap.member.membership.RestoreCheck;
 import io.github.etcdbootstrap.member.plan.ClusterRestore;
@@ -181,7 +182,7 @@ public final class RestoreCommand extends MemberCommand implements Callable<Inte
     console.finished(
         MemberConsole.healthyWords(session.config())
             + ", restored at "
-            + when
+            + TimeFormat.utc(when)
             + " as a cluster of one.");
     if (!console.isForUp()) {
       console.result(next(session, ofK3s));

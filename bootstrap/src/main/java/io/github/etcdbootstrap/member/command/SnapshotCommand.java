@@ -16,6 +16,7 @@ import io.github.etcdbootstrap.core.program.Program;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Json;
 import io.github.etcdbootstrap.core.text.SafeText;
+import io.github.etcdbootstrap.core.text.TimeFormat;
 import io.github.etcdbootstrap.member.plan.DatabaseContent;
 import io.github.etcdbootstrap.member.plan.SavedSnapshot;
 import io.github.etcdbootstrap.member.plan.Session;
@@ -126,7 +127,7 @@ public final class SnapshotCommand extends MemberCommand {
   private static JsonObject json(SavedSnapshot snapshot) {
     return Json.object(
         "file", snapshot.file().value(),
-        "taken", taken(snapshot),
+        "taken", snapshot.written().when().truncatedTo(ChronoUnit.SECONDS).toString(),
         "bytes", snapshot.written().bytes(),
         "k3sToken", snapshot.token());
   }
@@ -134,13 +135,9 @@ public final class SnapshotCommand extends MemberCommand {
   private static List<String> row(SavedSnapshot snapshot) {
     return List.of(
         snapshot.file().value(),
-        taken(snapshot),
+        TimeFormat.utc(snapshot.written().when()),
         MembersTable.size(snapshot.written().bytes()),
         snapshot.token() ? "yes" : "");
-  }
-
-  private static String taken(SavedSnapshot snapshot) {
-    return snapshot.written().when().truncatedTo(ChronoUnit.SECONDS).toString();
   }
 
   @Command(description = "Check a snapshot: what is in it, and whether it can be restored.")

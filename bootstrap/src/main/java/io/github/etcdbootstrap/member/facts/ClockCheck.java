@@ -7,6 +7,7 @@ import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.Shell;
+import io.github.etcdbootstrap.core.text.TimeFormat;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -37,7 +38,7 @@ public final class ClockCheck {
    */
   private record PastEvent(String what, Instant when, String file) {
     String words() {
-      return what + " " + when;
+      return what + " " + TimeFormat.utc(when);
     }
   }
 
@@ -61,7 +62,7 @@ public final class ClockCheck {
             newest ->
                 new Refusal(
                     "this host's clock is behind: it says %s, but %s"
-                        .formatted(now, newest.words()),
+                        .formatted(TimeFormat.utc(now), newest.words()),
                     behind.stream().map(PastEvent::words).toList(),
                     commands(facts, newest, certain, notes),
                     List.of(),

@@ -6,6 +6,7 @@ import io.github.etcdbootstrap.core.model.SnapshotSchedule;
 import io.github.etcdbootstrap.core.port.Host;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.text.Age;
+import io.github.etcdbootstrap.core.text.TimeFormat;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -49,11 +50,15 @@ public record SnapshotAge(
     } else if (!taken.isEmpty()) {
       words = "the time of the newest is unknown";
     } else {
-      words = late ? "none since " + shown(since) : "none yet, the first is taken within an hour";
+      words =
+          late
+              ? "none since " + TimeFormat.utc(since)
+              : "none yet, the first is taken within an hour";
     }
     if (!taken.isEmpty() && taken.get(0).isAfter(now)) {
       words +=
-          "; one is dated %s: the clock was wrong then, or is now".formatted(shown(taken.get(0)));
+          "; one is dated %s: the clock was wrong then, or is now"
+              .formatted(TimeFormat.utc(taken.get(0)));
     }
     Optional<String> trouble =
         host.look(Layout.SNAPSHOT_TROUBLE).content().map(Content::text).map(String::strip);
@@ -79,11 +84,7 @@ public record SnapshotAge(
   }
 
   public static String words(Instant taken, Instant now) {
-    return shown(taken) + ", " + age(taken, now);
-  }
-
-  private static String shown(Instant time) {
-    return Instant.ofEpochSecond(time.getEpochSecond()).toString();
+    return TimeFormat.utc(taken) + ", " + age(taken, now);
   }
 
   public static String age(Instant taken, Instant now) {

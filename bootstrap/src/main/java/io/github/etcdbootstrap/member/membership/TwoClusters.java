@@ -6,6 +6,7 @@ import io.github.etcdbootstrap.core.model.NodeConfig;
 import io.github.etcdbootstrap.core.port.Lineage;
 import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.text.Remedy;
+import io.github.etcdbootstrap.core.text.TimeFormat;
 import io.github.etcdbootstrap.member.facts.Facts;
 import java.util.ArrayList;
 import java.util.List;
@@ -84,7 +85,7 @@ public record TwoClusters(List<Lineage> lineages, Facts.SeedFacts seed, NodeConf
                 .formatted(
                     later.clusterId(),
                     later.by(),
-                    later.when(),
+                    TimeFormat.utc(later.when()),
                     itsOwn.isEmpty() ? "no host that answers" : String.join(", ", itsOwn)),
             "the earlier cluster %s runs on %s%s"
                 .formatted(old, String.join(", ", running), writtenSince(old, later)),

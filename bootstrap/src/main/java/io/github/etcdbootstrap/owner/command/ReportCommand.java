@@ -13,6 +13,7 @@ import io.github.etcdbootstrap.core.program.SystemClock;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.seed.SeedNotHere;
 import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.core.text.TimeFormat;
 import io.github.etcdbootstrap.owner.seed.SeedMaker;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.report.ClusterReport;
@@ -91,7 +92,7 @@ public final class ReportCommand extends Subcommand implements Callable<Integer>
 
   private static String heading(Instant now) {
     return HEADING.formatted(
-        now,
+        TimeFormat.utc(now),
         Program.version(),
         System.getProperty("java.version"),
         System.getProperty("os.name"),

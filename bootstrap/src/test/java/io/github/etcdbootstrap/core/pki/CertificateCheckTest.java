@@ -153,8 +153,8 @@ class CertificateCheckTest {
     Instant end = Instant.parse("2026-02-01T00:00:00Z");
     seed.put("x-k3s-m-1", CA.request().valid(TestAuthority.FROM, end).hosts(PEER_HOSTS).issue());
     assertSays(
-        "x-k3s-m-1.pem is valid from 2026-01-01T00:00:00Z to 2026-02-01T00:00:00Z, but this host's"
-            + " clock says 2026-11-23T00:00:00Z");
+        "x-k3s-m-1.pem is valid from 2026-01-01 00:00 UTC to 2026-02-01 00:00 UTC, but this host's"
+            + " clock says 2026-11-23 00:00 UTC");
   }
 
   @Test

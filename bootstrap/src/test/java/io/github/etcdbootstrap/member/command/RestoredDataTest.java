@@ -54,13 +54,13 @@ class RestoredDataTest extends RestoreFixture {
 
     world.host.leases.put(copy, now.minus(Duration.ofDays(200)));
     assertThat(restore("", "/root/snapshot.db").out())
-        .contains("/root/snapshot.db, of " + now.minus(Duration.ofDays(200)))
+        .contains("/root/snapshot.db, of 2026-05-07 10:00 UTC")
         .contains(", 200 days ago\n")
         .doesNotContain(Phrases.LESS_THAN_HOUR_AGO);
 
     HostPath named = HostPath.of("/root/scheduled-20200102T030405Z.db");
     world.host.files.put(named, file("x"));
-    assertThat(restore("", named.value()).out()).contains("db, of 2020-01-02T03:04:05Z, ");
+    assertThat(restore("", named.value()).out()).contains("db, of 2020-01-02 03:04 UTC, ");
     HostPath misnamed = HostPath.of("/root/scheduled-20209902T030405Z.db");
     assertThat(restore("", misnamed.value()).out())
         .contains("db, " + Phrases.OF_UNKNOWN_TIME + ": ");

@@ -137,7 +137,7 @@ class SnapshotCommandTest {
     put("scheduled-1.k3s-token", 1);
     List<String> rows = sessions.run("snapshot", "list").out().lines().toList();
     assertThat(rows).hasSize(6);
-    assertThat(rows.get(3)).contains("snapshot-2.db  | 1970-01-01T00:00:02Z | 20 kB |           |");
+    assertThat(rows.get(3)).contains("snapshot-2.db  | 1970-01-01 00:00 UTC | 20 kB |           |");
     assertThat(rows.get(4)).contains("scheduled-1.db", "| yes ");
   }
 

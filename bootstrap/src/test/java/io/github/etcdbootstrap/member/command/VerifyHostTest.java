@@ -79,7 +79,7 @@ class VerifyHostTest extends ReadOnlyCommandFixture {
     Ran late = sessions.run("verify");
     assertThat(late.exit()).isEqualTo(1);
     assertThat(late.out())
-        .containsPattern("\nsnapshots: " + Phrases.NEWEST_IS_FROM + " .*Z, 25 h ago\n");
+        .containsPattern("\nsnapshots: " + Phrases.NEWEST_IS_FROM + " .* UTC, 25 h ago\n");
     assertThat(late.err())
         .contains("  do: " + Phrases.CHECK_THAT_CRON_RUNS + " (rc-service crond status)");
     JsonObject json = json(sessions.run("verify", "--json")).getAsJsonObject("snapshots");
@@ -96,7 +96,7 @@ class VerifyHostTest extends ReadOnlyCommandFixture {
     assertThat(alone.exit()).isZero();
     assertThat(alone.out())
         .containsPattern(
-            "\nsnapshots: the time of the newest is unknown; one is dated 20.*Z: "
+            "\nsnapshots: the time of the newest is unknown; one is dated 20.* UTC: "
                 + Phrases.CLOCK_WAS_WRONG
                 + " then, or is now\n");
     HostPath older = Layout.SNAPSHOTS.child("scheduled-2.db");
@@ -104,7 +104,7 @@ class VerifyHostTest extends ReadOnlyCommandFixture {
     sessions.world.host.written.put(older, now.minus(Duration.ofDays(4)));
     Ran late = sessions.run("verify");
     assertThat(late.exit()).isEqualTo(1);
-    assertThat(late.out()).containsPattern("the newest is from .*Z, 4 days ago; one is dated ");
+    assertThat(late.out()).containsPattern("the newest is from .* UTC, 4 days ago; one is dated ");
   }
 
   /**
@@ -147,7 +147,7 @@ class VerifyHostTest extends ReadOnlyCommandFixture {
     Ran good = sessions.run("verify");
     assertThat(good.exit()).isZero();
     assertThat(good.out())
-        .contains("\nalerts: the last message was sent at 2027-01-31T16:00:04Z\n");
+        .contains("\nalerts: the last message was sent at 2027-01-31 16:00 UTC\n");
 
     sessions.world.host.write(file(Layout.ALERT_UNSENT, "the server answers 500\n"));
     Ran bad = sessions.run("verify");

@@ -216,7 +216,7 @@ class ServerSetupTest {
     file(database.value(), "SQLite format 3");
     world.host.written.put(database, Instant.parse("2026-01-02T03:04:05.6Z"));
     world.host.bytes = 12_345_678;
-    String seen = database + ": K3s' own database, 12.3 MB, last written 2026-01-02T03:04:05Z";
+    String seen = database + ": K3s' own database, 12.3 MB, last written 2026-01-02 03:04 UTC";
     String toKeep =
         "leave K3s as it is; or let it move them to an etcd of its own, and do not use this one:"
             + " https://docs.k3s.io/datastore/ha-embedded#existing-single-node-clusters";

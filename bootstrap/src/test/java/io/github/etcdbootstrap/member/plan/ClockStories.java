@@ -15,7 +15,7 @@ import java.util.List;
 /** A clock that is behind is named as the cause, whatever other problems it leads to. */
 final class ClockStories {
   private static final Problem EARLY =
-      new Problem("ca.pem is valid from 2026-11-22T12:00:00Z", "set the clock");
+      new Problem("ca.pem is valid from 2026-11-22 12:00 UTC", "set the clock");
 
   private ClockStories() {}
 

@@ -267,7 +267,7 @@ class SeedMakerTest extends SeedMakerFixture {
     assertThatThrownBy(() -> maker.make(Optional.of(clusterYml(TWO))))
         .isInstanceOf(RefusedChange.class)
         .hasMessageStartingWith(Phrases.NO_CERTIFICATE_WAS_ISSUED + " ")
-        .hasMessageContaining(now);
+        .hasMessageContaining("it says " + now.replace("T00:00:00Z", " 00:00 UTC"));
     assertThatThrownBy(() -> maker.renew(false)).isInstanceOf(RefusedChange.class);
     assertThat(top).isEmptyDirectory();
   }

@@ -299,7 +299,7 @@ class K3sSetupTest {
         .contains(
             "state.db: "
                 + Phrases.K3S_OWN_DATABASE
-                + ", 2.5 MB, last written 2026-01-02T03:04:05Z\n");
+                + ", 2.5 MB, last written 2026-01-02 03:04 UTC\n");
     assertThat(view.said.get(1)).contains("/server/db/etcd: an etcd of K3s' own, 2.5 MB");
     assertThat(view.said.get(2)).isEqualTo("Start K3s without these deployments on one, three?");
     view.yes = true;
