@@ -89,10 +89,7 @@ class OneCommandHostsTest {
     System.out.printf("one command, a cluster of one: %.1f s%n", result.seconds());
   }
 
-  /**
-   * Runs the printed commands word for word. The folder has a space in its name, and a stick
-   * replaces `scp`.
-   */
+  /** Runs the printed commands for a stick word for word. The folder has a space in its name. */
   @Test
   void theStepsOfSeedInitWork() throws IOException {
     Path work = TestFolder.temporary("work");
@@ -100,13 +97,6 @@ class OneCommandHostsTest {
       List<String> told = seedInit(work.resolve("edge seed"));
       plugStick(told.get(0));
       assertHealthy(hosts.exec(1, RUN, "sh", "-c", told.get(1)));
-
-      hosts.exec(1, "rc-service", "etcd", "stop").expect(0);
-      bare();
-      plugStick(told.get(0));
-      assertThat(told.get(2)).startsWith("scp -r ").endsWith(" root@192.168.7.11:/root/");
-      hosts.shell(1, "cp -r /media/usb/* /root/").expect(0);
-      assertHealthy(hosts.exec(1, RUN, "sh", "-c", told.get(3)));
     } finally {
       TestFolder.remove(work);
     }

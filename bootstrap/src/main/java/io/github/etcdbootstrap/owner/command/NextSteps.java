@@ -26,7 +26,6 @@ record NextSteps(
     Started started) {
   private static final String SEED_NAME = "seed";
   private static final String STICK = "/media/usb";
-  private static final String HOME = "/root";
   private static final String RUN_ON_EACH =
       "Take the stick from host to host, mount it at the same place, and run:\n";
   private static final String FOR_RUNNING_CLUSTER =
@@ -95,11 +94,6 @@ record NextSteps(
   }
 
   private String anywhere() {
-    String hosts =
-        spec.members().stream()
-            .map(member -> "root@" + member.address().inUrl() + ":" + HOME + "/")
-            .map(there -> line("scp", "-r", seed.place(), jar.value(), there))
-            .collect(Collectors.joining());
     return (started == Started.MAYBE
             ? forRunningCluster() + "3. If none has run yet, copy"
             : "2. Copy")
@@ -109,13 +103,9 @@ record NextSteps(
         + line("cp", "-r", seed.place(), jar.value(), STICK + "/")
         + "   "
         + RUN_ON_EACH
-        + run(STICK)
-        + "   If the stick is lost after a host has run: copy it again without birth.yml,\n"
-        + "   and start with a healthy member.\n"
-        + "   Or copy both to each host:\n"
-        + hosts
-        + "   and run there, within ten minutes on all of them:\n"
-        + run(HOME);
+        + runFromStick()
+        + "   With ssh to the Pis you need no stick:\n"
+        + line("etcd-bootstrap", "up", "--seed", seed.place());
   }
 
   /**
@@ -131,11 +121,11 @@ record NextSteps(
         .formatted(Shell.quote(seed.place()), Shell.quote(STICK + "/" + name() + "/"));
   }
 
-  private String run(String folder) {
-    String run = folder + "/" + jar.name();
+  private String runFromStick() {
+    String run = STICK + "/" + jar.name();
     return name().equals(SEED_NAME)
         ? line("java", "-jar", run)
-        : line("java", "-jar", run, "--seed", folder + "/" + name());
+        : line("java", "-jar", run, "--seed", STICK + "/" + name());
   }
 
   private String name() {

@@ -25,7 +25,6 @@ class NextStepsTest {
 
   @TempDir Path programs;
 
-  /** docs/stick.md shows this text. */
   @Test
   void stepsForThreePis() {
     OwnersFolder seed = OwnersFolder.at("/home/me/seed");
@@ -52,7 +51,7 @@ class NextStepsTest {
   void doesNotExplainTheFirstStartOfARunningCluster() {
     assertThat(steps("/media/usb/seed", "/root/ca", Started.YES))
         .contains("2. Run etcd-bootstrap with this seed on each host, one after the other")
-        .doesNotContain("ten minutes", "java -jar");
+        .doesNotContain("java -jar");
   }
 
   @Test
@@ -73,16 +72,13 @@ class NextStepsTest {
         .containsExactly(
             List.of("cp", "-r", seed, JAR.toString(), "/media/usb/"),
             List.of("java", "-jar", "/media/usb/etcd-bootstrap.jar", "--seed", "/media/usb/x"),
-            List.of("scp", "-r", seed, JAR.toString(), "root@10.0.0.1:/root/"),
-            List.of("scp", "-r", seed, JAR.toString(), "root@[fd00::2]:/root/"),
-            List.of("java", "-jar", "/root/etcd-bootstrap.jar", "--seed", "/root/x"));
+            List.of("etcd-bootstrap", "up", "--seed", seed));
   }
 
   @Test
   void omitsSeedIfTheJarFindsIt() throws Exception {
     assertThat(runCommands(steps("/home/seed", "/home/seed-ca")))
-        .contains(List.of("java", "-jar", "/media/usb/etcd-bootstrap.jar"))
-        .contains(List.of("java", "-jar", "/root/etcd-bootstrap.jar"));
+        .contains(List.of("java", "-jar", "/media/usb/etcd-bootstrap.jar"));
   }
 
   @Test
@@ -128,7 +124,7 @@ class NextStepsTest {
 
   /** Runs the commands in a text with fake programs, and returns the arguments of each. */
   private List<List<String>> runCommands(String text) throws Exception {
-    for (String program : List.of("cp", "scp", "java")) {
+    for (String program : List.of("cp", "etcd-bootstrap", "java")) {
       Path file =
           Files.writeString(
               programs.resolve(program), "#!/bin/sh\nprintf '%s|' \"${0##*/}\" \"$@\"; echo\n");

@@ -43,7 +43,7 @@ class SeedInitCommandTest {
     assertThat(ran.out())
         .contains(seed + "/a-server.pem: issued, for 10.0.0.1, a, 127.0.0.1")
         .contains("cp -r " + seed, " /media/usb/\n", "java -jar /media/usb/")
-        .contains("scp -r " + seed, " root@10.0.0.2:/root/\n", "java -jar /root/")
+        .contains(" up --seed " + seed + "\n")
         .doesNotContain("PRIVATE KEY");
     assertKeysArePrivate();
     assertThat(init().out()).startsWith("nothing to make: everything exists and fits\n");
