@@ -200,7 +200,7 @@ public abstract class FleetCommand extends Subcommand implements Callable<Intege
     TypedCommand line =
         new TypedCommand(TypedOptions.commandWithout(hosts(), spec), destinations, timeout, next());
     SignalHandler onSignal = new SignalHandler(view::stopped);
-    try (Ssh ssh = Ssh.forSeed(seed.folder())) {
+    try (Ssh ssh = Ssh.forSeed(seed.folder()).reportingTo(view::commandStarted)) {
       BootFiles program = Program.bootFiles(Program.runningJar());
       RemoteHosts remotes = planOnly ? ssh.readOnly() : ssh;
       UpContext all = new UpContext(seed, line, remotes, program, view, view.isTerminal());

@@ -25,15 +25,27 @@ final class HostLines {
     }
   }
 
-  private record Row(String name, Text step, boolean isBusy, Optional<Text> part) {
-    /** Shows only one time: that of the part if it has a timeout of its own. */
+  /**
+   * @param command the time and timeout of the last command that this step has sent to the host
+   */
+  private record Row(
+      String name, Text step, boolean isBusy, Optional<Text> part, Optional<Text> command) {
+    /** Shows only one time: that of the part, the step or its command, whichever has a timeout. */
     String at(Duration now) {
       if (!isBusy) {
         return step.words;
       }
       return part.filter(text -> WaitTime.isIn(text.words))
           .map(text -> text.at(now))
-          .orElseGet(() -> step.at(now) + part.map(text -> ": " + text.words).orElse(""));
+          .orElseGet(() -> timedStep(now) + part.map(text -> ": " + text.words).orElse(""));
+    }
+
+    /** A step that ends within a second shows no time. */
+    private String timedStep(Duration now) {
+      return command
+          .filter(any -> !WaitTime.isIn(step.words) && now.minus(step.since).toSeconds() > 0)
+          .map(time -> step.words + time.at(now))
+          .orElseGet(() -> step.at(now));
     }
   }
 
@@ -44,14 +56,26 @@ final class HostLines {
 
   void set(Destination host, String step, boolean isBusy) {
     lastChange = clock.sinceStart();
-    rows.put(host, new Row(host.label(), new Text(step, lastChange), isBusy, Optional.empty()));
+    Text text = new Text(step, lastChange);
+    rows.put(host, new Row(host.label(), text, isBusy, Optional.empty(), Optional.empty()));
   }
 
   /** Sets the part of a host's step; an empty text removes it. */
   void setPart(Destination host, String words) {
     Optional<Text> part =
         Optional.of(new Text(words, clock.sinceStart())).filter(any -> !words.isBlank());
-    rows.computeIfPresent(host, (any, row) -> new Row(row.name, row.step, row.isBusy, part));
+    rows.computeIfPresent(
+        host, (any, row) -> new Row(row.name, row.step, row.isBusy, part, row.command));
+  }
+
+  /** Notes that a command has started on a host. */
+  void setCommand(Destination host, Duration timeout) {
+    Optional<Text> command = Optional.of(new Text(WaitTime.of(timeout), clock.sinceStart()));
+    rows.replaceAll(
+        (shown, row) ->
+            shown.login().equals(host.login())
+                ? new Row(row.name, row.step, row.isBusy, row.part, command)
+                : row);
   }
 
   void clear() {

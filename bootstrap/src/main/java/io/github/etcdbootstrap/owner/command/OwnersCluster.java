@@ -48,7 +48,7 @@ record OwnersCluster(UpSeed seed, ClusterSpec spec) {
     List<Destination> members =
         spec.members().stream().map(new SshLogins(seed.folder())::destinationOf).toList();
     UpView view = new UpView(new MessageStream(System.err), System.console() != null);
-    try (Ssh ssh = Ssh.forSeed(seed.folder())) {
+    try (Ssh ssh = Ssh.forSeed(seed.folder()).reportingTo(view::commandStarted)) {
       view.begin(members);
       return work.apply(HostSurvey.of(ssh, members, view.isTerminal(), view), view);
     } finally {

@@ -100,6 +100,11 @@ public final class UpView extends StatusLine implements Progress {
     redraw();
   }
 
+  /** Gives a step without a timeout of its own that of the command which it has just started. */
+  synchronized void commandStarted(Destination host, Duration timeout) {
+    hosts.setCommand(host, timeout);
+  }
+
   private void log(Destination host, String what) {
     if (!isTerminal()) {
       say(host.label() + ": " + what);

@@ -46,6 +46,17 @@ class UpViewTest {
   }
 
   @Test
+  void takesTheTimeoutOfAStepFromItsCommand() {
+    view.step(PI, "stopping etcd");
+    view.commandStarted(Destination.of("root@192.168.7.11"), Duration.ofMinutes(3));
+    view.commandStarted(Destination.of("root@192.168.7.12"), Duration.ofMinutes(9));
+    assertThat(after(12)).isEqualTo("pi1  stopping etcd (0:12 of 3:00 min)\n");
+    view.step(PI, "restarting", Duration.ofMinutes(5));
+    view.commandStarted(PI, Duration.ofMinutes(1));
+    assertThat(after(70)).isEqualTo("pi1  restarting (1:10 of 5:00 min)\n");
+  }
+
+  @Test
   void isNeverSilentForLongUntilItLeavesTheScreen() {
     view.finish(PI, "nothing to change");
     assertThat(after(1)).isEqualTo("pi1  nothing to change\n");

@@ -26,11 +26,11 @@ public interface Progress extends Report {
 
   /**
    * Shows the current step of a host, with its time, in place of the last one. In a log, each step
-   * has a line.
+   * has a line. A terminal adds the timeout of the command that runs on the host.
    */
   void step(Destination host, String what);
 
-  /** Shows a step that has a timeout. */
+  /** Shows a step that has a timeout of its own, as each one that polls must. */
   default void step(Destination host, String what, Duration timeout) {
     step(host, what + WaitTime.of(timeout));
   }

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -62,6 +63,7 @@ public final class Ssh implements RemoteHosts, AutoCloseable {
   private final Duration patience;
   private final List<SshConnection> connections = new CopyOnWriteArrayList<>();
   private final List<String> options = new ArrayList<>(OPTIONS);
+  private BiConsumer<Destination, Duration> onCommand = (to, timeout) -> {};
 
   private Ssh(Commands commands, String folder, String terminal, Duration patience) {
     this.commands = commands;
@@ -124,6 +126,12 @@ public final class Ssh implements RemoteHosts, AutoCloseable {
     return this;
   }
 
+  /** Passes the timeout of each login and command to a listener when it starts. */
+  public Ssh reportingTo(BiConsumer<Destination, Duration> listener) {
+    onCommand = listener;
+    return this;
+  }
+
   @Override
   public RemoteHost connect(Destination to, boolean mayAsk) {
     SshConnection connection = begin(to, List.of());
@@ -148,8 +156,9 @@ public final class Ssh implements RemoteHosts, AutoCloseable {
 
   private synchronized SshConnection begin(Destination to, List<String> first) {
     List<String> all = Stream.concat(first.stream(), options.stream()).toList();
+    String socket = folder + "/" + connections.size();
     SshConnection connection =
-        new SshConnection(commands, terminal, patience, to, folder + "/" + connections.size(), all);
+        new SshConnection(commands, terminal, patience, to, socket, all, onCommand);
     connections.add(connection);
     return connection;
   }

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
@@ -65,6 +66,7 @@ final class SshConnection implements RemoteHost {
   private final Duration patience;
   private final Destination to;
   private final String socket;
+  private final BiConsumer<Destination, Duration> onCommand;
 
   /** The options of this connection. The first one of a kind counts. */
   private final List<String> options;
@@ -85,6 +87,7 @@ final class SshConnection implements RemoteHost {
    * @param terminal the terminal on which ssh and sudo ask questions
    * @param patience how long to wait for a host after a login
    * @param socket the path of the socket that all sessions share
+   * @param onCommand receives the timeout of the login, and of each command
    */
   SshConnection(
       Commands commands,
@@ -92,13 +95,15 @@ final class SshConnection implements RemoteHost {
       Duration patience,
       Destination to,
       String socket,
-      List<String> options) {
+      List<String> options,
+      BiConsumer<Destination, Duration> onCommand) {
     this.commands = commands;
     this.terminal = terminal;
     this.patience = patience;
     this.to = to;
     this.socket = socket;
     this.options = options;
+    this.onCommand = onCommand;
   }
 
   void open(boolean isAsking) {
@@ -106,6 +111,7 @@ final class SshConnection implements RemoteHost {
     ended = HostTasks.start(this::hold);
     CompletableFuture<Object> begun = CompletableFuture.anyOf(ready, ended);
     if (!mayAsk) {
+      onCommand.accept(to, patience);
       begun.completeOnTimeout("", patience.toMillis(), TimeUnit.MILLISECONDS);
     }
     begun.join();
@@ -237,6 +243,7 @@ final class SshConnection implements RemoteHost {
       OutputListener listener,
       String program,
       List<String> arguments) {
+    onCommand.accept(to, limit);
     Commands.Outcome outcome;
     try {
       outcome = commands.run(limit, input, listener, program, arguments.toArray(String[]::new));

@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -80,6 +81,17 @@ class SshTest {
       assertThat(socket).exists();
     }
     assertThat(socket.getParent()).doesNotExist();
+  }
+
+  @Test
+  @Timeout(60)
+  void reportsTheTimeoutOfTheLoginAndOfEachCommand() {
+    List<String> heard = new ArrayList<>();
+    try (Ssh ssh = Ssh.create(environment)) {
+      ssh.reportingTo((to, timeout) -> heard.add(to.login() + " " + timeout.toSeconds()));
+      ssh.connect(Destination.of("root@pi"), false).run(Duration.ofSeconds(20), "true");
+    }
+    assertThat(heard).containsExactly("root@pi 120", "root@pi 20");
   }
 
   /** The script dies as the ssh-keyscan of macOS does at a closed port. */
