@@ -241,7 +241,7 @@ class SeedInitCommandTest {
     Files.delete(seed.resolve("a.pem"));
     assertThat(init().out())
         .contains("2. Run etcd-bootstrap with this seed on each host")
-        .doesNotContain("ten minutes");
+        .doesNotContain("Take the stick from host to host");
   }
 
   @Test
