@@ -6,6 +6,8 @@ import io.github.etcdbootstrap.core.text.Shell;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.bouncycastle.util.io.pem.PemHeader;
@@ -31,6 +33,9 @@ final class PemBlocks {
 
   private static final Pattern NOT_BASE64 = Pattern.compile("[^A-Za-z0-9+/= \t\r]");
 
+  /** The blocks of each text that was read without an error. A run reads most files many times. */
+  private static final Map<String, List<PemObject>> READ = new ConcurrentHashMap<>();
+
   private final PemFile file;
   private final String[] lines;
 
@@ -49,6 +54,10 @@ final class PemBlocks {
    */
   static List<PemObject> read(PemFile file) {
     SavedText.requireNotUtf16(file.name(), file.content().bytes());
+    return READ.computeIfAbsent(file.content().text(), any -> parse(file));
+  }
+
+  private static List<PemObject> parse(PemFile file) {
     PemBlocks text = new PemBlocks(file);
     List<PemObject> blocks = new ArrayList<>();
     while (text.line < text.lines.length) {
@@ -57,7 +66,7 @@ final class PemBlocks {
         blocks.add(text.block(marker.group(2)));
       }
     }
-    return blocks;
+    return List.copyOf(blocks);
   }
 
   /** Reads the next line. Only a block of the type {@code open} may end in it. */

@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -41,10 +42,17 @@ final class MisnamedFiles {
     RULES.put(Pattern.compile("(.+?)([-_.]cert)?\\.(pem|crt|cer|cert)"), "$1.pem");
   }
 
+  /** The results of the rules. A run lists its seed over a hundred times. */
+  private static final Map<String, String> CORRECT_NAMES = new ConcurrentHashMap<>();
+
   private MisnamedFiles() {}
 
   /** Returns the name that {@code file} should have in a seed, or its own if there is none. */
   static String correctName(String file) {
+    return CORRECT_NAMES.computeIfAbsent(file, MisnamedFiles::byRules);
+  }
+
+  private static String byRules(String file) {
     String plain = ADDED.matcher(file.toLowerCase(Locale.ROOT)).replaceAll("");
     for (Map.Entry<Pattern, String> rule : RULES.entrySet()) {
       Matcher matcher = rule.getKey().matcher(plain);

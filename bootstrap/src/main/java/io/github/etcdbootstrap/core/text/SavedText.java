@@ -60,7 +60,11 @@ public final class SavedText {
    * @throws BadInput if it is another kind of file
    */
   public static String of(String source, byte[] bytes) {
-    String spaced = WIDE_COLON.matcher(decoded(source, bytes)).replaceAll("$1: ");
+    String text = decoded(source, bytes);
+    if (isPlain(text)) {
+      return text;
+    }
+    String spaced = WIDE_COLON.matcher(text).replaceAll("$1: ");
     StringBuilder plain = new StringBuilder(spaced.length());
     for (int i = 0; i < spaced.length(); i++) {
       char c = plain(spaced.charAt(i));
@@ -69,6 +73,13 @@ public final class SavedText {
       }
     }
     return FENCE.matcher(LINE_END.matcher(plain).replaceAll("\n")).replaceAll("");
+  }
+
+  /** Returns true for ASCII that none of the slow rules would change, as almost every file is. */
+  private static boolean isPlain(String text) {
+    return StandardCharsets.US_ASCII.newEncoder().canEncode(text)
+        && !text.contains("\r")
+        && !text.contains("```");
   }
 
   /** Reads a text that was typed or pasted as the value of an option. */
