@@ -2,21 +2,23 @@ package io.github.etcdbootstrap.core.model;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** The bytes of a small file. They may be secret, so they are never printed. */
 public final class Content {
-  private final byte[] bytes;
-  private final Function<byte[], Sha256> checksum;
+  private final int size;
+  private final Supplier<byte[]> reader;
+  private final Supplier<Sha256> checksum;
+  private byte[] bytes;
   private Sha256 sum;
 
   private Content(byte[] bytes) {
-    this(bytes, Sha256::of);
+    this(bytes.length, () -> bytes, () -> Sha256.of(bytes));
   }
 
-  private Content(byte[] bytes, Function<byte[], Sha256> checksum) {
-    this.bytes = bytes;
+  private Content(int size, Supplier<byte[]> reader, Supplier<Sha256> checksum) {
+    this.size = size;
+    this.reader = reader;
     this.checksum = checksum;
   }
 
@@ -28,29 +30,36 @@ public final class Content {
     return new Content(text.getBytes(StandardCharsets.UTF_8));
   }
 
-  /** Returns the same content, whose checksum is computed in a faster way. */
-  public Content summedBy(Supplier<Sha256> faster) {
-    return new Content(bytes, any -> faster.get());
+  /** Returns the content of a large file, which is only read if its bytes are needed. */
+  public static Content onDemand(int size, Supplier<byte[]> reader, Supplier<Sha256> checksum) {
+    return new Content(size, reader, checksum);
+  }
+
+  private synchronized byte[] loaded() {
+    if (bytes == null) {
+      bytes = reader.get();
+    }
+    return bytes;
   }
 
   public byte[] bytes() {
-    return bytes.clone();
+    return loaded().clone();
   }
 
   public int size() {
-    return bytes.length;
+    return size;
   }
 
   /** Returns the checksum. It is computed only once, because that takes a while for a JAR. */
   public synchronized Sha256 sum() {
     if (sum == null) {
-      sum = checksum.apply(bytes);
+      sum = checksum.get();
     }
     return sum;
   }
 
   public String text() {
-    return new String(bytes, StandardCharsets.UTF_8);
+    return new String(loaded(), StandardCharsets.UTF_8);
   }
 
   /** Returns the text with each {@code word} replaced. */
@@ -60,16 +69,16 @@ public final class Content {
 
   @Override
   public boolean equals(Object other) {
-    return other instanceof Content content && Arrays.equals(bytes, content.bytes);
+    return other instanceof Content content && Arrays.equals(loaded(), content.loaded());
   }
 
   @Override
   public int hashCode() {
-    return Arrays.hashCode(bytes);
+    return Arrays.hashCode(loaded());
   }
 
   @Override
   public String toString() {
-    return bytes.length + " bytes";
+    return size + " bytes";
   }
 }

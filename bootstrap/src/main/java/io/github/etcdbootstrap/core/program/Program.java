@@ -11,6 +11,7 @@ import io.github.etcdbootstrap.core.model.Sha256;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Shell;
+import io.github.etcdbootstrap.core.text.Unchecked;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -133,7 +134,7 @@ public final class Program {
   }
 
   public static Content resource(String name) {
-    try (InputStream in = Program.class.getResourceAsStream(name)) {
+    try (InputStream in = Resources.open(name)) {
       return Content.of(in.readAllBytes());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -148,7 +149,10 @@ public final class Program {
             "this program runs from the folder " + jar + ", but bake has to copy its JAR",
             "run it with java -jar etcd-bootstrap.jar");
       }
-      return Content.of(Files.readAllBytes(jar)).summedBy(() -> sumOf(jar));
+      return Content.onDemand(
+          Math.toIntExact(Files.size(jar)),
+          () -> Unchecked.of(() -> Files.readAllBytes(jar)),
+          () -> sumOf(jar));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -228,7 +232,7 @@ public final class Program {
     return jarFile().getParent();
   }
 
-  private static Path jarFile() {
+  static Path jarFile() {
     URL source = Program.class.getProtectionDomain().getCodeSource().getLocation();
     return Path.of(URI.create(source.toString())).toAbsolutePath();
   }
