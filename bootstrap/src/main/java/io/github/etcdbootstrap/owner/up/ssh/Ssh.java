@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -63,6 +64,7 @@ public final class Ssh implements RemoteHosts, AutoCloseable {
   private final Duration patience;
   private final List<SshConnection> connections = new CopyOnWriteArrayList<>();
   private final List<String> options = new ArrayList<>(OPTIONS);
+  private final AtomicBoolean hasFolder = new AtomicBoolean(true);
   private BiConsumer<Destination, Duration> onCommand = (to, timeout) -> {};
 
   private Ssh(Commands commands, String folder, String terminal, Duration patience) {
@@ -192,6 +194,8 @@ public final class Ssh implements RemoteHosts, AutoCloseable {
   }
 
   private void removeFolder() {
-    commands.run(SHORT, CommandInput.NONE, OutputListener.NONE, "rm", "-rf", folder);
+    if (hasFolder.getAndSet(false)) {
+      commands.run(SHORT, CommandInput.NONE, OutputListener.NONE, "rm", "-rf", folder);
+    }
   }
 }

@@ -77,6 +77,9 @@ final class SshConnection implements RemoteHost {
   private boolean mayAsk;
   private CompletableFuture<Commands.Outcome> ended = new CompletableFuture<>();
 
+  /** The thread that waits for the first session. */
+  private final CompletableFuture<Thread> holder = new CompletableFuture<>();
+
   /** The answer of the script `hold`. */
   private final CompletableFuture<String> ready = new CompletableFuture<>();
 
@@ -152,6 +155,7 @@ final class SshConnection implements RemoteHost {
   }
 
   private Commands.Outcome hold() {
+    holder.complete(Thread.currentThread());
     List<String> arguments = new ArrayList<>(options);
     arguments.addAll(List.of("-T", "-M", "-S", socket, "-oBatchMode=" + (mayAsk ? "no" : "yes")));
     arguments.addAll(List.of(to.login(), HostScript.HOLD.line(List.of())));
@@ -263,18 +267,12 @@ final class SshConnection implements RemoteHost {
     return to.equals(host) && ready.isDone() && !ended.isDone();
   }
 
+  /** Ends the connection, and all its sessions. An interrupt makes ssh get SIGTERM. */
   void close() {
-    if (!ended.isDone()) {
-      commands.run(
-          SHORT,
-          CommandInput.NONE,
-          OutputListener.NONE,
-          "ssh",
-          "-S",
-          socket,
-          "-O",
-          "exit",
-          to.login());
-    }
+    holder.thenAccept(Thread::interrupt);
+    ended
+        .handle((outcome, failure) -> to)
+        .completeOnTimeout(to, SHORT.toMillis(), TimeUnit.MILLISECONDS)
+        .join();
   }
 }

@@ -29,14 +29,13 @@ class SshTest {
   private static final String FAKE =
       """
       #!/bin/sh
-      # ssh OPTION... HOST LINE; -O exit ends the one that is -M.
+      # ssh OPTION... HOST LINE
       here=${0%/*} master= ask=
       echo "$*" >>"$here/calls"
       while :; do
         case $1 in
           -M) master=yes ;;
           -S) socket=$2 && shift ;;
-          -O) kill "$(cat "$socket")"; exit ;;
           -oBatchMode=no) ask=yes ;;
           -*) ;;
           *) break ;;
