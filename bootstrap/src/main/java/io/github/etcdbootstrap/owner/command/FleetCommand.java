@@ -59,7 +59,8 @@ public abstract class FleetCommand extends Subcommand implements Callable<Intege
   final EtcdOption etcd = new EtcdOption();
   final AuthorityOptions authority = new AuthorityOptions();
 
-  @Spec CommandSpec spec;
+  /** The parsed command; null for `up` without arguments, which needs no parser. */
+  @Spec private CommandSpec spec;
 
   /** Asks the Pis as `status` does. It is set before the command runs. */
   public Function<PiProbe, Overview> status;
@@ -99,6 +100,10 @@ public abstract class FleetCommand extends Subcommand implements Callable<Intege
 
   /** Returns the command that messages suggest. */
   abstract SuggestedCommand next();
+
+  TypedOptions typed() {
+    return spec == null ? TypedOptions.bare("up") : TypedOptions.of(spec);
+  }
 
   String cluster() {
     return DEFAULT_CLUSTER;
@@ -198,7 +203,7 @@ public abstract class FleetCommand extends Subcommand implements Callable<Intege
     boolean planOnly = planAndWait.planOnly;
     Duration timeout = planOnly ? Duration.ZERO : planAndWait.wait;
     TypedCommand line =
-        new TypedCommand(TypedOptions.commandWithout(hosts(), spec), destinations, timeout, next());
+        new TypedCommand(typed().commandWithout(hosts()), destinations, timeout, next());
     SignalHandler onSignal = new SignalHandler(view::stopped);
     try (Ssh ssh = Ssh.forSeed(seed.folder()).reportingTo(view::commandStarted)) {
       BootFiles program = Program.bootFiles(Program.runningJar());
