@@ -232,7 +232,14 @@ public final class Program {
     return jarFile().getParent();
   }
 
-  static Path jarFile() {
+  /** Opens the running JAR; empty if the program runs from a folder of classes. */
+  static Optional<ZipFile> openJar() {
+    return Optional.of(jarFile())
+        .filter(Files::isRegularFile)
+        .map(jar -> Unchecked.of(() -> new ZipFile(jar.toFile())));
+  }
+
+  private static Path jarFile() {
     URL source = Program.class.getProtectionDomain().getCodeSource().getLocation();
     return Path.of(URI.create(source.toString())).toAbsolutePath();
   }
