@@ -82,7 +82,7 @@ class BadDayVolumesHostsTest {
 
     System.out.println(said);
     assertThat(said)
-        .contains("home/photos: the copy in 192.168.7.11 " + Phrases.CANNOT_BE_RESTORED)
+        .contains("home/photos: the copy in x-k3s-m-1 " + Phrases.CANNOT_BE_RESTORED)
         .containsPattern("home/photos " + Phrases.IS_RESTORED_AS_ON + " .* ago, from x-k3s-m-2\n")
         .containsSubsequence(Phrases.HAVE_NO_COPY, "  shop/orders: " + STORAGE + ORDERS)
         .contains("blog/drafts " + Phrases.WAS_DELETED_AND_MADE_AGAIN);

@@ -18,6 +18,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -33,6 +36,9 @@ record NodeStores(UpSeed seed, List<Member> members, ReachedHost host, String no
   private static final String RESTORED = "restored from ";
   private static final String STORED = "/var/lib/volume-store/copies/";
   private static final int LONGEST_REASON = 400;
+
+  /** A store in a line of the restore script, which only knows a member's address. */
+  private static final Pattern STORE = Pattern.compile("(?<=restored from |the copy in )\\S+");
 
   /**
    * Lists all copies of the node.
@@ -68,6 +74,10 @@ record NodeStores(UpSeed seed, List<Member> members, ReachedHost host, String no
         .map(member -> member.name().value())
         .findFirst()
         .orElse(store);
+  }
+
+  private String withNames(String line) {
+    return STORE.matcher(line).replaceAll(store -> Matcher.quoteReplacement(nameOf(store.group())));
   }
 
   /**
@@ -119,23 +129,26 @@ record NodeStores(UpSeed seed, List<Member> members, ReachedHost host, String no
   private Optional<String> restore(LocalVolume volume, List<VolumeCopy> sources, Instant now) {
     VolumeCopy copy = sources.get(0);
     view.step(host.destination(), "restoring " + volume.claim(), LostVolumes.RESTORE_TIMEOUT);
+    Consumer<String> shown = line -> view.output(host).out().accept(withNames(line));
     Commands.Outcome ended =
         run(
             LostVolumes.RESTORE_TIMEOUT,
-            view.output(host),
+            new OutputListener(shown, shown),
             "folder " + volume.folder() + "\n",
             Stream.concat(
                 Stream.of("restore", "--for-up", copy.name()),
                 sources.stream().map(source -> source.store() + "=" + source.snapshot())));
     view.idle(host.destination(), ended.succeeded() ? "volume restored" : "failed");
     if (!ended.succeeded()) {
-      return Optional.of(SafeText.text(ended.reason(), LONGEST_REASON));
+      return Optional.of(SafeText.text(withNames(ended.reason()), LONGEST_REASON));
     } else if (new VolumeFolders(host)
         .lacking(List.of(volume)).stream().anyMatch(gap -> gap.isMissing() || copy.bytes() > 0)) {
       return Optional.of("its files are not in " + volume.folder() + " after the restore");
     }
     String prefix = host.label() + ": " + volume.claim();
-    ended.err().lines().forEach(line -> view.say("warning: %s: %s".formatted(prefix, line)));
+    withNames(ended.err())
+        .lines()
+        .forEach(line -> view.say("warning: %s: %s".formatted(prefix, line)));
     String store = lines(ended, RESTORED).findFirst().orElse("").replace(RESTORED, "");
     view.say(
         "%s is restored %s, from %s%s"

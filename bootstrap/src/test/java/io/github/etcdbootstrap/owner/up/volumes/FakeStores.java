@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.owner.up.volumes;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.host.CommandInput;
 import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.host.OutputListener;
@@ -140,7 +141,7 @@ final class FakeStores implements RemoteHost {
 
   private Commands.Outcome restore(String folder, String sources) {
     if (damaged.stream().anyMatch(sources::endsWith)) {
-      return outcome(1, "it is damaged");
+      return outcome(1, "the copy in 192.168.7.11 " + Phrases.CANNOT_BE_RESTORED);
     }
     done.add("restore %s from %s".formatted(folder, sources));
     if (restoresInPlace) {

@@ -117,6 +117,7 @@ class LostVolumesTest {
     host.copy(PHOTOS, 21, "good");
     host.damaged.add("day22");
     refuses("it is damaged. There is another copy, of 2026-11-21", PHOTOS);
+    assertThat(said()).contains("the copy in x-k3s-m-1 ");
     view.yes = true;
     restore(PHOTOS);
     assertThat(host.changes()).containsExactly(restored(PHOTOS, 21));
