@@ -124,7 +124,7 @@ class BakeHostsTest {
     Duration boot = cluster.hosts.timedBoot(cluster.all());
     awaitSaid(1, Phrases.WAITING_FOR_SEED_IN + " /media/usb");
     awaitSaid(2, Phrases.WAITING_FOR_ADDRESS_OF_THIS_HOST);
-    awaitSaid(3, "waiting for the clock to be set: it says Thu Jan  1 ");
+    awaitSaid(3, "waiting for the clock to be set: it says 1970-01-01 ");
     cluster.hosts.shell(1, "rc-service etcd-bootstrap restart").expect(0);
 
     Wait.never("etcd has started", LATE, () -> cluster.signsOfEtcd(1) + cluster.signsOfEtcd(2));

@@ -62,7 +62,7 @@ class PlanHostsTest {
       DiskSnapshot seed = DiskSnapshot.of(cluster.seed.stick());
       for (String command : List.of("apply", "plan")) {
         assertThat(cluster.run(1, command).expect(WRONG_INPUT).err())
-            .contains(Phrases.CLOCK_SAYS + " 2100-01-02T", Phrases.IF_CLOCK_IS_WRONG)
+            .contains(Phrases.CLOCK_SAYS + " 2100-01-02 ", Phrases.IF_CLOCK_IS_WRONG)
             .doesNotContain(Phrases.A_BUG);
       }
       assertThat(DiskSnapshot.of(cluster.hosts.disk(1)).changesSince(disk)).isEmpty();
