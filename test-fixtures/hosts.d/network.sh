@@ -11,11 +11,12 @@ add_host_netns() { # NAME
     unshare --net sh -c 'echo 1024 2>/dev/null >/proc/sys/net/ipv4/tcp_child_ehash_entries; exec ip netns add "$0"' "$1"
 }
 
+# A bridge without a MAC address takes that of a port, and changes it when that host is switched off.
 build_bridge() {
     ip netns add "$(bridge_netns)" || impossible "this machine does not allow network namespaces"
     ip -n "$(bridge_netns)" -batch - <<-END
 		link set lo up
-		link add br0 type bridge
+		link add br0 address 02:00:c0:a8:07:01 type bridge
 		addr add 192.168.7.1/24 dev br0
 		link set br0 up
 	END
