@@ -95,14 +95,14 @@ class UpHostsTest {
     assertThat(DiskSnapshot.ofAllButLogsAndData(laptop.hosts.disk(1)).changesSince(before))
         .isEmpty();
     System.out.printf("up: %.1f s, then %.1f s%n", first.seconds(), second.seconds());
-    assertThat(assertLoadsAbout(1490, "apply").hasGeneratedMethods()).isFalse();
+    assertLoadsAbout(1490, "apply");
     assertLoadsAbout(1470, "status");
   }
 
   /**
    * Loading classes is most of a short run. A number may be raised if the new classes are worth it.
    */
-  private LoadedClasses assertLoadsAbout(int classes, String command) {
+  private void assertLoadsAbout(int classes, String command) {
     // gRPC takes over if this machine is so busy that a member needs a second to answer.
     Optional<LoadedClasses> loaded =
         Stream.generate(() -> LoadedClasses.by(laptop.hosts, 1, command))
@@ -113,7 +113,6 @@ class UpHostsTest {
     assertThat(loaded.get().count())
         .as("the classes of " + command)
         .isBetween(classes / 2L, classes * 11L / 10);
-    return loaded.get();
   }
 
   /** Runs a command, and asserts that it has started one JVM on each host. */

@@ -26,18 +26,7 @@ public record Processes(Path proc) {
    * @param program its name, of which the kernel keeps only the first 15 bytes
    * @param startTime identifies the process together with its PID, which may be used again
    */
-  public record Running(long pid, String program, long parent, String startTime) {
-    /** A process stays the same if it starts another program, or gets another parent. */
-    @Override
-    public boolean equals(Object other) {
-      return other instanceof Running that && pid == that.pid && startTime.equals(that.startTime);
-    }
-
-    @Override
-    public int hashCode() {
-      return Long.hashCode(pid);
-    }
-  }
+  public record Running(long pid, String program, long parent, String startTime) {}
 
   /** Returns the command line of a process, which begins with the program. */
   public List<String> argumentsOf(long pid) {

@@ -130,7 +130,7 @@ public record Birth(
               fields.rawText("observed").filter("true"::equals).isPresent(),
               fields.string("when").orElse(""),
               fields.string("by").orElse(""));
-      if (!birth.observed && !birth.hasIdsOfItsToken()) {
+      if (!birth.observed && !birth.equals(birth.derived())) {
         throw unreadable(source, "its IDs do not match its token and founders");
       }
       return birth;
@@ -158,10 +158,9 @@ public record Birth(
         EtcdId.parse(fields.string("member-id").orElseThrow()));
   }
 
-  private boolean hasIdsOfItsToken() {
-    Birth derived =
-        of(token, founders.stream().map(f -> new Named(f.name(), f.peerUrl())).toList(), when, by);
-    return founders.equals(derived.founders) && clusterId.equals(derived.clusterId);
+  private Birth derived() {
+    return of(
+        token, founders.stream().map(f -> new Named(f.name(), f.peerUrl())).toList(), when, by);
   }
 
   private static BadInput unreadable(String source, String why) {

@@ -55,14 +55,4 @@ public record EtcdId(long value) implements Comparable<EtcdId> {
   public String toString() {
     return Long.toHexString(value);
   }
-
-  @Override
-  public boolean equals(Object other) {
-    return other instanceof EtcdId that && value == that.value;
-  }
-
-  @Override
-  public int hashCode() {
-    return Long.hashCode(value);
-  }
 }

@@ -2,7 +2,6 @@ package io.github.etcdbootstrap.core.model;
 
 import io.github.etcdbootstrap.core.text.Parse;
 import java.util.Comparator;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -60,15 +59,5 @@ public record EtcdVersion(int major, int minor, int patch) implements Comparable
   @Override
   public String toString() {
     return major + "." + minor + "." + patch;
-  }
-
-  @Override
-  public boolean equals(Object other) {
-    return other instanceof EtcdVersion that && compareTo(that) == 0;
-  }
-
-  @Override
-  public int hashCode() {
-    return Objects.hash(major, minor, patch);
   }
 }

@@ -58,14 +58,4 @@ public record HostPath(String value) implements Comparable<HostPath> {
   public String toString() {
     return value;
   }
-
-  @Override
-  public boolean equals(Object other) {
-    return other instanceof HostPath that && value.equals(that.value);
-  }
-
-  @Override
-  public int hashCode() {
-    return value.hashCode();
-  }
 }

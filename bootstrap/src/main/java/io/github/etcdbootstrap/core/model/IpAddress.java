@@ -78,14 +78,4 @@ public record IpAddress(String value) {
   public String toString() {
     return value;
   }
-
-  @Override
-  public boolean equals(Object other) {
-    return other instanceof IpAddress that && value.equals(that.value);
-  }
-
-  @Override
-  public int hashCode() {
-    return value.hashCode();
-  }
 }

@@ -8,14 +8,4 @@ public record Member(MemberName name, IpAddress address) {
   public boolean clashesWith(Member other) {
     return name.equals(other.name) || address.equals(other.address);
   }
-
-  @Override
-  public boolean equals(Object other) {
-    return other instanceof Member that && name.equals(that.name) && address.equals(that.address);
-  }
-
-  @Override
-  public int hashCode() {
-    return name.hashCode();
-  }
 }

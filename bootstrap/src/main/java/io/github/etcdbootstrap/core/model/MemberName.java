@@ -51,14 +51,4 @@ public record MemberName(String value) implements Comparable<MemberName> {
   public String toString() {
     return value;
   }
-
-  @Override
-  public boolean equals(Object other) {
-    return other instanceof MemberName that && value.equals(that.value);
-  }
-
-  @Override
-  public int hashCode() {
-    return value.hashCode();
-  }
 }

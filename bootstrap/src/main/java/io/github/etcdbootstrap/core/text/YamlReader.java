@@ -56,8 +56,7 @@ public final class YamlReader {
   /** The number of parsed files to keep. A run reads the same files several times. */
   private static final int MOST_CACHED = 256;
 
-  /** The parsed files, by their name in messages and their text. */
-  private static final Map<List<String>, Yaml.Mapping> READ = new ConcurrentHashMap<>();
+  private static final Map<Document, Yaml.Mapping> READ = new ConcurrentHashMap<>();
 
   private final String source;
   private final List<Problem> duplicates = new ArrayList<>();
@@ -77,8 +76,11 @@ public final class YamlReader {
       READ.clear();
     }
     return READ.computeIfAbsent(
-        List.of(source, text), any -> new YamlReader(source).top(text, FILL_OR_REMOVE));
+        new Document(source, text), any -> new YamlReader(source).top(text, FILL_OR_REMOVE));
   }
+
+  /** A text that was read, with its name in messages. */
+  private record Document(String source, String text) {}
 
   /** Reads a file that its owner saved, as {@link SavedText} describes. */
   public static Yaml.Mapping readMapping(String source, byte[] saved) {

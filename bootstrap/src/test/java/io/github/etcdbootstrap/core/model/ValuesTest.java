@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.charset.StandardCharsets;
-import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,35 +23,6 @@ class ValuesTest {
     assertThatThrownBy(() -> EtcdVersion.parse(text))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessage("not a version of the form 3.5.2: " + text);
-  }
-
-  /** These records have their own `equals`. Each list varies one component after the other. */
-  @Test
-  void valuesAreEqualOnlyInAllComponents() {
-    List<Object> values = variants();
-    List<Object> copies = variants();
-    assertThat(values).doesNotHaveDuplicates().isEqualTo(copies).hasSameHashCodeAs(copies);
-    assertThat(values).allMatch(value -> copies.stream().filter(value::equals).count() == 1);
-  }
-
-  private static List<Object> variants() {
-    MemberName a = new MemberName("a");
-    MemberName b = new MemberName("b");
-    IpAddress first = new IpAddress("10.0.0.1");
-    IpAddress second = new IpAddress("10.0.0.2");
-    return Stream.of(
-            List.of(a, b, first, second, HostPath.of("/a"), HostPath.of("/b")),
-            List.of(new Sha256("a".repeat(64)), new Sha256("b".repeat(64))),
-            List.of(new EtcdId(1), new EtcdId(2)),
-            Stream.of("3.5.2", "4.5.2", "3.6.2", "3.5.3").map(EtcdVersion::parse).toList(),
-            List.of(new Member(a, first), new Member(b, first), new Member(a, second)),
-            List.of(
-                new Founder(a, "url", new EtcdId(1)),
-                new Founder(b, "url", new EtcdId(1)),
-                new Founder(a, "other", new EtcdId(1)),
-                new Founder(a, "url", new EtcdId(2))))
-        .<Object>flatMap(List::stream)
-        .toList();
   }
 
   /** An example from FIPS 180-4. */

@@ -16,11 +16,6 @@ public record LoadedClasses(List<String> lines) {
     return lines.stream().filter(line -> !line.matches("(javax?|jdk|sun|com[.]sun)[.].*")).count();
   }
 
-  /** Returns true if the JVM has generated `equals`, `hashCode` or `toString` of a record. */
-  public boolean hasGeneratedMethods() {
-    return lines.stream().anyMatch(line -> line.startsWith("java.lang.runtime.ObjectMethods "));
-  }
-
   public boolean hasGrpcOrTls() {
     return lines.stream()
         .anyMatch(line -> line.matches("(io.grpc|io.netty|sun.security.ssl)[.].*"));
