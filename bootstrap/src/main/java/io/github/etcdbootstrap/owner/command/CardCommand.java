@@ -124,7 +124,7 @@ public final class CardCommand extends Subcommand implements Callable<Integer> {
     String before = write(card.overlay(medium.release()), medium, seed);
     card.recordIn(seed);
     local.warning(member.address()).ifPresent(console::warning);
-    List<String> words = TypedOptions.of(command).without(host);
+    List<String> words = TypedOptions.without(host, command);
     Optional<Member> without =
         unused.stream()
             .filter(old -> replaced.contains(old.number()))

@@ -59,8 +59,7 @@ public abstract class FleetCommand extends Subcommand implements Callable<Intege
   final EtcdOption etcd = new EtcdOption();
   final AuthorityOptions authority = new AuthorityOptions();
 
-  /** The parsed command; null for `up` without arguments, which needs no parser. */
-  @Spec private CommandSpec spec;
+  @Spec CommandSpec spec;
 
   /** Asks the Pis as `status` does. It is set before the command runs. */
   public Function<PiProbe, Overview> status;
@@ -100,10 +99,6 @@ public abstract class FleetCommand extends Subcommand implements Callable<Intege
 
   /** Returns the command that messages suggest. */
   abstract SuggestedCommand next();
-
-  TypedOptions typed() {
-    return spec == null ? TypedOptions.bare("up") : TypedOptions.of(spec);
-  }
 
   String cluster() {
     return DEFAULT_CLUSTER;
@@ -203,7 +198,7 @@ public abstract class FleetCommand extends Subcommand implements Callable<Intege
     boolean planOnly = planAndWait.planOnly;
     Duration timeout = planOnly ? Duration.ZERO : planAndWait.wait;
     TypedCommand line =
-        new TypedCommand(typed().commandWithout(hosts()), destinations, timeout, next());
+        new TypedCommand(TypedOptions.commandWithout(hosts(), spec), destinations, timeout, next());
     SignalHandler onSignal = new SignalHandler(view::stopped);
     try (Ssh ssh = Ssh.forSeed(seed.folder()).reportingTo(view::commandStarted)) {
       BootFiles program = Program.bootFiles(Program.runningJar());

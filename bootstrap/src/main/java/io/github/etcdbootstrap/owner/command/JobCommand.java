@@ -64,11 +64,11 @@ public abstract class JobCommand extends FleetCommand {
     return new SuggestedCommand(
         options.seedArgument(),
         isRepeated ? Optional.of(job()) : Optional.empty(),
-        typed()
-            .options(
-                name ->
-                    isRepeated && name.equals("--yes")
-                        || SuggestedCommand.SHARED_OPTIONS.contains(name)));
+        TypedOptions.options(
+            spec,
+            name ->
+                isRepeated && name.equals("--yes")
+                    || SuggestedCommand.SHARED_OPTIONS.contains(name)));
   }
 
   /** The option of the jobs whose question may be answered in advance. */

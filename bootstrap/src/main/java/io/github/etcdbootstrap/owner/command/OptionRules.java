@@ -5,6 +5,7 @@ import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import java.util.List;
 import java.util.Set;
 import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParseResult;
 
 /** Refuses a line of `up` on which an option would have no effect, or would undo another one. */
 final class OptionRules {
@@ -34,9 +35,12 @@ final class OptionRules {
    * @param hosts the hosts on the line
    * @throws BadInput naming the first option that does not fit
    */
-  static void check(List<OptionSpec> typed, List<String> hosts) {
+  static void check(ParseResult typed, List<String> hosts) {
     List<String> names =
-        typed.stream().filter(option -> !option.inherited()).map(OptionSpec::longestName).toList();
+        typed.matchedOptions().stream()
+            .filter(option -> !option.inherited())
+            .map(OptionSpec::longestName)
+            .toList();
     for (List<String> pair : CONFLICTS) {
       if (names.containsAll(pair)) {
         throw new BadInput(
@@ -60,8 +64,8 @@ final class OptionRules {
     }
   }
 
-  private static void checkHostRemoval(List<OptionSpec> typed, Destination removed) {
-    for (OptionSpec option : typed) {
+  private static void checkHostRemoval(ParseResult typed, Destination removed) {
+    for (OptionSpec option : typed.matchedOptions()) {
       if (OF_ONE_HOST.contains(option.longestName())
           && option.originalStringValues().stream()
               .filter(value -> !value.isBlank())

@@ -9,38 +9,27 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.ParseResult;
 
-/**
- * The current command line, for messages that repeat it without secrets.
- *
- * @param names the words that name the command, such as `cluster` and `restore`
- * @param words all arguments, with those names
- * @param matched the options among them
- */
-record TypedOptions(List<String> names, List<String> words, List<OptionSpec> matched) {
-  static TypedOptions of(CommandSpec command) {
-    ParseResult parsed = command.commandLine().getParseResult();
-    List<String> names = Stream.of(command.qualifiedName().split(" ")).skip(1).toList();
-    return new TypedOptions(names, parsed.originalArgs(), parsed.matchedOptions());
-  }
+/** The options of the current command line, for messages that repeat them without secrets. */
+final class TypedOptions {
+  private TypedOptions() {}
 
-  /** Returns the line of a command without arguments. */
-  static TypedOptions bare(String name) {
-    return new TypedOptions(List.of(name), List.of(name), List.of());
+  /** Returns the words that name a command, such as `cluster` and `restore`. */
+  private static List<String> names(CommandSpec command) {
+    return Stream.of(command.qualifiedName().split(" ")).skip(1).toList();
   }
 
   /** Returns all arguments without the name of the command and these values. */
-  List<String> without(Collection<String> values) {
-    List<String> rest = new ArrayList<>(words);
-    names.forEach(rest::remove);
-    rest.removeAll(values);
-    return rest.stream().map(SecretOptions::hide).toList();
+  static List<String> without(Collection<String> values, CommandSpec command) {
+    List<String> words = new ArrayList<>(command.commandLine().getParseResult().originalArgs());
+    names(command).forEach(words::remove);
+    words.removeAll(values);
+    return words.stream().map(SecretOptions::hide).toList();
   }
 
   /** Returns the same after the name of the command. */
-  List<String> commandWithout(Collection<String> values) {
-    return Stream.concat(names.stream(), without(values).stream()).toList();
+  static List<String> commandWithout(Collection<String> values, CommandSpec command) {
+    return Stream.concat(names(command).stream(), without(values, command).stream()).toList();
   }
 
   /**
@@ -48,8 +37,8 @@ record TypedOptions(List<String> names, List<String> words, List<OptionSpec> mat
    *
    * @param which selects the options by name
    */
-  List<String> options(Predicate<String> which) {
-    return matched.stream()
+  static List<String> options(CommandSpec command, Predicate<String> which) {
+    return command.commandLine().getParseResult().matchedOptions().stream()
         .filter(option -> which.test(option.longestName()))
         .distinct()
         .flatMap(option -> option.originalStringValues().stream().map(value -> text(option, value)))

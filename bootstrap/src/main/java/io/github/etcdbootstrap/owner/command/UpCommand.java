@@ -103,7 +103,7 @@ public final class UpCommand extends FleetCommand {
   @Override
   void check(SeedMaker maker) {
     boolean installsK3s = k3sRequest().isWanted();
-    OptionRules.check(typed().matched(), hosts);
+    OptionRules.check(spec.commandLine().getParseResult(), hosts);
     boolean hasQuestion = jobs().stream().anyMatch(Job::asks) || installsK3s;
     if (yes && !hasQuestion && maker.next().state().isEmpty()) {
       throw new BadInput(
@@ -144,10 +144,10 @@ public final class UpCommand extends FleetCommand {
             name.equals("--yes")
                 ? hasQuestion
                 : !DONE_AT_ONCE.contains(name) && !HiddenJobOptions.DONE_AT_ONCE.contains(name);
-    List<String> unfinished = typed().options(isUnfinished);
+    List<String> unfinished = TypedOptions.options(spec, isUnfinished);
     List<String> ofJob =
-        typed().options(isUnfinished.and(Set.of("--yes", "--plan", "--wait")::contains));
-    List<String> spelling = typed().options(HiddenJobOptions.REPEATED::contains);
+        TypedOptions.options(spec, isUnfinished.and(Set.of("--yes", "--plan", "--wait")::contains));
+    List<String> spelling = TypedOptions.options(spec, HiddenJobOptions.REPEATED::contains);
     return jobs.size() == 1
             && hosts().isEmpty()
             && unfinished.size() == ofJob.size() + spelling.size()

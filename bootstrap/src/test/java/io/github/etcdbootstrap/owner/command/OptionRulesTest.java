@@ -13,7 +13,7 @@ import picocli.CommandLine.ParseResult;
 class OptionRulesTest {
   private static void check(String typed) {
     ParseResult parsed = new CommandLine(new UpCommand()).parseArgs(typed.split(" "));
-    OptionRules.check(parsed.matchedOptions(), parsed.matchedPositionalValue(0, List.of()));
+    OptionRules.check(parsed, parsed.matchedPositionalValue(0, List.of()));
   }
 
   @ParameterizedTest

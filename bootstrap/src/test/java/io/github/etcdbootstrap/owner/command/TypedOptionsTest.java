@@ -34,8 +34,8 @@ class TypedOptionsTest {
 
     @Override
     public void run() {
-      words = TypedOptions.of(spec).commandWithout(hosts);
-      options = TypedOptions.of(spec).options(any -> true);
+      words = TypedOptions.commandWithout(hosts, spec);
+      options = TypedOptions.options(spec, any -> true);
     }
   }
 
