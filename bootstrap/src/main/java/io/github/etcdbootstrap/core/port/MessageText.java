@@ -25,7 +25,7 @@ public final class MessageText {
   }
 
   private static String text(List<Remedy> lines) {
-    return lines.stream().map(line -> line + "\n").collect(Collectors.joining());
+    return lines.stream().map(line -> line.text() + "\n").collect(Collectors.joining());
   }
 
   /** Returns the lines between the reason of a refusal and its footer. */

@@ -72,7 +72,8 @@ final class ChecksumMismatch {
     if (release.origin() == Release.SumOrigin.CLUSTER_FILE) {
       String compare = "compare %s, which may be left from another version, with %s";
       return new Problem(
-          failure.cause(), compare.formatted(key, list) + "; if it is right, " + failure.remedy());
+          failure.cause(),
+          failure.fix().between(compare.formatted(key, list) + "; if it is right, ", ""));
     }
     if (published.isEmpty() && lookupFailure.isPresent()) {
       Problem lookup = lookupFailure.get().problem();
@@ -80,13 +81,15 @@ final class ChecksumMismatch {
           "%s. The expected checksum is only inferred, and could not be checked: %s"
               .formatted(failure.cause(), lookup.cause()),
           lookupFailure.get() instanceof PublishedSums.Disagreement
-              ? lookup.remedy()
+              ? lookup.fix()
               : "try again with Internet access, or copy the published checksum from %s to %s"
                   .formatted(list, key));
     }
     return new Problem(
         failure.cause(),
-        "get the tarball whose checksum is published in %s; then %s"
-            .formatted(list, failure.remedy()));
+        failure
+            .fix()
+            .between(
+                "get the tarball whose checksum is published in %s; then ".formatted(list), ""));
   }
 }

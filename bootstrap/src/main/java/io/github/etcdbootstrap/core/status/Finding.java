@@ -1,6 +1,7 @@
 package io.github.etcdbootstrap.core.status;
 
 import io.github.etcdbootstrap.core.port.MessageText;
+import io.github.etcdbootstrap.core.text.Remedy;
 import java.util.Locale;
 
 /**
@@ -9,7 +10,11 @@ import java.util.Locale;
  * @param text the cause; its first sentence has to make sense alone
  * @param remedy what to do, with one command; empty if there is nothing to do
  */
-public record Finding(Severity severity, String text, String remedy) {
+public record Finding(Severity severity, String text, Remedy remedy) {
+  public Finding(Severity severity, String text, CharSequence remedy) {
+    this(severity, text, Remedy.of(remedy));
+  }
+
   /** The kinds of findings, the worst first. */
   public enum Severity {
     /** The cluster cannot be used. */
@@ -42,6 +47,6 @@ public record Finding(Severity severity, String text, String remedy) {
     return severity.label()
         + ": "
         + text
-        + (remedy.isEmpty() ? "" : "\n" + MessageText.toDo(remedy));
+        + (remedy.isEmpty() ? "" : "\n" + MessageText.toDo(remedy.text()));
   }
 }

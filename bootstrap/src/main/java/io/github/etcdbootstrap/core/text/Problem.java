@@ -18,6 +18,6 @@ public record Problem(String cause, Remedy fix) {
 
   @Override
   public String toString() {
-    return cause + "\n  " + fix;
+    return cause + "\n  " + fix.text();
   }
 }

@@ -5,6 +5,8 @@ import java.util.Optional;
 /**
  * What to do about a problem. Wherever a remedy is expected, a plain text will do, unless it has a
  * command that must be typed on one particular host: `up` then tells the owner how to get there.
+ * Words are added with {@link #between} or {@link #then}: a `+` would drop the host, so
+ * `RemedyTest` forbids it.
  */
 public record Remedy(String text, Optional<HostCommand> command) implements CharSequence {
   /**
@@ -35,6 +37,11 @@ public record Remedy(String text, Optional<HostCommand> command) implements Char
 
   public Remedy then(String words) {
     return between("", words);
+  }
+
+  /** Returns both remedies in one line, with the first command that needs a host. */
+  public Remedy and(Remedy next) {
+    return new Remedy(text + "; " + next.text, command.or(next::command));
   }
 
   @Override

@@ -41,9 +41,12 @@ public final class ReleaseInstall {
       }
       throw new HostFailure(
           e.problem().cause(),
-          "the seed may have it, but the copy on this card does not: plug in the stick with the"
-              + " seed, or mount it, then run again; or "
-              + e.problem().remedy(),
+          e.problem()
+              .fix()
+              .between(
+                  "the seed may have it, but the copy on this card does not: plug in the stick with the"
+                      + " seed, or mount it, then run again; or ",
+                  ""),
           e);
     }
   }

@@ -50,7 +50,7 @@ final class OverviewJson {
     return Json.object(
         "severity", finding.severity().name().toLowerCase(Locale.ROOT),
         "text", finding.text(),
-        "remedy", finding.remedy());
+        "remedy", finding.remedy().text());
   }
 
   private static JsonObject json(Overview.Pi pi) {

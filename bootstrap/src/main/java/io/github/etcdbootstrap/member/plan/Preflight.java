@@ -71,11 +71,7 @@ public final class Preflight {
     if (!others.isEmpty()) {
       List<Problem> all = new ArrayList<>();
       all.add(
-          new Problem(
-              clock.reason(),
-              clock.remedies().stream()
-                  .reduce((first, next) -> first.then("; " + next))
-                  .orElseThrow()));
+          new Problem(clock.reason(), clock.remedies().stream().reduce(Remedy::and).orElseThrow()));
       all.addAll(others);
       throw new BadInput(all);
     }

@@ -73,10 +73,10 @@ record EtcdFindings(
                     new Finding(
                         Severity.OUTAGE,
                         found.reason(),
-                        found.commands().size() == 1 ? found.commands().get(0) : steps));
+                        found.remedies().size() == 1 ? found.remedies().get(0) : steps));
     Stream<Finding> forbidden =
         members.forbidden().stream()
-            .map(problem -> new Finding(Severity.OUTAGE, problem.cause(), problem.remedy()));
+            .map(problem -> new Finding(Severity.OUTAGE, problem.cause(), problem.fix()));
     return Stream.concat(refusal, forbidden).toList();
   }
 

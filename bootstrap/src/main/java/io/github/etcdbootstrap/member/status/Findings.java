@@ -23,7 +23,7 @@ final class Findings {
   /**
    * @param form the cause, whose first `%s` stands for the names of the Pis
    */
-  void add(Severity severity, String form, KnownPi pi, String remedy) {
+  void add(Severity severity, String form, KnownPi pi, CharSequence remedy) {
     names
         .computeIfAbsent(new Finding(severity, form, remedy), any -> new ArrayList<>())
         .add(pi.name());

@@ -60,7 +60,7 @@ record PiFindings(
   private void judgeUnanswered(KnownPi pi, Findings findings) {
     if (pi.reading().isOn()) {
       Problem why = pi.reading().problem().orElseThrow();
-      findings.add(Severity.UNKNOWN, "%s could not be asked: " + why.cause(), pi, why.remedy());
+      findings.add(Severity.UNKNOWN, "%s could not be asked: " + why.cause(), pi, why.fix());
     } else if (pi.reading().isSilent() && !pi.isOff()) {
       findings.add(
           Severity.UNKNOWN,
@@ -89,7 +89,7 @@ record PiFindings(
     } catch (BadInput e) {
       Problem why = e.problems().get(0);
       findings.add(
-          Severity.UNKNOWN, "the files on %s cannot be checked: " + why.cause(), pi, why.remedy());
+          Severity.UNKNOWN, "the files on %s cannot be checked: " + why.cause(), pi, why.fix());
     }
   }
 

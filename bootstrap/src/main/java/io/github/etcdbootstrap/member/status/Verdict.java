@@ -12,6 +12,7 @@ import io.github.etcdbootstrap.core.status.Vitals;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Enumeration;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.member.plan.Session;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -91,7 +92,7 @@ final class Verdict {
           .ifPresent(address -> findings.addAll(address.all(answers.network().holder())));
     } catch (BadInput e) {
       e.problems()
-          .forEach(why -> findings.add(new Finding(Severity.UNKNOWN, why.cause(), why.remedy())));
+          .forEach(why -> findings.add(new Finding(Severity.UNKNOWN, why.cause(), why.fix())));
     }
     return findings;
   }
@@ -105,7 +106,7 @@ final class Verdict {
   }
 
   private Finding withoutSecondUp(Finding finding) {
-    return isUpRunning() && finding.remedy().equals(commands.of("up"))
+    return isUpRunning() && finding.remedy().text().equals(commands.of("up"))
         ? new Finding(
             finding.severity(), finding.text(), "wait for the `up` or job that is running")
         : finding;
@@ -139,7 +140,7 @@ final class Verdict {
         return new Finding(
             Severity.UNKNOWN,
             "no Pi answers from this machine (%s). %s".formatted(reason, ssh.cause()),
-            first + (pi.reading().isOn() ? ssh.remedy() : power));
+            (pi.reading().isOn() ? ssh.fix() : Remedy.of(power)).between(first, ""));
       }
     }
     String reason =

@@ -24,7 +24,9 @@ class StatusScreensTest {
             overview.blindSpot(),
             overview.pis(),
             overview.facts(),
-            overview.findings().stream().filter(one -> !one.remedy().contains("--etcd")).toList());
+            overview.findings().stream()
+                .filter(one -> !one.remedy().text().contains("--etcd"))
+                .toList());
     List<String> rows =
         new OverviewScreen(shown, false)
             .lines().stream().flatMap(line -> Terminal.USUAL.split(line).stream()).toList();

@@ -31,7 +31,7 @@ class VerdictTest {
   }
 
   private String remedy() {
-    return cluster.overview().worst().orElseThrow().remedy();
+    return cluster.overview().worst().orElseThrow().remedy().text();
   }
 
   private void inSeed(String file, String text) {
@@ -168,7 +168,7 @@ class VerdictTest {
     storeNode(field(2, unschedulable));
     assertThat(verdict()).startsWith(Phrases.ALL_IS_WELL);
     assertThat(cluster.overview().findings())
-        .anyMatch(note -> note.remedy().equals("kubectl uncordon x-k3s-a-1"));
+        .anyMatch(note -> note.remedy().text().equals("kubectl uncordon x-k3s-a-1"));
 
     storeNode(
         field(3, condition("MemoryPressure", "False").concat(condition("DiskPressure", "True"))));

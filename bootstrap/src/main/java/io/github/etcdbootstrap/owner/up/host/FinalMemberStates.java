@@ -129,7 +129,10 @@ public record FinalMemberStates(ClusterSpec spec, Map<Member, Vitals> answers) {
                 versions, spec.members().size(), PinnedReleases.load()::newestOf, now, commands)
             .stream()
             .map(
-                one -> "note: " + one.text() + (one.remedy().isEmpty() ? "" : ": " + one.remedy()));
+                one ->
+                    "note: "
+                        + one.text()
+                        + (one.remedy().isEmpty() ? "" : ": " + one.remedy().text()));
     Stream<String> warnings =
         spec.members().stream()
             .filter(answers::containsKey)
