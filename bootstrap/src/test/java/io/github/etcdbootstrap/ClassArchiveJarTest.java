@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * The launcher's archive of classes on the owner's machine never changes what a command does.
  * `-Dlauncher.java=FOLDER` tries another Java.
  */
+@Covers("packaging/*")
 class ClassArchiveJarTest {
   private static final Duration LONGEST = Duration.ofMinutes(3);
   private static final String JAVA =

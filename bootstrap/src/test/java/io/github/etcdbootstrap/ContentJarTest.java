@@ -18,6 +18,7 @@ import java.util.zip.ZipEntry;
 import org.junit.jupiter.api.Test;
 
 /** Checks that the JAR contains every class that the program may need, and nothing else. */
+@Covers({"bootstrap/pom.xml", "pom.xml"})
 class ContentJarTest {
   private static final Path JAR = Path.of("target/etcd-bootstrap.jar");
 

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the JAR with a small heap on seeds that have one damaged file each. */
 @Tag("input")
+@Covers({"core/model/", "core/port/", "core/seed/", "core/text/"})
 class DamagedSeedJarTest {
   private static final Path JAR = Path.of("target/etcd-bootstrap.jar");
   private static final int CASES = 40;

@@ -13,6 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs `seed init` in folders whose names Java cannot decode by itself. */
 @Tag("input")
+@Covers({"cli/", "core/command/", "core/seed/TypedPaths", "packaging/*"})
 class FolderNamesJarTest {
   private static final String INIT = " seed init --cluster home --member a=192.168.7.11";
   private static final String JAR = "java -jar \"$ETCD_BOOTSTRAP_JAR\"";

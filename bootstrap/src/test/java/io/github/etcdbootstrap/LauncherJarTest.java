@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests the launcher script. Only results of the program may be on standard output, and no messages
  * of the JVM.
  */
+@Covers({"bootstrap/pom.xml", "cli/", "core/command/", "packaging/*", "pom.xml"})
 class LauncherJarTest {
   private static final Path LAUNCHER = Path.of("..", "packaging", "etcd-bootstrap");
   private static final Path JAVA = Path.of(System.getProperty("java.home"), "bin");

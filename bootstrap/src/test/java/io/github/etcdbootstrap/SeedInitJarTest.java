@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Creates seeds with the JAR, kills it at any moment, and watches its files with strace. */
 @Tag("input")
+@Covers({"core/seed/", "owner/command/", "owner/inventory/", "owner/seed/"})
 class SeedInitJarTest {
   private static final Path JAR = Path.of("target/etcd-bootstrap.jar").toAbsolutePath();
 

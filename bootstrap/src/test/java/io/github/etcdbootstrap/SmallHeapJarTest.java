@@ -11,6 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Reads all damaged input, and the largest possible files, with the heap that a Pi can spare. */
 @Tag("input")
+@Covers({"core/model/", "core/port/", "core/text/"})
 class SmallHeapJarTest {
   private static final int LEAST = 30_000;
   private static final int MINUTES = 20;

@@ -20,6 +20,14 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Runs the JAR on a machine with a wrong clock. It must report that, and create or change nothing.
  */
+@Covers({
+  "core/pki/",
+  "core/program/",
+  "owner/command/",
+  "resources/",
+  "sh/bin/etcdctl",
+  "sh/lib/clock-*"
+})
 class WrongClockJarTest {
   private static final Path CLOCK = Path.of("../test-fixtures/hosts.d/clock.c");
   private static final Path JAR = Path.of("target/etcd-bootstrap.jar").toAbsolutePath();

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.hosts.support.LocalCommand;
 import io.github.etcdbootstrap.hosts.support.Result;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs the packaged JAR with Java and etcd for a Pi's processor, which is emulated. */
 @Tag("input")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Covers("test-fixtures/arm64")
 class Aarch64JarTest {
   private static final String SCRIPT =
       Path.of("..", "test-fixtures", "arm64").toAbsolutePath().normalize().toString();

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.hosts.support.Address;
 import io.github.etcdbootstrap.hosts.support.ListedMember;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A cluster with a single member gets another address. */
 @Tag("restarts")
+@Covers({"member/plan/", "member/quorum/"})
 class AddressOfOneHostsTest {
   private static final String NAMES = "--no-domain";
 

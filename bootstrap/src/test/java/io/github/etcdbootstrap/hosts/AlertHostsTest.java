@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.hosts.support.Background;
 import io.github.etcdbootstrap.hosts.support.DiskSnapshot;
@@ -29,6 +30,14 @@ import org.junit.jupiter.api.TestInstance;
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("up")
+@Covers({
+  "owner/up/alert/",
+  "owner/up/report/",
+  "sh/cron/",
+  "sh/lib/machine-*",
+  "sh/ssh/report",
+  "sh/ssh/vitals"
+})
 class AlertHostsTest {
   private static final String FIX = "\nTo fix it, on your own machine: etcd-bootstrap up";
 

@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.hosts;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.hosts.support.K3sOnLaptop;
 import io.github.etcdbootstrap.hosts.support.K3sPod;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.Test;
  * copied, and one claim was deleted and made again. With `-Dk3s=real`, pods use the volumes.
  */
 @Tag("volumes")
+@Covers({"owner/up/volumes/", "sh/volumes/"})
 class BadDayVolumesHostsTest {
   private static final String STORAGE = "/var/lib/rancher/k3s/storage/";
   private static final String UID = "pvc-6f1f4b0e-1111-4222-8333-444455556666";

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.port.Layout;
@@ -34,6 +35,12 @@ import org.junit.jupiter.api.TestInstance;
  * Hosts with cards that were baked on this machine become members as soon as they are switched on.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Covers({
+  "member/change/FoundersMeeting",
+  "openrc/at-boot",
+  "openrc/etcd-bootstrap.*",
+  "owner/bake/"
+})
 class BakeHostsTest {
   private static final int LOST = 1;
   private static final String LOG = "cat /var/log/etcd-bootstrap.log 2>/dev/null";

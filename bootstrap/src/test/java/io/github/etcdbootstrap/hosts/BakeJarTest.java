@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.hosts.support.AlpineRoot;
 import io.github.etcdbootstrap.hosts.support.Bake;
@@ -38,6 +39,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("cards")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(600)
+@Covers({
+  "bootstrap/src/test/resources/baked-files.txt",
+  "core/host/",
+  "openrc/etcd-bootstrap.*",
+  "owner/bake/"
+})
 class BakeJarTest {
   private static final int WRONG = 2;
   private static final int FAILED = 1;

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.hosts.support.AlpineRoot;
 import io.github.etcdbootstrap.hosts.support.Bake;
@@ -25,6 +26,12 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests what `bake` makes of a card's own settings for the network and the clock. */
 @Tag("cards")
+@Covers({
+  "core/model/ChronySettings",
+  "openrc/etcd-bootstrap.*",
+  "owner/bake/",
+  "test-fixtures/chrony/"
+})
 class BakedSettingsJarTest {
   private static final int REFUSED = 4;
   private static final int NOT_HERE = 3;

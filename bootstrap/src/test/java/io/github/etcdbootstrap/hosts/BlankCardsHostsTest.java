@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.hosts.support.K3sOnLaptop;
@@ -28,6 +29,18 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("up")
 @Order(1)
+@Covers({
+  "openrc/at-boot",
+  "owner/card/",
+  "owner/files/",
+  "owner/up/alpine/",
+  "sh/lib/cmdline-functions",
+  "sh/lib/community-repository",
+  "sh/ssh/install",
+  "sh/ssh/java",
+  "test-fixtures/card-reader",
+  "test-fixtures/macos-path"
+})
 class BlankCardsHostsTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(12);
   private static final Path TOP = Path.of("..").toAbsolutePath().normalize();

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.hosts.support.K3sOnLaptop;
@@ -17,6 +18,12 @@ import org.junit.jupiter.api.Test;
 
 /** Corrects the settings of chronyd on a member and an agent that already run. */
 @Tag("up")
+@Covers({
+  "core/model/ChronySettings",
+  "owner/up/agent/",
+  "owner/up/fleet/",
+  "test-fixtures/chrony/"
+})
 class ChronyHostsTest {
   private static final int MEMBER = 1;
   private static final int AGENT = 2;

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.hosts.support.DiskSnapshot;
 import io.github.etcdbootstrap.hosts.support.LoadedClasses;
 import io.github.etcdbootstrap.hosts.support.TestCluster;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
  * The launcher's archive of classes on a Pi is written once, and is never in the way of a repair.
  */
 @Tag("cards")
+@Covers({"packaging/etcd-bootstrap", "sh/cron/etcd-classes"})
 class ClassArchiveHostsTest {
   private static final String NIGHT = "run-parts /etc/periodic/daily";
   private static final String FOLDER = "/var/lib/etcd-bootstrap/classes";

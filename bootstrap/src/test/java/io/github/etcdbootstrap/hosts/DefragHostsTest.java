@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.hosts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonElement;
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.hosts.support.TestCluster;
 import org.junit.jupiter.api.Tag;
@@ -10,6 +11,13 @@ import org.junit.jupiter.api.Test;
 
 /** `defrag` frees the space of deleted data, and the next start of etcd is a normal one again. */
 @Tag("restarts")
+@Covers({
+  "member/command/DefragCommand",
+  "member/etcd/",
+  "member/plan/",
+  "member/quorum/",
+  "sh/cron/etcd-defrag"
+})
 class DefragHostsTest {
   private static final int MEGABYTE = 1_000_000;
 

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.hosts.support.Bytes;
 import io.github.etcdbootstrap.hosts.support.Loss;
@@ -11,6 +12,13 @@ import org.junit.jupiter.api.Test;
 
 /** The data was damaged while etcd was off, and etcd starts without noticing. */
 @Tag("losses")
+@Covers({
+  "core/storage/",
+  "member/facts/",
+  "member/membership/",
+  "member/plan/ConsistencyCheck",
+  "member/plan/DataComparison"
+})
 class DifferentDataHostsTest extends Loss {
   private static final int NOT_AS_IT_SHOULD_BE = 1;
   private static final int CHANGES_PENDING = 3;

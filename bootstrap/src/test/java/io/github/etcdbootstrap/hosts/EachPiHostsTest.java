@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.hosts.support.DiskSnapshot;
 import io.github.etcdbootstrap.hosts.support.Result;
 import io.github.etcdbootstrap.hosts.support.TestCluster;
@@ -12,6 +13,14 @@ import org.junit.jupiter.api.Test;
 
 /** Follows docs/each-pi.md on three hosts, and gives one of them Wi-Fi beside its cable. */
 @Tag("clusters")
+@Covers({
+  "core/program/",
+  "member/command/",
+  "member/wiring/",
+  "resources/",
+  "sh/bin/etcdctl",
+  "sh/lib/clock-*"
+})
 class EachPiHostsTest {
   private static final String WIFI =
       """

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.hosts.support.ChecksumTable;
 import io.github.etcdbootstrap.hosts.support.DownloadPlaces;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Test;
  * etcd comes from a server in their network.
  */
 @Tag("clusters")
+@Covers({"conf/etcd-checksums.csv", "core/release/", "docs/each-pi.md"})
 class EachPiPageHostsTest {
   private static final String PAGE = "docs/each-pi.md";
   private static final String VERSION = " --etcd \\S+";

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.hosts.support.Agreement;
 import io.github.etcdbootstrap.hosts.support.Loss;
 import io.github.etcdbootstrap.hosts.support.Result;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
  * Two of five members are lost at once. One run on each replaces them, and one has to be repeated.
  */
 @Tag("losses")
+@Covers({"member/facts/", "member/membership/"})
 class FiveHostsTest extends Loss {
   FiveHostsTest() {
     super(CURRENT, 5);

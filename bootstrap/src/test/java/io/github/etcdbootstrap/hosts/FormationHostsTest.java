@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.hosts.support.DiskSnapshot;
 import io.github.etcdbootstrap.hosts.support.Members;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.TestInstance;
  */
 @Tag("clusters")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Covers({"member/change/FirstStart*", "member/membership/FoundingRules"})
 class FormationHostsTest {
   private static final String SERVICE = "etcd.edge.huatai.me";
   private static final Pattern CPU = Pattern.compile("^(?:user|sys) ([0-9.]+)$", Pattern.MULTILINE);

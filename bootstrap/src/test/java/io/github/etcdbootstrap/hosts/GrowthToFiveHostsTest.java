@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.hosts.support.Agreement;
 import io.github.etcdbootstrap.hosts.support.DiskSnapshot;
@@ -15,6 +16,11 @@ import org.junit.jupiter.api.Test;
 
 /** Grows to five members and shrinks to two and one. A member that is needed cannot leave. */
 @Tag("clusters")
+@Covers({
+  "member/command/LeaveCommand",
+  "member/membership/LeaveCheck",
+  "member/plan/MembershipSteps"
+})
 class GrowthToFiveHostsTest extends Growth {
   private static final int WRONG_INPUT = 2;
 

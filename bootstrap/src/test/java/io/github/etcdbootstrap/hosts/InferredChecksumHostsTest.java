@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.hosts.support.AlpineRoot;
 import io.github.etcdbootstrap.hosts.support.ChecksumTable;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that `up` and `bake` pass a published checksum on to Pis that have no Internet. */
 @Tag("up")
+@Covers({"conf/etcd-checksums.csv", "core/release/", "owner/seed/"})
 class InferredChecksumHostsTest {
   @AutoClose private final Laptop laptop = Laptop.withHosts(getClass(), 1);
   @AutoClose private DownloadPlaces places;

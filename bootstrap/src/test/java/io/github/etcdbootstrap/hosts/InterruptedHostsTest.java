@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.hosts.support.Result;
 import io.github.etcdbootstrap.hosts.support.TestCluster;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Tag("together")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Covers({"member/change/", "member/quorum/"})
 class InterruptedHostsTest {
   private static final int KILLED = 137;
 

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.hosts.support.Result;
 import io.github.etcdbootstrap.hosts.support.TestCluster;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.TestInstance;
  */
 @Tag("together")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Covers({"member/change/", "member/quorum/", "openrc/etcd-run", "openrc/etcd.*"})
 class InterruptedStartHostsTest {
   private static final int KILLED = 137;
   private static final Duration SOME_TIME = Duration.ofSeconds(4);

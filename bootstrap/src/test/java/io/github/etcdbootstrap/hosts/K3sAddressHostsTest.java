@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.hosts.support.Background;
 import io.github.etcdbootstrap.hosts.support.K3sOnLaptop;
@@ -30,6 +31,16 @@ import org.junit.jupiter.api.TestMethodOrder;
 @Tag("up")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Covers({
+  "conf/keepalived.conf",
+  "openrc/keepalived.confd",
+  "owner/up/k3s/",
+  "sh/bin/k3s-ready",
+  "sh/lib/k3s-process",
+  "sh/ssh/address",
+  "sh/ssh/k3s",
+  "test-fixtures/k3s/*"
+})
 class K3sAddressHostsTest {
   private static final String SHARED = "192.168.7.50";
   private static final List<Integer> ALL = List.of(1, 2, 3);

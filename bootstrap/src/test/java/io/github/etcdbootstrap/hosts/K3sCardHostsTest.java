@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.hosts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.hosts.support.K3sCardFixture;
 import io.github.etcdbootstrap.hosts.support.K3sOnLaptop;
@@ -25,6 +26,21 @@ import org.junit.jupiter.api.TestMethodOrder;
 /** K3s on three hosts, whose cards die, and the one command that brings them back. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Order(1)
+@Covers(
+    value = {
+      "core/k3s/",
+      "member/k3s/",
+      "owner/up/agent/",
+      "owner/up/host/",
+      "owner/up/k3s/",
+      "owner/up/settings/",
+      "owner/up/volumes/",
+      "sh/lib/k3s-data-dir",
+      "sh/lib/k3s-process",
+      "sh/ssh/k3s*",
+      "test-fixtures/k3s/*"
+    },
+    usual = {"owner/up/", "owner/up/fleet/", "owner/up/step/", "sh/ssh/"})
 class K3sCardHostsTest extends K3sCardFixture {
   private static final String NEXT = "v1.34.3+k3s1";
   private static final String LAST = "v1.35.1+k3s1";

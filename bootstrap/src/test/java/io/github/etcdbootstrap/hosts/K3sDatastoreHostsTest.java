@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.hosts.support.Address;
 import io.github.etcdbootstrap.hosts.support.K3sWrites;
 import io.github.etcdbootstrap.hosts.support.Result;
@@ -23,6 +24,12 @@ import org.junit.jupiter.api.TestInstance;
  */
 @Tag("k3s")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Covers({
+  "member/k3s/",
+  "test-fixtures/k3s/*.go",
+  "test-fixtures/k3s/build",
+  "test-fixtures/k3s/go.*"
+})
 class K3sDatastoreHostsTest {
   private static final int SERVER = 1;
   private static final String NAMES = "--no-domain";

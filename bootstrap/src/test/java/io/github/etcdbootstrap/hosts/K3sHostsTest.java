@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.hosts.support.Result;
 import io.github.etcdbootstrap.hosts.support.TestCluster;
@@ -16,6 +17,14 @@ import org.junit.jupiter.api.TestInstance;
 
 /** Prepares the hosts of a real cluster for K3s. Keys in K3s' format stand for K3s itself. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Covers({
+  "core/k3s/",
+  "member/command/K3sCommand",
+  "member/k3s/",
+  "sh/bin/k3s-needs",
+  "sh/lib/k3s-data-dir",
+  "sh/ssh/k3s-folder"
+})
 class K3sHostsTest {
   private static final int WRONG_INPUT = 2;
   private static final int REFUSED = 4;

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.hosts.support.FixturePrograms;
 import io.github.etcdbootstrap.hosts.support.K3sOnLaptop;
@@ -19,6 +20,13 @@ import org.junit.jupiter.api.Test;
 
 /** K3s gets what it needs of Alpine, on a server and an agent that have no package mirror. */
 @Tag("k3s")
+@Covers({
+  "owner/up/k3s/",
+  "sh/bin/k3s-needs",
+  "sh/lib/k3s-process",
+  "sh/ssh/k3s",
+  "test-fixtures/k3s/*"
+})
 class K3sNeedsHostsTest {
   private static final int SERVER = 1;
   private static final int AGENT = 2;

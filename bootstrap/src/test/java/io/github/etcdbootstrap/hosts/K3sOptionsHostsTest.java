@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.hosts.support.K3sCardFixture;
 import io.github.etcdbootstrap.hosts.support.K3sOnLaptop;
@@ -26,6 +27,13 @@ import org.junit.jupiter.api.TestMethodOrder;
 /** The owner changes the options and the registries of a K3s that runs. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("k3s")
+@Covers({
+  "core/k3s/Registries",
+  "core/k3s/ServiceScript",
+  "owner/up/k3s/",
+  "sh/lib/k3s-unread-settings",
+  "sh/ssh/k3s-trial"
+})
 class K3sOptionsHostsTest extends K3sCardFixture {
   private static final String NAME = "--tls-san=k3s.home.lan";
   private static final String DISABLE = "--disable=runtimes";

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.hosts.support.Agreement;
 import io.github.etcdbootstrap.hosts.support.K3sWrites;
 import io.github.etcdbootstrap.hosts.support.TestCluster;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** Two of three cards die while K3s writes, and the cluster is restored from the last one. */
 @Tag("k3s")
+@Covers({"member/command/RestoreCommand", "member/plan/ClusterRestore"})
 class K3sRestoreHostsTest {
   private static final int SURVIVOR = 1;
   private static final String[] RESTORE = {

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.hosts.support.K3sWrites;
 import io.github.etcdbootstrap.hosts.support.Laptop;
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /** K3s writes while `up` upgrades etcd and replaces the CA on all hosts, including its own. */
 @Tag("k3s")
+@Covers({"owner/up/certs/", "owner/up/etcd/"})
 class K3sUpHostsTest {
   private static final int SERVER = 1;
   private static final int PENDING = 3;

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.hosts.support.Background;
 import io.github.etcdbootstrap.hosts.support.KeptCluster;
 import io.github.etcdbootstrap.hosts.support.KilledCase;
@@ -28,6 +29,14 @@ import org.junit.jupiter.api.Test;
  * be finished, and no acknowledged write is lost. test-fixtures/kill-hosts sets the number of
  * cases.
  */
+@Covers({
+  "core/host/",
+  "member/change/",
+  "member/membership/Evidence",
+  "test-fixtures/hosts",
+  "test-fixtures/hosts-selftest",
+  "test-fixtures/hosts.d/"
+})
 class KilledHostsTest {
   private static final int COUNT = Integer.getInteger("kill.count", 1);
   private static final int HOSTS = Integer.getInteger("kill.hosts", 3);

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.hosts.support.RunningLab;
 import io.github.etcdbootstrap.hosts.support.TestFolder;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** An ordinary user tries a cluster on this machine. */
 @Tag("clusters")
+@Covers({"owner/files/", "owner/lab/"})
 class LabJarTest {
   private final RunningLab lab = new RunningLab();
 

@@ -2,12 +2,14 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.hosts.support.Loss;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A member loses all or part of its data, or finds it in another state than it left it. */
 @Tag("losses")
+@Covers({"member/etcd/", "member/facts/", "member/membership/"})
 class LossHostsTest extends Loss {
   private static final String MEMBER = DATA + "/member";
 

@@ -1,5 +1,6 @@
 package io.github.etcdbootstrap.hosts;
 
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.hosts.support.Bytes;
 import io.github.etcdbootstrap.hosts.support.LogFile;
 import io.github.etcdbootstrap.hosts.support.Loss;
@@ -9,6 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A member's files are damaged, which etcd itself notices. */
+@Covers({"core/storage/", "member/facts/", "member/membership/"})
 class LossInFilesHostsTest extends Loss {
   private static final String DATABASE = DATA + "/member/snap/db";
   private static final int PAGE = 4096;

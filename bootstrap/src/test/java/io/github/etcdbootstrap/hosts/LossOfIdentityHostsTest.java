@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.hosts.support.Agreement;
 import io.github.etcdbootstrap.hosts.support.Background;
 import io.github.etcdbootstrap.hosts.support.DiskSnapshot;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
 
 /** A member's data is undamaged, but this member must not or no longer start with it. */
 @Tag("losses")
+@Covers({"member/facts/", "member/membership/"})
 class LossOfIdentityHostsTest extends Loss {
   LossOfIdentityHostsTest() {
     super(CURRENT, 3);

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.hosts.support.DiskSnapshot;
 import io.github.etcdbootstrap.hosts.support.LogFile;
 import io.github.etcdbootstrap.hosts.support.Loss;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests losses with etcd 3.5.2, the oldest supported version, and in unattended runs. */
 @Tag("losses")
+@Covers({"member/facts/", "member/membership/"})
 class LossOnFirstVersionHostsTest extends Loss {
   LossOnFirstVersionHostsTest() {
     super(FIRST, 3);

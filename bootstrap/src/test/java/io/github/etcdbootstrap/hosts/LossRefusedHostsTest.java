@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.hosts.support.DiskSnapshot;
 import io.github.etcdbootstrap.hosts.support.EtcdMemberList;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Two of three members are healthy, but a run on the third must refuse to continue. */
+@Covers({"member/facts/", "member/membership/"})
 class LossRefusedHostsTest extends RefusedRun {
   private static final String INSTALL = "/var/lib/etcd-bootstrap/install.yml";
   private static final String CONF = "/etc/etcd/conf.yml";

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.hosts.support.RefusedRun;
 import io.github.etcdbootstrap.hosts.support.Result;
 import io.github.etcdbootstrap.hosts.support.TestCluster;
@@ -16,6 +17,13 @@ import org.junit.jupiter.api.Test;
  * help.
  */
 @Tag("refusals")
+@Covers({
+  "core/message/",
+  "member/etcd/",
+  "member/facts/",
+  "member/membership/",
+  "member/quorum/AlarmAdvice"
+})
 class LossUnderAlarmHostsTest extends RefusedRun {
   private static final Pattern COMMAND = Pattern.compile("(ETCDCTL_\\S+ )?etcdctl .*");
 

@@ -1,5 +1,6 @@
 package io.github.etcdbootstrap.hosts;
 
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.hosts.support.RefusedRun;
 import io.github.etcdbootstrap.hosts.support.TestFolder;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
 /** A member has lost its data, and there is no quorum that could replace it. */
 @Tag("refusals")
 @Order(1)
+@Covers({"member/facts/", "member/membership/"})
 class LossWithoutQuorumHostsTest extends RefusedRun {
   private static final List<String> OTHERS = List.of("x-k3s-m-2", "x-k3s-m-3");
 

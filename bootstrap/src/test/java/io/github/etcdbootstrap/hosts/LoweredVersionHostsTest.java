@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.hosts.support.Agreement;
 import io.github.etcdbootstrap.hosts.support.DiskSnapshot;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** Only a run by a person installs an older etcd. */
 @Tag("restarts")
+@Covers({"member/plan/", "member/quorum/"})
 class LoweredVersionHostsTest {
   private static final String OLD = "3.5.2";
   private static final int REFUSED = 4;

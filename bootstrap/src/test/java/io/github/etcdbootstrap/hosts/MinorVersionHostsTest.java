@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.hosts.support.Laptop;
 import io.github.etcdbootstrap.hosts.support.Result;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 @Tag("upgrades")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Covers({"member/plan/MinorStepRule", "owner/up/etcd/"})
 class MinorVersionHostsTest {
   private static final String LATE = "3.5.36";
   private static final String NEXT = "3.6.17";

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.hosts.support.FixturePrograms;
 import io.github.etcdbootstrap.hosts.support.K3sOnLaptop;
 import io.github.etcdbootstrap.hosts.support.Laptop;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * format, and those of 3612be12 name no disk for a volume on the card.
  */
 @Tag("volumes")
+@Covers("sh/volumes/")
 class OldCopiesHostsTest {
   @AutoClose private final Laptop laptop = Laptop.withHosts(OldCopiesHostsTest.class, 3);
 

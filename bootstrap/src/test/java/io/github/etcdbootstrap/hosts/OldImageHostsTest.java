@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.hosts.support.ListedMember;
 import io.github.etcdbootstrap.hosts.support.PrivateSeeds;
 import io.github.etcdbootstrap.hosts.support.Result;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.TestInstance;
  */
 @Tag("cards")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Covers({"member/change/FoundersMeeting", "member/plan/PrivateSeed", "openrc/at-boot"})
 class OldImageHostsTest {
   private static final int OLD = 1;
   private static final int KILLED = 137;

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.hosts.support.ListedMember;
 import io.github.etcdbootstrap.hosts.support.PrivateSeeds;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.TestInstance;
  */
 @Tag("cards")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Covers({"member/membership/FoundingRules", "member/plan/PrivateSeed"})
 class OldImageOfOneHostsTest {
   private static final int FIRST = 1;
   private static final int REFUSED = 4;

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.model.Birth;
 import io.github.etcdbootstrap.core.model.Content;
@@ -35,6 +36,17 @@ import org.junit.jupiter.api.TestInstance;
  */
 @Tag("clusters")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Covers({
+  "cli/",
+  "core/command/",
+  "core/message/",
+  "core/seed/",
+  "member/command/",
+  "member/wiring/",
+  "owner/command/",
+  "owner/inventory/",
+  "owner/seed/"
+})
 class OneCommandHostsTest {
   private static final String JAR = "/media/usb/etcd-bootstrap.jar";
   private static final Duration RUN = Duration.ofMinutes(6);

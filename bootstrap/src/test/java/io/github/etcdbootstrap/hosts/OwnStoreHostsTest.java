@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.hosts.support.FixturePrograms;
 import io.github.etcdbootstrap.hosts.support.K3sOnLaptop;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("volumes")
+@Covers({"owner/up/volumes/", "sh/volumes/"})
 class OwnStoreHostsTest {
   private static final int NAS = 4;
   private static final String SSD = "/media/ssd";

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.hosts.support.DiskSnapshot;
 import io.github.etcdbootstrap.hosts.support.FatStick;
@@ -26,6 +27,22 @@ import org.junit.jupiter.api.TestMethodOrder;
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Covers({
+  "conf/",
+  "core/conf/",
+  "core/model/",
+  "core/pki/",
+  "core/port/",
+  "core/seed/",
+  "core/text/",
+  "member/command/PlanCommand",
+  "test-fixtures/etcd/*",
+  "test-fixtures/fat-stick",
+  "test-fixtures/packages",
+  "test-fixtures/prepare.sh",
+  "test-fixtures/seeds/*",
+  "test-fixtures/selftest"
+})
 class OwnersSeedHostsTest {
   private static final int WRONG_INPUT = 2;
   private static final int PENDING = 3;

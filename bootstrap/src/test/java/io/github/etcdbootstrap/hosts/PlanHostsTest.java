@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.hosts.support.DiskSnapshot;
 import io.github.etcdbootstrap.hosts.support.Members;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.TestInstance;
  */
 @Tag("clusters")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Covers({"core/host/", "member/command/", "member/wiring/"})
 class PlanHostsTest {
   private static final int WRONG_INPUT = 2;
   private static final int PENDING = 3;

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.hosts.support.Result;
 import io.github.etcdbootstrap.hosts.support.TestCluster;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 @Tag("together")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Covers({"core/host/", "member/change/", "member/quorum/"})
 class PowerHostsTest {
   @AutoClose private final TestCluster cluster = TestCluster.formed(getClass(), 3, TestSeed.FIRST);
 

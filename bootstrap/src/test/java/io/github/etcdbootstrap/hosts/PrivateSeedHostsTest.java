@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.hosts.support.DiskSnapshot;
 import io.github.etcdbootstrap.hosts.support.Members;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.TestInstance;
 @Tag("clusters")
 @Order(1)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Covers({"core/seed/", "member/change/FoundersMeeting", "member/plan/PrivateSeed"})
 class PrivateSeedHostsTest {
   private static final int REFUSED = 4;
   private static final Duration LONG_ENOUGH_TO_START = Duration.ofSeconds(12);

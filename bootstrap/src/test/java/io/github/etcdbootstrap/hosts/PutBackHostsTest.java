@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.hosts.support.DiskSnapshot;
 import io.github.etcdbootstrap.hosts.support.ListedMember;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.TestInstance;
 
 /** The seed has lost the records of a running cluster, but the hosts have copies of them. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Covers({"member/change/KeptCopy", "member/change/MarkWriter", "member/facts/SeedObserver"})
 class PutBackHostsTest {
   private static final int REFUSED = 4;
 

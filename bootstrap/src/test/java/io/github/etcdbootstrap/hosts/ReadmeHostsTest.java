@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.hosts.support.ChecksumTable;
 import io.github.etcdbootstrap.hosts.support.DownloadPlaces;
 import io.github.etcdbootstrap.hosts.support.FinalScreen;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.Test;
  * comes from a folder.
  */
 @Tag("up")
+@Covers({"README.md", "owner/card/", "packaging/install.sh"})
 class ReadmeHostsTest {
   private static final Path TOP = Path.of("..").toAbsolutePath().normalize();
 

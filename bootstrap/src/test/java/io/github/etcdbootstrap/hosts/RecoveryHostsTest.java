@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.hosts.support.Agreement;
 import io.github.etcdbootstrap.hosts.support.Loss;
@@ -23,6 +24,16 @@ import org.junit.jupiter.api.Test;
  * cluster.
  */
 @Order(1)
+@Covers({
+  "member/change/Snapshots",
+  "member/command/",
+  "member/facts/",
+  "member/membership/",
+  "member/plan/ClusterRestore",
+  "member/plan/SavedSnapshot",
+  "member/wiring/",
+  "sh/cron/etcd-snapshot"
+})
 class RecoveryHostsTest extends Loss {
   private static final int SURVIVOR = 1;
   private static final int FAILED = 1;

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.hosts.support.Agreement;
 import io.github.etcdbootstrap.hosts.support.LocalCommand;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Test;
  * even if a run is interrupted.
  */
 @Tag("restarts")
+@Covers({"core/pki/", "member/plan/", "member/quorum/", "openrc/etcd-run", "openrc/etcd.*"})
 class RenewHostsTest {
   private static final int KILLED = 137;
   private static final int NOT_AS_IT_SHOULD_BE = 1;

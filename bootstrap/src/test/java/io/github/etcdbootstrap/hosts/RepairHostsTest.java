@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.hosts.support.Damage;
 import io.github.etcdbootstrap.hosts.support.Repair;
@@ -13,6 +14,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** One run repairs any damage on a host, and changes nothing else. */
+@Covers(
+    value = {"core/host/", "member/plan/"},
+    usual = {"openrc/etcd-run", "openrc/etcd.*"})
 class RepairHostsTest extends Repair {
   private static final int NOT_AS_IT_SHOULD_BE = 1;
   private static final String REPLACED = "/var/lib/etcd-bootstrap/replaced";

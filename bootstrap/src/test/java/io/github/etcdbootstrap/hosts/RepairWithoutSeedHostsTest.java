@@ -1,5 +1,6 @@
 package io.github.etcdbootstrap.hosts;
 
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.hosts.support.Damage;
 import io.github.etcdbootstrap.hosts.support.Repair;
 import org.junit.jupiter.api.AfterEach;
@@ -12,6 +13,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * programs.
  */
 @Tag("repairs")
+@Covers("member/plan/")
 class RepairWithoutSeedHostsTest extends Repair {
   @ParameterizedTest(name = "{0}")
   @MethodSource("io.github.etcdbootstrap.hosts.support.Damage#withoutSeed")

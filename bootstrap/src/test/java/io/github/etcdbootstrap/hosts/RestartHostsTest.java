@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.hosts.support.KeptCluster;
 import io.github.etcdbootstrap.hosts.support.Result;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.TestInstance;
  */
 @Tag("restarts")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Covers({"conf/", "core/conf/", "member/plan/", "member/quorum/"})
 class RestartHostsTest {
   private static final int KILLED = 137;
   private static final int REFUSED = 4;

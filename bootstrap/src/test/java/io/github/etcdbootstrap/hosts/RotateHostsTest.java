@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.hosts.support.Agreement;
 import io.github.etcdbootstrap.hosts.support.K3sOnLaptop;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 @Tag("up")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Covers({"owner/seed/", "owner/up/certs/", "sh/ssh/list-trusted-cas", "sh/ssh/rotate"})
 class RotateHostsTest {
   private static final int FAILED = 1;
   private static final int PENDING = 3;

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.hosts.support.AlpineOnLaptop;
 import io.github.etcdbootstrap.hosts.support.BasePackage;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Order(1)
 @Tag("up")
+@Covers({"owner/up/settings/", "sh/ssh/*pack-settings"})
 class SettingsHostsTest {
   private static final int PI = 3;
 

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.hosts.support.Background;
 import io.github.etcdbootstrap.hosts.support.EndingPods;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 @Tag("up")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Covers({"owner/up/system/", "sh/ssh/shutdown"})
 class ShutdownHostsTest {
   private static final int AGENT = 4;
   private static final List<Integer> ALL = List.of(1, 2, 3, AGENT);

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.hosts.support.Result;
 import io.github.etcdbootstrap.hosts.support.TestCluster;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
  * are healthy, and the output says so.
  */
 @Tag("restarts")
+@Covers({"member/plan/", "member/quorum/"})
 class SmallRestartHostsTest {
   private static final int FAILED = 1;
   private static final String TUNED = "snapshot-count";

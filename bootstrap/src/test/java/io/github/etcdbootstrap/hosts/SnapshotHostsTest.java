@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.hosts.support.TestCluster;
 import java.util.List;
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.Test;
  * Runs the script that cron starts on a host with a real etcd. Time passes by giving the files
  * earlier dates.
  */
+@Covers({"member/change/Snapshots", "member/command/SnapshotCommand", "sh/cron/etcd-snapshot"})
 class SnapshotHostsTest {
   private static final String FOLDER = "/var/lib/etcd-bootstrap/snapshots";
   private static final String HOURLY = "run-parts /etc/periodic/hourly";

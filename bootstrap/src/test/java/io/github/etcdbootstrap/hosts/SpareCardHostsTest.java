@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.hosts.support.FixturePrograms;
 import io.github.etcdbootstrap.hosts.support.K3sOnLaptop;
@@ -34,6 +35,14 @@ import org.junit.jupiter.api.TestMethodOrder;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Order(1)
 @Tag("up")
+@Covers({
+  "openrc/etcd-address",
+  "owner/card/",
+  "owner/up/seed/",
+  "owner/up/spare/",
+  "sh/lib/cmdline-functions",
+  "sh/ssh/card"
+})
 class SpareCardHostsTest {
   /** The third member's first Pi, and the one that replaces it. */
   private static final int OLD = 3;

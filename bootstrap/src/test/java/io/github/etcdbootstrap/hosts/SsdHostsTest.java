@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.hosts;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.hosts.support.K3sCardFixture;
@@ -36,6 +37,14 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("volumes")
+@Covers({
+  "owner/up/alpine/",
+  "sh/bin/k3s-needs",
+  "sh/lib/community-repository",
+  "sh/ssh/install",
+  "sh/ssh/java",
+  "sh/volumes/volume-report"
+})
 class SsdHostsTest {
   private static final String SSD = "/media/ssd";
   private static final String BY_HAND = "/srv/byhand";

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.hosts.support.DiskSnapshot;
 import io.github.etcdbootstrap.hosts.support.Members;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.TestInstance;
 
 /** The owner starts a cluster over. A host that was off meanwhile joins the new one. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Covers({"member/facts/DataClassifier", "member/membership/FoundingRules"})
 class StartOverHostsTest {
   private static final int REFUSED = 4;
   private static final Pattern COMMAND =

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.hosts.support.DiskSnapshot;
 import io.github.etcdbootstrap.hosts.support.Fault;
@@ -42,6 +43,13 @@ import org.junit.jupiter.api.TestMethodOrder;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("up")
+@Covers({
+  "core/status/",
+  "member/status/",
+  "sh/lib/disk-functions",
+  "sh/lib/service-functions",
+  "sh/status/"
+})
 class StatusFaultsHostsTest {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
   private static final List<Integer> ALL = List.of(1, 2, 3, Faults.AGENT);

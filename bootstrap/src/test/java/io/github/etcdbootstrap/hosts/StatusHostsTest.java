@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.hosts.support.Background;
 import io.github.etcdbootstrap.hosts.support.DiskSnapshot;
@@ -27,6 +28,17 @@ import org.junit.jupiter.api.TestMethodOrder;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("up")
+@Covers({
+  "core/status/",
+  "member/command/",
+  "member/status/",
+  "member/wiring/",
+  "owner/up/report/",
+  "sh/lib/machine-*",
+  "sh/ssh/report",
+  "sh/ssh/vitals",
+  "sh/status/"
+})
 class StatusHostsTest {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
 

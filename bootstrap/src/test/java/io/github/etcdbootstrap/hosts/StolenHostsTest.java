@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.hosts.support.Background;
 import io.github.etcdbootstrap.hosts.support.K3sOnLaptop;
@@ -38,6 +39,15 @@ import org.junit.jupiter.api.TestMethodOrder;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Order(1)
 @Tag("up")
+@Covers({
+  "owner/up/certs/",
+  "owner/up/login/",
+  "owner/up/stolen/",
+  "sh/ssh/delete-old-keys",
+  "sh/ssh/keys",
+  "sh/ssh/list-trusted-cas",
+  "sh/ssh/rotate"
+})
 class StolenHostsTest {
   private static final int STOLEN = 3;
   private static final String SERVER = "/var/lib/rancher/k3s/server/";

@@ -1,5 +1,6 @@
 package io.github.etcdbootstrap.hosts;
 
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.hosts.support.StopScenario;
 import io.github.etcdbootstrap.hosts.support.Stops;
 import java.util.stream.Stream;
@@ -12,6 +13,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * scenario, see test-fixtures/stop-everywhere.
  */
 @Tag("stops")
+@Covers("member/change/")
 class StoppedHostsTest {
   private static final String ONE = System.getProperty("stop.scenario");
 

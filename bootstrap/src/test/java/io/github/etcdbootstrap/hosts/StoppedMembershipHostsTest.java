@@ -1,5 +1,6 @@
 package io.github.etcdbootstrap.hosts;
 
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.hosts.support.StopScenario;
 import io.github.etcdbootstrap.hosts.support.Stops;
 import org.junit.jupiter.api.Tag;
@@ -8,6 +9,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Kills runs that change the membership or take over a cluster before every change. */
 @Tag("stops")
+@Covers("member/change/")
 class StoppedMembershipHostsTest {
 
   @ParameterizedTest

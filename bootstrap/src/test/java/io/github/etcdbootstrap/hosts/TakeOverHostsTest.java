@@ -1,5 +1,6 @@
 package io.github.etcdbootstrap.hosts;
 
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.hosts.support.TakeOver;
 import io.github.etcdbootstrap.hosts.support.TestHosts;
 import io.github.etcdbootstrap.hosts.support.TestSeed;
@@ -8,6 +9,13 @@ import org.junit.jupiter.api.Tag;
 
 /** The programs are in /usr/local/bin, and the members keep their names. */
 @Tag("clusters")
+@Covers({
+  "conf/",
+  "core/conf/",
+  "member/membership/FoundingRules",
+  "member/plan/RestartReasons",
+  "test-fixtures/by-hand/"
+})
 class TakeOverHostsTest extends TakeOver {
   static final List<String> GIVES_WAY =
       List.of(

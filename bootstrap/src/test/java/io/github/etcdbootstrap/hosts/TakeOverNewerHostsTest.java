@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.hosts.support.DiskSnapshot;
 import io.github.etcdbootstrap.hosts.support.ListedMember;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 @Tag("clusters")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Covers({"member/facts/RunningConfig", "member/plan/VersionRule", "test-fixtures/by-hand/"})
 class TakeOverNewerHostsTest {
   private static final String OLD = "3.5.2";
   private static final String NEW = "3.5.35";

@@ -1,5 +1,6 @@
 package io.github.etcdbootstrap.hosts;
 
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.hosts.support.TakeOverAndAfter;
 import io.github.etcdbootstrap.hosts.support.TestHosts;
 import io.github.etcdbootstrap.hosts.support.TestSeed;
@@ -7,6 +8,7 @@ import org.junit.jupiter.api.Tag;
 
 /** Starts like {@link TakeOverHostsTest}, and continues with repairs. */
 @Tag("clusters")
+@Covers({"member/membership/FoundingRules", "test-fixtures/by-hand/"})
 class TakeOverOfNamesHostsTest extends TakeOverAndAfter {
   TakeOverOfNamesHostsTest() {
     super("/usr/local/bin", "supervised", TakeOverHostsTest.GIVES_WAY);

@@ -1,5 +1,6 @@
 package io.github.etcdbootstrap.hosts;
 
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.hosts.support.TakeOverAndAfter;
 import io.github.etcdbootstrap.hosts.support.TestHosts;
 import io.github.etcdbootstrap.hosts.support.TestSeed;
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.Tag;
  * domain.
  */
 @Tag("clusters")
+@Covers("test-fixtures/by-hand/")
 class TakeOverOfPackageHostsTest extends TakeOverAndAfter {
   TakeOverOfPackageHostsTest() {
     super(

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.hosts.support.Agreement;
 import io.github.etcdbootstrap.hosts.support.Background;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * etcd.
  */
 @Tag("together")
+@Covers({"member/change/", "member/etcd/", "member/quorum/"})
 class TogetherHostsTest {
   private static final int TIMES = 20;
 

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.hosts.support.K3sOnLaptop;
 import io.github.etcdbootstrap.hosts.support.Laptop;
@@ -27,6 +28,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Runs `up` again later, with new cards, with more hosts, and after all cards were lost. */
 @Tag("up")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Covers({
+  "owner/seed/",
+  "owner/up/login/",
+  "owner/up/seed/",
+  "owner/up/ssh/",
+  "sh/ssh/",
+  "test-fixtures/offline/*",
+  "test-fixtures/ssh-server"
+})
 class UpAgainHostsTest {
   private static final int FAILED = 1;
   private static final int WRONG_INPUT = 2;

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.hosts.support.DiskSnapshot;
 import io.github.etcdbootstrap.hosts.support.K3sOnLaptop;
@@ -15,6 +16,20 @@ import org.junit.jupiter.api.Test;
 
 /** A K3s agent joins, comes back on a new card, and is removed. */
 @Tag("up")
+@Covers({
+  "core/k3s/",
+  "member/k3s/",
+  "owner/up/",
+  "owner/up/agent/",
+  "owner/up/fleet/",
+  "owner/up/host/",
+  "owner/up/seed/",
+  "owner/up/step/",
+  "sh/lib/k3s-data-dir",
+  "sh/ssh/k3s-folder",
+  "sh/ssh/look",
+  "test-fixtures/k3s/*"
+})
 class UpAgentHostsTest {
   private static final int AGENT = 2;
 

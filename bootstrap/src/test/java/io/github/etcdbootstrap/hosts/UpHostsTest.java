@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.hosts.support.DiskSnapshot;
 import io.github.etcdbootstrap.hosts.support.FinalScreen;
@@ -34,6 +35,38 @@ import org.junit.jupiter.api.TestMethodOrder;
 /** `up` turns bare hosts into a cluster, and then installs K3s on them. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Covers(
+    value = {
+      "core/message/Message",
+      "member/etcd/JetcdCluster",
+      "owner/command/",
+      "owner/up/",
+      "owner/up/fleet/",
+      "owner/up/host/",
+      "owner/up/step/",
+      "sh/ssh/gate",
+      "sh/ssh/look"
+    },
+    usual = {
+      "bootstrap/pom.xml",
+      "cli/",
+      "core/command/",
+      "core/message/",
+      "core/model/",
+      "core/port/",
+      "core/text/",
+      "owner/up/etcd/",
+      "owner/up/gate/",
+      "owner/up/login/",
+      "owner/up/ssh/",
+      "pom.xml",
+      "sh/ssh/",
+      "test-fixtures/hosts",
+      "test-fixtures/hosts-selftest",
+      "test-fixtures/hosts.d/",
+      "test-fixtures/offline/*",
+      "test-fixtures/ssh-server"
+    })
 class UpHostsTest {
   private static final String NEWER = "3.5.35";
   private static final String[] ALL = {Laptop.login(1), Laptop.login(2), Laptop.login(3)};

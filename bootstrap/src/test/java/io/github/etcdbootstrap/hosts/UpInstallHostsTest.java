@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.hosts.support.Background;
 import io.github.etcdbootstrap.hosts.support.Laptop;
@@ -39,6 +40,14 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Order(1)
+@Covers({
+  "owner/up/alpine/",
+  "sh/lib/community-repository",
+  "sh/ssh/install",
+  "sh/ssh/java",
+  "test-fixtures/hosts.d/diskless*",
+  "test-fixtures/hosts.d/own-kernel.sh"
+})
 class UpInstallHostsTest {
   private static final int WRONG_INPUT = 2;
   private static final String CARD = "ubda";

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.hosts.support.Background;
 import io.github.etcdbootstrap.hosts.support.Laptop;
@@ -22,6 +23,16 @@ import org.junit.jupiter.api.TestInstance;
 /** `up` is disturbed by another laptop, an unplugged cable, or a user who tries to read keys. */
 @Tag("up")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Covers({
+  "owner/up/",
+  "owner/up/fleet/",
+  "owner/up/host/",
+  "owner/up/login/",
+  "owner/up/seed/",
+  "owner/up/ssh/",
+  "owner/up/step/",
+  "sh/ssh/"
+})
 class UpInterruptedHostsTest {
   private static final int WRONG_INPUT = 2;
   private static final String[] ALL = {Laptop.login(1), Laptop.login(2), Laptop.login(3)};

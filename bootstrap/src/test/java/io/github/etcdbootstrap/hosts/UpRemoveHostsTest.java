@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.hosts.support.DiskSnapshot;
 import io.github.etcdbootstrap.hosts.support.K3sOnLaptop;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 @Tag("up")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Covers({"owner/command/", "owner/up/remove/", "sh/ssh/remove"})
 class UpRemoveHostsTest {
   private static final String VOLUME = "/var/lib/rancher/k3s/storage/pvc-1_default_data";
 

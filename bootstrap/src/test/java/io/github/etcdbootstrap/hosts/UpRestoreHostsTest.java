@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.host.TestDatabase;
 import io.github.etcdbootstrap.hosts.support.Laptop;
@@ -29,6 +30,22 @@ import org.junit.jupiter.api.TestInstance;
 /** One command on the laptop restores the cluster after a disaster. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Order(1)
+@Covers(
+    value = {
+      "member/command/RestoreCommand",
+      "member/membership/RestoreCheck",
+      "member/plan/ClusterRestore",
+      "owner/files/",
+      "owner/up/restore/"
+    },
+    usual = {
+      "owner/up/",
+      "owner/up/fleet/",
+      "owner/up/host/",
+      "owner/up/step/",
+      "sh/cron/etcd-snapshot",
+      "sh/ssh/look"
+    })
 class UpRestoreHostsTest {
   private static final int REFUSED = 4;
   private static final String ETCDCTL =

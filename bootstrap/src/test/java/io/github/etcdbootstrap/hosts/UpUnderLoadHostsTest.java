@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.hosts.support.Laptop;
 import io.github.etcdbootstrap.hosts.support.TestCluster;
 import io.github.etcdbootstrap.hosts.support.WriteLoad;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** `up` makes the usual changes to a cluster while clients write. */
 @Tag("up")
+@Covers("owner/up/etcd/")
 class UpUnderLoadHostsTest {
   private static final String NEW = "3.5.35";
 

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.hosts.support.AlpineOnLaptop;
 import io.github.etcdbootstrap.hosts.support.Background;
@@ -32,6 +33,13 @@ import org.junit.jupiter.api.TestMethodOrder;
 @Tag("up")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Covers({
+  "owner/up/host/",
+  "owner/up/system/",
+  "sh/ssh/etcd-reason",
+  "sh/ssh/node",
+  "sh/ssh/update"
+})
 class UpdateHostsTest {
   private static final int AGENT = 4;
 

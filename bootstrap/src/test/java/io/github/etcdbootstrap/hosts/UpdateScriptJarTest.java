@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.hosts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.hosts.support.AlpineOnLaptop;
 import io.github.etcdbootstrap.hosts.support.LocalCommand;
 import io.github.etcdbootstrap.hosts.support.Result;
@@ -24,6 +25,13 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the script `update` with Alpine's apk on a root folder, against a mirror on loopback. */
 @Tag("up")
+@Covers({
+  "owner/up/system/",
+  "sh/ssh/etcd-reason",
+  "sh/ssh/node",
+  "sh/ssh/update",
+  "test-fixtures/alpine/"
+})
 class UpdateScriptJarTest {
   private static final Path SCRIPT = Path.of("src/main/sh/ssh/update");
 

@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.hosts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonElement;
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.hosts.support.FixturePrograms;
 import io.github.etcdbootstrap.hosts.support.LocalCommand;
 import io.github.etcdbootstrap.hosts.support.Members;
@@ -28,6 +29,13 @@ import org.junit.jupiter.api.TestInstance;
  */
 @Tag("upgrades")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Covers({
+  "core/program/",
+  "resources/",
+  "sh/bin/etcdctl",
+  "sh/lib/clock-*",
+  "test-fixtures/old-jar"
+})
 class UpgradeHostsTest {
   private static final String FIRST = "first/etcd-bootstrap.jar";
   private static final String RUN_FIRST = "java -jar /opt/target/" + FIRST;

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.hosts.support.K3sOnLaptop;
 import io.github.etcdbootstrap.hosts.support.Laptop;
@@ -18,6 +19,20 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the messages about copies of volumes while the NAS refuses the login. */
 @Tag("volumes")
+@Covers({
+  "bootstrap/src/test/resources/k3s/",
+  "core/k3s/",
+  "member/k3s/",
+  "openrc/volume-store.initd",
+  "owner/up/report/",
+  "sh/lib/k3s-data-dir",
+  "sh/lib/machine-*",
+  "sh/ssh/k3s-folder",
+  "sh/ssh/report",
+  "sh/ssh/vitals",
+  "sh/volumes/",
+  "test-fixtures/restic/"
+})
 class VolumeStatusHostsTest {
   private static final String REFUSED =
       "your own store has had no copies from x-k3s-m-3 for two days: ";

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.hosts.support.Background;
 import io.github.etcdbootstrap.hosts.support.FixturePrograms;
@@ -41,6 +42,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("volumes")
+@Covers({"owner/up/volumes/", "sh/volumes/restore-volume"})
 class VolumesHostsTest {
   private static final int AGENT = 4;
   private static final Duration A_WHILE = Duration.ofMinutes(3);

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.scripts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Covers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests which pods are frozen, and for how long. The pods are processes with real cgroups. */
 @Tag("k3s")
 @Timeout(120)
+@Covers("sh/volumes/freeze-pods")
 class FreezePodsJarTest {
   private static final String PODS =
       """

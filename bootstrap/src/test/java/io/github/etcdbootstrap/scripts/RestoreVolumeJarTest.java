@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.scripts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.Phrases;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests the script `restore-volume` with the real restic. */
 @Tag("k3s")
 @Timeout(300)
+@Covers("sh/volumes/restore-volume")
 class RestoreVolumeJarTest {
   /** Runs restic with the repository of the host. */
   private static final String RESTIC =

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.scripts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.text.Cases;
 import java.nio.file.Files;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Copies of a volume to which an application writes, with the real restic. */
 @Timeout(300)
+@Covers({"bootstrap/src/test/resources/k3s/", "sh/volumes/", "test-fixtures/restic/"})
 class VolumeCopiesJarTest {
   /** Lets restic hang in the given command while the pods are frozen. */
   private static final String HANG =

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.scripts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.k3s.VolumeReport;
 import java.nio.charset.StandardCharsets;
@@ -32,6 +33,13 @@ import org.junit.jupiter.params.provider.ValueSource;
  * that is the same host.
  */
 @Timeout(300)
+@Covers(
+    value = {
+      "sh/volumes/volume-repositories",
+      "sh/volumes/volume-store",
+      "sh/volumes/volume-thinning"
+    },
+    usual = "sh/volumes/")
 class VolumeStoreJarTest {
   /** The possibilities of somebody who has stolen the host. */
   private static final String DELETE_ALL =

@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.core.pki;
 import static io.github.etcdbootstrap.core.pki.CertificateCase.Etcd.ACCEPTS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.model.Content;
@@ -41,6 +42,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * Tries a real etcd, etcdctl and curl with certificates that are issued here, and with wrong ones.
  */
+@Covers({"bootstrap/src/test/resources/openssl-seed", "core/pki/"})
 class RealEtcdCertificatesJarTest {
   private static final Instant NOW = Instant.now();
   private static final int ASKED_IN_EVERY_RUN = 3;
