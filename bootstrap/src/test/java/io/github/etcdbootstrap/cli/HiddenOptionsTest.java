@@ -75,7 +75,6 @@ class HiddenOptionsTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "up --yes",
         "up --off",
         "up --gone a",
         "up --from 2026-01-31",

@@ -56,11 +56,11 @@ class JobCommandsTest {
   }
 
   @Test
-  void eachJobSuggestsTheCommandThatBuiltIt() {
+  void eachJobTakesYesAndSuggestsTheCommandThatBuiltIt() {
     for (String group : List.of("host", "cluster", "volume")) {
       for (CommandLine command : program.getSubcommands().get(group).getSubcommands().values()) {
         String example = command.getCommandSpec().usageMessage().footer()[0];
-        Job job = parse(example.substring("etcd-bootstrap ".length())).jobs().get(0);
+        Job job = parse(example.substring("etcd-bootstrap ".length()) + " --yes").jobs().get(0);
         assertThat(new SuggestedCommand("").of(job)).isEqualTo(example);
       }
     }

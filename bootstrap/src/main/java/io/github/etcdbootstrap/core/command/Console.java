@@ -8,13 +8,12 @@ import io.github.etcdbootstrap.core.port.MessageText;
 import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.port.Report;
 import io.github.etcdbootstrap.core.port.Step;
+import io.github.etcdbootstrap.core.program.Prompt;
 import io.github.etcdbootstrap.core.text.Json;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.WaitTime;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
-import java.util.Scanner;
 import picocli.CommandLine.Help.Ansi;
 
 /** Prints results on standard output, and progress and errors on standard error. */
@@ -56,10 +55,9 @@ public class Console extends StatusLine implements Report, AutoCloseable {
     out.flush();
   }
 
-  /** Returns the line that the user types; empty at the end of the input. */
-  public static String answer() {
-    Scanner lines = new Scanner(System.in, StandardCharsets.UTF_8);
-    return lines.hasNextLine() ? lines.nextLine().strip() : "";
+  /** Returns the prompt that asks on standard output. */
+  public Prompt prompt() {
+    return Prompt.of(question -> result(question + " "), System.in);
   }
 
   @Override

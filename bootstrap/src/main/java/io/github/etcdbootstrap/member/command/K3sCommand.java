@@ -88,7 +88,9 @@ public final class K3sCommand extends MemberCommand implements Callable<Integer>
     if (own.isPresent() && !beginEmpty) {
       if (System.console() == null) {
         throw new RefusedChange(own.get());
-      } else if (!console.isYes(MessageText.body(own.get()) + "Start K3s without them?")) {
+      } else if (!console
+          .prompt()
+          .confirm(MessageText.body(own.get()) + "Start K3s without them?")) {
         console.result("nothing was changed\n");
         return ExitCode.FAILED;
       }
@@ -163,10 +165,10 @@ public final class K3sCommand extends MemberCommand implements Callable<Integer>
         and with them everything that was deployed. They are kept in a snapshot:
           %3$s
         First stop K3s on every server: rc-service k3s stop
-        To continue, type the name of the cluster, %1$s: \
         """
             .formatted(cluster, keys, change.snapshot()));
-    if (!cluster.equals(MemberConsole.answer())) {
+    String question = "To continue, type the name of the cluster, %s:".formatted(cluster);
+    if (!cluster.equals(console.prompt().ask(question))) {
       console.result("nothing was changed\n");
       return ExitCode.FAILED;
     }

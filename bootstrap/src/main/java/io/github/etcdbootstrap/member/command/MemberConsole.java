@@ -39,11 +39,6 @@ public class MemberConsole extends Console {
     return ExitCode.OK;
   }
 
-  boolean isYes(String question) {
-    result(question + " yes or no: ");
-    return "yes".equals(answer());
-  }
-
   /** Explains why the member is not healthy at the end of a run. */
   int unhealthy(Session session, HealthCheck.Verdict verdict) {
     String words =

@@ -85,7 +85,7 @@ public final class RestoreCommand extends MemberCommand implements Callable<Inte
       if (!console.isForUp()) {
         console.result(offer(session, source.get()));
       }
-      if (!yes && !console.isYes("Continue?")) {
+      if (!yes && !console.prompt().confirm("Continue?")) {
         restoration.giveUp();
         console.result("nothing was changed\n");
         return ExitCode.FAILED;

@@ -127,6 +127,7 @@ public final class ClusterCommands {
       },
       footer = "etcd-bootstrap cluster defrag")
   static final class Defrag extends JobCommand {
+    @Mixin private final IgnoredYesOption yes = new IgnoredYesOption();
 
     @Mixin private final PlanAndWait run = planAndWait;
 
@@ -181,6 +182,7 @@ public final class ClusterCommands {
       },
       footer = "etcd-bootstrap cluster destroy")
   static final class Destroy extends JobCommand {
+    @Mixin private final IgnoredYesOption yes = new IgnoredYesOption();
 
     @Mixin private final PlanAndWait run = planAndWait;
 

@@ -92,7 +92,7 @@ public abstract class FleetCommand extends Subcommand implements Callable<Intege
    *
    * @throws BadInput if the line cannot be carried out
    */
-  abstract void check(SeedMaker maker);
+  abstract void check();
 
   /** Returns all work that was typed. This may ask a question. */
   abstract UpOptions work();
@@ -113,7 +113,7 @@ public abstract class FleetCommand extends Subcommand implements Callable<Intege
     OwnersFolder writable = options.ownersSeed();
     OwnersFolder folder = planAndWait.planOnly ? writable.readOnly() : writable;
     SeedMaker maker = authority.maker(folder, line -> {});
-    check(maker);
+    check();
     UpSeed seed = new UpSeed(folder, maker, cluster(), etcd.wanted());
     List<Destination> named = namedHosts(seed);
     PreparedHosts prepared = new PreparedHosts(seed);

@@ -5,7 +5,6 @@ import io.github.etcdbootstrap.core.program.Program;
 import io.github.etcdbootstrap.core.seed.CardSettings;
 import io.github.etcdbootstrap.core.seed.SeedNotHere;
 import io.github.etcdbootstrap.core.text.BadInput;
-import io.github.etcdbootstrap.owner.seed.SeedMaker;
 import io.github.etcdbootstrap.owner.up.UpOptions;
 import io.github.etcdbootstrap.owner.up.host.Job;
 import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
@@ -40,7 +39,7 @@ public abstract class JobCommand extends FleetCommand {
   }
 
   @Override
-  void check(SeedMaker maker) {
+  void check() {
     boolean hasSeed =
         Stream.of(ClusterSpec.FILE, CardSettings.FILE)
             .anyMatch(file -> options.ownersSeed().read(file).isPresent());
@@ -74,6 +73,12 @@ public abstract class JobCommand extends FleetCommand {
   /** The option of the jobs whose question may be answered in advance. */
   static final class YesOption {
     @Option(names = "--yes", description = "Do it without asking, if that is safe.")
+    private boolean yes;
+  }
+
+  /** The same option for all other jobs. It answers nothing, but scripts always pass it. */
+  static final class IgnoredYesOption {
+    @Option(names = "--yes", hidden = true)
     private boolean yes;
   }
 }

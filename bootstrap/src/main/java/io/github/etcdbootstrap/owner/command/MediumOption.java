@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.owner.command;
 
 import io.github.etcdbootstrap.core.command.Console;
 import io.github.etcdbootstrap.core.model.MemberName;
+import io.github.etcdbootstrap.core.program.Prompt;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.core.text.Shell;
@@ -10,8 +11,6 @@ import io.github.etcdbootstrap.owner.card.BootMedium;
 import io.github.etcdbootstrap.owner.card.MountedCard;
 import io.github.etcdbootstrap.owner.card.MountedCards;
 import java.util.List;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Option;
 
@@ -32,15 +31,14 @@ final class MediumOption {
     MountedCards mounted = MountedCards.here(System.getenv());
     MountedCard card = to == null ? search(mounted, console) : mounted.at(to);
     if (console.isTerminal()) {
-      confirmOverwrite(card, host, console::result, Console::answer);
+      confirmOverwrite(card, host, console.prompt());
     }
     mounted.warnings(card).forEach(console::warning);
     return card;
   }
 
   /** Asks if the card is for another host: the owner may have forgotten to swap the cards. */
-  static void confirmOverwrite(
-      MountedCard card, MemberName host, Consumer<String> out, Supplier<String> in) {
+  static void confirmOverwrite(MountedCard card, MemberName host, Prompt prompt) {
     if (!(card instanceof BootMedium medium) || medium.numbers().isEmpty()) {
       return;
     }
@@ -48,18 +46,12 @@ final class MediumOption {
     if (other.equalsIgnoreCase(host.value())) {
       return;
     }
-    out.accept(
-        "%s is the card of %s. Overwrite it for %s? Type yes:\n"
-            .formatted(card.place(), other, host));
-    if (!isYes(in.get())) {
+    if (!prompt.confirm(
+        "%s is the card of %s. Overwrite it for %s?".formatted(card.place(), other, host))) {
       throw new BadInput(
           "%s is the card of %s; nothing was written".formatted(card.place(), other),
           "eject it, plug in the card for %s, and run the same command again".formatted(host));
     }
-  }
-
-  private static boolean isYes(String answer) {
-    return answer.matches("(?i)y|yes");
   }
 
   /**
@@ -80,7 +72,7 @@ final class MediumOption {
                   + " -t drvfs D: /mnt/d");
     }
     return console.isTerminal()
-        ? chosen(found.cards(), console::result, Console::answer)
+        ? chosen(found.cards(), console.prompt())
         : withoutQuestion(found.cards());
   }
 
@@ -97,24 +89,22 @@ final class MediumOption {
     throw all.size() == 1 ? unconfirmed(all.get(0)) : several(all);
   }
 
-  static MountedCard chosen(List<MountedCard> all, Consumer<String> out, Supplier<String> in) {
+  static MountedCard chosen(List<MountedCard> all, Prompt prompt) {
     if (all.size() == 1) {
       MountedCard card = all.get(0);
-      if (isEmpty(card)) {
-        out.accept("Write Alpine to the empty drive %s? Type yes:\n".formatted(card.describe()));
-        if (!isYes(in.get())) {
-          throw unconfirmed(card);
-        }
+      if (isEmpty(card)
+          && !prompt.confirm("Write Alpine to the empty drive %s?".formatted(card.describe()))) {
+        throw unconfirmed(card);
       }
       return card;
     }
+    StringBuilder list = new StringBuilder();
     for (MountedCard card : all) {
-      out.accept(
+      list.append(
           "%d  %s%s\n"
               .formatted(all.indexOf(card) + 1, card.describe(), isEmpty(card) ? ", empty" : ""));
     }
-    out.accept("Which card? Type its number:\n");
-    String answer = in.get();
+    String answer = prompt.ask(list + "Which card? Type its number:");
     return all.stream()
         .filter(card -> answer.equals("" + (all.indexOf(card) + 1)))
         .findFirst()

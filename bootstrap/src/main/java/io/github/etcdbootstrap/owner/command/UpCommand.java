@@ -3,7 +3,6 @@ package io.github.etcdbootstrap.owner.command;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.SafeText;
-import io.github.etcdbootstrap.owner.seed.SeedMaker;
 import io.github.etcdbootstrap.owner.up.UpOptions;
 import io.github.etcdbootstrap.owner.up.host.Job;
 import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
@@ -101,15 +100,11 @@ public final class UpCommand extends FleetCommand {
   }
 
   @Override
-  void check(SeedMaker maker) {
-    boolean installsK3s = k3sRequest().isWanted();
+  void check() {
+    // Reading the request and the jobs refuses wrong values.
+    k3sRequest();
     OptionRules.check(spec.commandLine().getParseResult(), hosts);
-    boolean hasQuestion = jobs().stream().anyMatch(Job::asks) || installsK3s;
-    if (yes && !hasQuestion && maker.next().state().isEmpty()) {
-      throw new BadInput(
-          "--yes is not needed: `up` asks only with --k3s, and after `certs rotate`",
-          "leave it out");
-    }
+    jobs();
   }
 
   @Override

@@ -1,9 +1,9 @@
 package io.github.etcdbootstrap.owner.command;
 
-import io.github.etcdbootstrap.core.command.Console;
 import io.github.etcdbootstrap.core.message.StatusLine;
 import io.github.etcdbootstrap.core.port.Clock;
 import io.github.etcdbootstrap.core.port.Daemon;
+import io.github.etcdbootstrap.core.program.Prompt;
 import io.github.etcdbootstrap.core.program.SystemClock;
 import io.github.etcdbootstrap.owner.up.host.OngoingChange;
 import io.github.etcdbootstrap.owner.up.host.Progress;
@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -29,19 +30,24 @@ public final class UpView extends StatusLine implements Progress {
   private final Map<String, Boolean> answers = new HashMap<>();
   private final Summary summary = new Summary();
   private final HostLines hosts;
+  private final Prompt prompt;
   private boolean isDownloading;
   private boolean isOver;
 
   public UpView(PrintStream out, boolean terminal) {
-    this(out, terminal, new SystemClock());
+    this(out, terminal, new SystemClock(), Prompt.of(out::println, System.in));
     if (terminal) {
       Daemon.start("screen", this::countSeconds);
     }
   }
 
-  UpView(PrintStream out, boolean terminal, Clock clock) {
+  /**
+   * Creates a view whose times change only with its lines. It uses the prompt only on a terminal.
+   */
+  public UpView(PrintStream out, boolean terminal, Clock clock, Prompt prompt) {
     super(out, terminal);
     this.hosts = new HostLines(clock);
+    this.prompt = prompt;
   }
 
   /** Updates the times until this program ends. */
@@ -150,24 +156,24 @@ public final class UpView extends StatusLine implements Progress {
 
   @Override
   public String ask(String question) {
-    if (!isTerminal()) {
-      return "";
-    }
+    return isTerminal() ? awaitAnswer(() -> prompt.ask(question)) : "";
+  }
+
+  @Override
+  public boolean confirm(String question) {
+    return isTerminal() && awaitAnswer(() -> prompt.confirm(question));
+  }
+
+  private <T> T awaitAnswer(Supplier<T> question) {
     return whileAsking(
         () -> {
-          say(question);
-          String answer = Console.answer();
+          T answer = question.get();
           synchronized (this) {
             hosts.restartSilence();
             redraw();
           }
           return answer;
         });
-  }
-
-  @Override
-  public boolean confirm(String question) {
-    return "yes".equals(ask(question + " yes or no:"));
   }
 
   /**

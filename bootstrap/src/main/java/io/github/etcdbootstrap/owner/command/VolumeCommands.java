@@ -46,6 +46,8 @@ public final class VolumeCommands {
         description = "The volume, such as home/photos (default: all).")
     private Optional<String> claim = Optional.empty();
 
+    @Mixin private final IgnoredYesOption yes = new IgnoredYesOption();
+
     ListCopies() {
       planAndWait.wait = Duration.ZERO;
     }
@@ -71,6 +73,7 @@ public final class VolumeCommands {
     private Optional<String> claim = Optional.empty();
 
     @Mixin private final PlanAndWait run = planAndWait;
+    @Mixin private final IgnoredYesOption yes = new IgnoredYesOption();
 
     @Override
     Job job() {

@@ -99,7 +99,7 @@ class RestoreCommandTest extends RestoreFixture {
   @Test
   void changesNothingWithoutAYes() {
     var files = new TreeMap<>(world.host.files);
-    for (String answer : new String[] {"", "no\n", "y\n"}) {
+    for (String answer : new String[] {"", "no\n", "maybe\n"}) {
       Ran ran = restore(answer);
       assertThat(ran.exit()).isEqualTo(1);
       assertThat(ran.out()).endsWith("nothing was changed\n");

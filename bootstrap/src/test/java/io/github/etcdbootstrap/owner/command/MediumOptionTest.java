@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.etcdbootstrap.core.model.MemberName;
+import io.github.etcdbootstrap.core.program.Prompt;
 import io.github.etcdbootstrap.owner.bake.TestMedium;
 import io.github.etcdbootstrap.owner.card.BootMedium;
 import io.github.etcdbootstrap.owner.card.CardOverlay;
 import io.github.etcdbootstrap.owner.card.MountedCard;
 import io.github.etcdbootstrap.owner.card.TestDrives;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
@@ -28,8 +31,13 @@ class MediumOptionTest {
     blank = drives.blank("Volumes/NO NAME");
   }
 
+  private Prompt typing(String input) {
+    return Prompt.of(
+        said::append, new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)));
+  }
+
   private MountedCard answering(String answer) {
-    return MediumOption.chosen(drives.cards().search().cards(), said::append, () -> answer);
+    return MediumOption.chosen(drives.cards().search().cards(), typing(answer));
   }
 
   private MountedCard withoutTerminal() {
@@ -39,7 +47,7 @@ class MediumOptionTest {
   @Test
   void asksBeforeItTakesAnEmptyDrive() {
     assertThat(answering("Yes").place()).isEqualTo(blank.place());
-    assertThat(said).contains(blank.place() + " (31.9 GB)? Type yes");
+    assertThat(said).contains(blank.place() + " (31.9 GB)? yes or no");
     String remedy = "--to '" + blank.place() + "'";
     assertThatThrownBy(() -> answering("")).hasMessageEndingWith(remedy);
     assertThatThrownBy(this::withoutTerminal).hasMessageEndingWith(remedy);
@@ -53,13 +61,13 @@ class MediumOptionTest {
     card.write(overlay);
     MemberName other = new MemberName("pi-9");
 
-    MediumOption.confirmOverwrite(unused, other, said::append, () -> "");
-    MediumOption.confirmOverwrite(card, overlay.host(), said::append, () -> "");
+    MediumOption.confirmOverwrite(unused, other, typing(""));
+    MediumOption.confirmOverwrite(card, overlay.host(), typing(""));
     assertThat(said).isEmpty();
 
-    MediumOption.confirmOverwrite(card, other, said::append, () -> "yes");
+    MediumOption.confirmOverwrite(card, other, typing("yes"));
     assertThat(said).contains("is the card of " + overlay.host() + ". Overwrite it for pi-9?");
-    assertThatThrownBy(() -> MediumOption.confirmOverwrite(card, other, said::append, () -> ""))
+    assertThatThrownBy(() -> MediumOption.confirmOverwrite(card, other, typing("")))
         .hasMessageContainingAll("nothing was written", "plug in the card for pi-9");
   }
 

@@ -11,6 +11,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class UpViewTest {
@@ -19,7 +20,11 @@ class UpViewTest {
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();
   private final FakeClock clock = new FakeClock();
   private final UpView view =
-      new UpView(new PrintStream(out, true, StandardCharsets.UTF_8), true, clock);
+      new UpView(
+          new PrintStream(out, true, StandardCharsets.UTF_8),
+          true,
+          clock,
+          question -> Optional.of("Y"));
 
   private String shown() {
     return out.toString(StandardCharsets.UTF_8);
@@ -105,5 +110,14 @@ class UpViewTest {
     assertThat(shown())
         .endsWith("restart etcd\nstopped: run the same command again to continue\n")
         .doesNotContain("failed", "error: ");
+  }
+
+  @Test
+  void asksOnlyOnATerminal() {
+    UpView log = new UpView(System.out, false, clock, question -> Optional.of("Y"));
+
+    assertThat(view.confirm("Continue?")).isTrue();
+    assertThat(log.confirm("Continue?")).isFalse();
+    assertThat(log.ask("Its name:")).isEmpty();
   }
 }
