@@ -1,7 +1,9 @@
 package io.github.etcdbootstrap.core.seed;
 
+import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.port.Folder;
+import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.SafeText;
 import java.io.IOException;
@@ -26,16 +28,37 @@ public final class OwnersFolder implements Folder {
       PosixFilePermissions.fromString("rwxr-xr-x");
   private static final Pattern LEFTOVER = Pattern.compile("\\..+\\.(pem|yml)-new");
 
+  private static final String SETTINGS_FOR_GIT =
+      """
+      # The settings may be in Git. Everything else is secret, or can be created again.
+      *
+      !.gitignore
+      !%s
+      !%s
+      """
+          .formatted(ClusterSpec.FILE, Seed.TEMPLATE);
+
   private final Path folder;
   private final SeedFiles files;
+  private final Optional<GitIgnore> gitIgnore;
+
+  /**
+   * The `.gitignore` that covers this folder. It is in {@code top}, which is this folder or one
+   * above it.
+   */
+  private record GitIgnore(OwnersFolder top, String rules) {}
 
   private OwnersFolder(Path folder) {
-    this(folder, new SeedFiles(folder, FolderSeed.shownFrom(Path.of("/"), folder)));
+    this(
+        folder,
+        new SeedFiles(folder, FolderSeed.shownFrom(Path.of("/"), folder)),
+        Optional.empty());
   }
 
-  private OwnersFolder(Path folder, SeedFiles files) {
+  private OwnersFolder(Path folder, SeedFiles files, Optional<GitIgnore> gitIgnore) {
     this.folder = folder;
     this.files = files;
+    this.gitIgnore = gitIgnore;
   }
 
   /**
@@ -64,18 +87,39 @@ public final class OwnersFolder implements Folder {
   /** Returns the seed that this path means, by the same rule as on hosts. It need not exist yet. */
   public static OwnersFolder ofSeed(String path) {
     OwnersFolder named = at(path);
-    return MountedMedia.seedAt(named.folder).map(OwnersFolder::new).orElse(named);
+    return MountedMedia.seedAt(named.folder)
+        .map(OwnersFolder::new)
+        .orElse(named)
+        .withOnlySettingsInGit();
+  }
+
+  /** Returns this folder as a seed, which gets its `.gitignore` when it is made. */
+  public OwnersFolder withOnlySettingsInGit() {
+    return ignoring(SETTINGS_FOR_GIT);
+  }
+
+  /** Returns this folder as that of a CA, which gets its `.gitignore` when it is made. */
+  public OwnersFolder withNothingInGit() {
+    return ignoring("*\n");
+  }
+
+  private OwnersFolder ignoring(String rules) {
+    return new OwnersFolder(
+        folder, files, gitIgnore.or(() -> Optional.of(new GitIgnore(this, rules))));
   }
 
   /** Returns this folder for {@code up --plan}, which can change nothing in it. */
   public OwnersFolder readOnly() {
-    return new OwnersFolder(folder, files.readOnly());
+    return new OwnersFolder(folder, files.readOnly(), gitIgnore);
   }
 
   /** Returns a folder that belongs to this one. If this one is read-only, so is that. */
   public OwnersFolder related(String path) {
     OwnersFolder other = at(path);
-    return files.mayWrite() ? other : other.readOnly();
+    return new OwnersFolder(
+        other.folder,
+        files.mayWrite() ? other.files : other.files.readOnly(),
+        gitIgnore.filter(file -> other.folder.startsWith(file.top.folder)));
   }
 
   @Override
@@ -97,6 +141,7 @@ public final class OwnersFolder implements Folder {
     } catch (IOException e) {
       throw SeedFailure.writing(place(), e);
     }
+    gitIgnore.ifPresent(file -> file.top.add(".gitignore", Content.of(file.rules), Access.ALL));
   }
 
   /** Locks the folder against other runs. It must exist. */

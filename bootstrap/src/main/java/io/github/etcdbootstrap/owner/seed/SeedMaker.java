@@ -56,6 +56,11 @@ public record SeedMaker(
     SeedBirth birth) {
   public static final Duration TEN_YEARS = Duration.ofDays(3653);
 
+  public SeedMaker {
+    folder = folder.withOnlySettingsInGit();
+    authority = authority.withNothingInGit();
+  }
+
   public SeedMaker(
       OwnersFolder folder,
       OwnersFolder authority,
@@ -105,6 +110,10 @@ public record SeedMaker(
     }
     importedFiles().requireGood(spec);
     folder.make(Folder.Access.ALL);
+    if (!authority.names().isEmpty()) {
+      // The owner may have made this folder, without a `.gitignore`.
+      authority.make(Folder.Access.ALL);
+    }
     boolean mayRun = folder.names().stream().anyMatch(name -> name.endsWith(".pem"));
     FolderLock lock = folder.lock();
     try {

@@ -3,6 +3,9 @@ package io.github.etcdbootstrap.owner.command;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.etcdbootstrap.core.host.Commands;
+import io.github.etcdbootstrap.core.port.Folder;
+import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.member.command.FakeSessions;
 import io.github.etcdbootstrap.member.plan.ExampleCluster;
 import io.github.etcdbootstrap.member.plan.FakeWorld;
@@ -186,7 +189,7 @@ class SeedInitCommandTest {
         .contains(
             "/ca-key.pem is an EdDSA key, expected EC or RSA\n"
                 + "  do: create a certificate authority");
-    assertThat(seed).isEmptyDirectory();
+    assertThat(seed).isDirectoryNotContaining("glob:**.{pem,yml}");
   }
 
   /** Hosts that trust the first CA would reject the certificates of a second one. */
@@ -395,5 +398,28 @@ class SeedInitCommandTest {
         }
       }
     }
+  }
+
+  @Test
+  void keepsTheKeysOutOfGit() {
+    init("--cluster", "x", "--member", "a=10.0.0.1");
+
+    String stage = "cd \"$0\" && git init -q && git add -A seed seed-ca && git ls-files";
+    assertThat(
+            new Commands(Commands.PATH)
+                .run(Duration.ofMinutes(1), "sh", "-c", stage, top.toString())
+                .out()
+                .lines())
+        .containsExactly("seed/.gitignore", "seed/cluster.yml");
+  }
+
+  @Test
+  void aSeedThatBeginsWithAFolderInsideItIsKeptOutOfGitToo() {
+    OwnersFolder.ofSeed(seed.toString())
+        .related(seed + "/snapshots")
+        .make(Folder.Access.OWNER_ALONE);
+
+    assertThat(seed.resolve(".gitignore")).content().contains("\n*\n");
+    assertThat(seed.resolve("snapshots")).isEmptyDirectory();
   }
 }

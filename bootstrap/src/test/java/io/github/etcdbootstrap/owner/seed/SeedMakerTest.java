@@ -37,6 +37,7 @@ class SeedMakerTest extends SeedMakerFixture {
     ClusterSpec spec = make(TWO);
     assertThat(names(seed))
         .containsExactlyInAnyOrder(
+            ".gitignore",
             "birth.yml",
             "ca.pem",
             "client-key.pem",
@@ -231,7 +232,7 @@ class SeedMakerTest extends SeedMakerFixture {
       assertThatThrownBy(() -> cut.make(Optional.of(clusterYml(TWO)))).hasMessage("cut");
       Map<String, Content> before = contents();
       maker(ca).make(Optional.of(clusterYml(TWO)));
-      assertThat(contents()).hasSize(13).containsAllEntriesOf(before);
+      assertThat(contents()).hasSize(14).containsAllEntriesOf(before);
     }
   }
 
@@ -242,7 +243,7 @@ class SeedMakerTest extends SeedMakerFixture {
     Files.delete(seed.resolve("x-k3s-m-2.pem"));
     Map<String, Content> before = contents();
     make(TWO);
-    assertThat(contents()).hasSize(13).containsAllEntriesOf(before);
+    assertThat(contents()).hasSize(14).containsAllEntriesOf(before);
   }
 
   @Test
