@@ -13,8 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Reads hosts from settings that have a section for each: those of routers, which give them fixed
- * addresses, and those of ssh.
+ * Reads hosts from the settings of a router, which have a section for each fixed address.
  *
  * @param start matches the beginning of what the file says about one host; a first group has its
  *     name
@@ -48,23 +47,29 @@ record HostSections(Pattern start, String end, Pattern value, String example) {
               Pattern.compile("(?m)^[ \\t]*add(?=[^\\n]*\\saddress=)()"),
               "\n",
               Pattern.compile("([\\w-]+)=\"?((?<=\")[^\"]*|\\S*)"),
-              "add address=192.168.7.11 comment=node-1"),
-          // ssh
-          new HostSections(
-              Pattern.compile("(?mi)^[ \\t]*Host[ \\t=]+([^\\s*?!]+)[ \\t]*$"),
-              "\nMatch ",
-              Pattern.compile("(?i)Host(Name)[ \\t=]+(\\S+)"),
-              "Host node-1, HostName 192.168.7.11"));
+              "add address=192.168.7.11 comment=node-1"));
 
   private static final Pattern DNSMASQ =
       Pattern.compile("(?m)^[ \\t]*(?:dhcp-host|host-record)\\s*=\\s*([^#\\n]*)");
 
+  /** Matches a comment, or a text in quotes, which may contain a `#`. The group has that text. */
+  private static final Pattern COMMENT = Pattern.compile("(\"[^\"\\n]*+\"|'[^'\\n]*+')|#.*");
+
+  private static final Pattern XML_COMMENT = Pattern.compile("(?s)<!--.*?(?:-->|\\z)");
+
   /** Returns the hosts; empty if these settings are not known. */
   static Optional<HostTable> read(String text) {
-    String joined = text.replaceAll("\\\\\\n\\s*", "");
+    String joined = withoutComments(text).replaceAll("\\\\\\n\\s*", "");
     return Stream.concat(Stream.of(dnsmasq(text)), ALL.stream().map(format -> format.hosts(joined)))
         .filter(table -> !table.rows().isEmpty())
         .findFirst();
+  }
+
+  /** Keeps the number of lines. */
+  private static String withoutComments(String text) {
+    return text.stripLeading().startsWith("<")
+        ? XML_COMMENT.matcher(text).replaceAll(comment -> comment.group().replaceAll(".", ""))
+        : COMMENT.matcher(text).replaceAll("$1");
   }
 
   private HostTable hosts(String text) {

@@ -60,7 +60,10 @@ public final class ImportedHosts {
       return Optional.empty();
     }
     Optional<HostTable> known =
-        yaml.hosts().or(() -> AnsibleText.read(text)).or(() -> HostSections.read(text));
+        yaml.hosts()
+            .or(() -> AnsibleText.read(text))
+            .or(() -> HostSections.read(text))
+            .or(new SshConfigHosts(source, text, imported.notes::add)::read);
     HostTable table = known.orElseGet(() -> imported.table(text));
     HostColumns columns = imported.add(table);
     if (known.isEmpty()) {

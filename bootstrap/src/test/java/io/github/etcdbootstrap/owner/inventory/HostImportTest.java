@@ -14,7 +14,9 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class HostImportTest {
@@ -388,5 +390,42 @@ class HostImportTest {
     assertThatThrownBy(() -> read("hosts.csv", Content.of("address,name\n")))
         .isInstanceOf(BadInput.class)
         .hasMessageContaining("hosts.csv names no host");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "Host pi1 pi1.lan\n HostName 10.0.0.1\n # HostName 10.0.0.9\n#Host pi4\n# HostName 10.0.0.4\n",
+        "Host github.com\n User git\nHost pi1\nHost pi?\n HostName 10.0.0.1\n",
+        "host pi1 {\n fixed-address 10.0.0.1; # fixed-address 10.0.0.9;\n}\n",
+        "config host\n option name 'pi1'\n option ip '10.0.0.1'\n# option ip '10.0.0.9'\n",
+        "<staticmap><hostname>pi1</hostname><ipaddr>10.0.0.1</ipaddr><!--\n<ipaddr>10.0.0.9</ipaddr> --></staticmap>"
+      })
+  void takesNothingFromCommentsOrOtherHosts(String text) {
+    assertThat(read("f", Content.of(text)).hosts()).containsExactly(Map.entry("pi1", "10.0.0.1"));
+  }
+
+  @Test
+  void followsTheIncludesOfSsh(@TempDir Path folder) throws IOException {
+    Files.writeString(folder.resolve("pis"), "Host pi2\n HostName 10.0.0.2\n");
+
+    assertThat(
+            read("f", Content.of("Include " + folder + "/*\nHost pi1\n HostName 10.0.0.1\n"))
+                .notes())
+        .containsExactly("f: the members are pi1=10.0.0.1, pi2=10.0.0.2");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "Host router; HostName 10.0.0.254, router=10.0.0.254",
+    "Host pi9; HostName 203.0.113.9, pi9=203.0.113.9",
+    "Include /none/*, matched no files",
+    "Hots pi2, line 1"
+  })
+  void doesNotGuessAmongTheHostsOfSsh(String more, String cause) {
+    Content text = Content.of(more.replace(';', '\n') + "\nHost pi1\n HostName 10.0.0.1\n");
+
+    assertThatThrownBy(() -> read("f", text))
+        .hasMessageContainingAll(cause, "--member NAME=ADDRESS");
   }
 }
