@@ -96,8 +96,22 @@ final class CommandSynonyms {
       return Character.isUpperCase(command.get(command.size() - 1).charAt(0));
     }
 
+    /** Returns false for a word that the parser would take for a host, though it is none. */
+    private boolean accepts(String word) {
+      return switch (command.get(0)) {
+        case "up" ->
+            takesArgument() && !word.matches("[/.~].*")
+                || word.matches("[^/]+@[^/]+|(\\d+\\.){3}\\d+");
+        case "card" -> word.contains("=");
+        default -> true;
+      };
+    }
+
     /** Returns the command with the words that followed the guess. */
     private Meaning with(List<String> typed, List<String> rest) {
+      if (!rest.stream().takeWhile(word -> !TypedLine.isOption(word)).allMatch(this::accepts)) {
+        return new Meaning(String.join(" ", typed), purpose, List.of(command.get(0), "--help"));
+      }
       List<String> words = new ArrayList<>(command);
       if (takesArgument() && startsWithArgument(rest)) {
         words.remove(words.size() - 1);

@@ -43,6 +43,12 @@ final class FirstSteps {
         words.remove("HOST");
       }
     }
+    if (command.options().stream().anyMatch(option -> !option.originalStringValues().isEmpty())) {
+      // The other command may lack these options, and do something else without them.
+      words =
+          List.of(
+              (COUNTERPARTS.get(typed).replaceFirst(" (--.*|HOST)", "") + " --help").split(" "));
+    }
     return new BadInput(
         "`%s` works only on a Pi with Alpine Linux".formatted(typed),
         "on your own machine: " + TypedLine.of(words).text());

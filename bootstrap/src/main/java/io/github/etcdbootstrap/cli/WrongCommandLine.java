@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.cli;
 import io.github.etcdbootstrap.core.program.Program;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.SafeText;
+import io.github.etcdbootstrap.owner.command.ForeignLine;
 import io.github.etcdbootstrap.owner.command.K3supOptions;
 import io.github.etcdbootstrap.owner.command.SshOptions;
 import io.github.etcdbootstrap.owner.command.UpCommand;
@@ -39,9 +40,11 @@ record WrongCommandLine(CommandLine program) {
     boolean isUp =
         command.userObject() instanceof UpCommand
             && arguments.stream().noneMatch(word -> command.optionsMap().containsKey("-" + word));
+    CommandSpec up = program.getSubcommands().get("up").getCommandSpec();
+    ForeignLine foreign = ForeignLine.of(arguments, up);
     try {
-      return K3supOptions.explain(arguments, isUp)
-          .or(() -> SshOptions.explain(arguments).filter(any -> isUp))
+      return K3supOptions.explain(foreign, isUp, up, words -> TypedLine.of(words).text())
+          .or(() -> isUp ? SshOptions.explain(foreign) : Optional.empty())
           .orElseGet(() -> corrected(TypedLine.of(arguments), refusal));
     } catch (BadInput withoutCommand) {
       return withoutCommand;

@@ -79,6 +79,14 @@ class GuessesTest {
           card x=10.0.0.1 --dry-run       | card --help
           cluster defrag pi2              | cluster defrag --help
           rebot                           | --help
+          flash /dev/sdb                  | card --help
+          alert test                      | up --help
+          upgrade k3s v1.34               | up --help
+          install --ip 10.0.0.1 --datastore x            | up --help
+          join --ip 10.0.0.4 --k3s-extra-args --docker   | up --help
+          join --server --ip 10.0.0.2 --server-ip 10.0.0.1 --k3s-channel v1.34 | up root@10.0.0.2 --k3s-channel v1.34 --k3s
+          install --ip 10.0.0.1 --tls-san 10.0.0.50 --cluster --k3s-extra-args --docker | up root@10.0.0.1 --k3s --k3s-extra-args '--tls-san 10.0.0.50 --docker'
+          up pi1 -l pi --plan --seed x    | up pi@pi1 --plan --seed x
           """)
   void aGuessGetsOneCommand(String typed, String command) {
     Ran ran = run(typed);

@@ -49,7 +49,7 @@ public record ImageSession(
   public static ImageSession open(
       BakeRequest request, Optional<String> place, Sessions sessions, Report report) {
     ImageHost host = new ImageHost(request.root(), new SystemClock().earliest());
-    Preflight.requireRoot(host.identity());
+
     InputProblems wrongs = new InputProblems();
     List<String> warnings = new ArrayList<>();
     wrongs.add(host.problems());

@@ -42,7 +42,12 @@ public record TypedHost(MemberName name, Optional<IpAddress> address, Optional<I
     }
     Matcher matcher = FORM.matcher(plain);
     if (!matcher.matches()) {
-      throw new BadInput(SafeText.text(typed) + " is not a name with an address", EXAMPLE);
+      String joined = plain.replace(' ', '=');
+      String remedy =
+          plain.startsWith("/")
+              ? EXAMPLE + ", and name the card's folder with --to"
+              : FORM.matcher(joined).matches() ? "write it like " + SafeText.text(joined) : EXAMPLE;
+      throw new BadInput(SafeText.text(typed) + " is not a name with an address", remedy);
     }
     try {
       return new TypedHost(

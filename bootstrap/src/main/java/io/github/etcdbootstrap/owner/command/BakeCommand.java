@@ -2,14 +2,21 @@ package io.github.etcdbootstrap.owner.command;
 
 import io.github.etcdbootstrap.core.command.Console;
 import io.github.etcdbootstrap.core.port.ExitCode;
+import io.github.etcdbootstrap.core.program.Program;
+import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.member.command.MemberCommand;
 import io.github.etcdbootstrap.owner.bake.BakeRequest;
 import io.github.etcdbootstrap.owner.bake.ImageSession;
 import io.github.etcdbootstrap.owner.bake.ImageWarnings;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 @Command(
     name = "bake",
@@ -41,8 +48,27 @@ public final class BakeCommand extends MemberCommand implements Callable<Integer
               + ").")
   private Optional<String> seedPlace = Optional.empty();
 
+  @Spec private CommandSpec command;
+
+  /** Returns this command with full paths, since sudo has a PATH of its own. */
+  private String withSudo() {
+    Stream<String> program =
+        Stream.of(
+            "sudo",
+            System.getProperty("java.home") + "/bin/java",
+            "-jar",
+            Program.jarPath().value());
+    return Stream.concat(
+            program, command.root().commandLine().getParseResult().originalArgs().stream())
+        .map(Shell::quote)
+        .collect(Collectors.joining(" "));
+  }
+
   @Override
   public Integer call() {
+    if (!sessions.machine().root()) {
+      throw new BadInput("`bake` needs root, to set the owners of the card's files", withSudo());
+    }
     BakeRequest request = new BakeRequest(root, name, seedPlace);
     try (Console console = new Console(options.colors())) {
       ImageSession session = ImageSession.open(request, options.seed, sessions, console);

@@ -1,7 +1,7 @@
 package io.github.etcdbootstrap.owner.command;
 
+import io.github.etcdbootstrap.core.k3s.InstallLine;
 import io.github.etcdbootstrap.core.text.BadInput;
-import io.github.etcdbootstrap.core.text.InputProblems;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
@@ -9,105 +9,104 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import picocli.CommandLine.Model.CommandSpec;
 
-/** Turns a login that was typed with the options of k3sup or ssh into the command to type. */
+/** Turns a line with the options of k3sup or ssh into one for `up`, if all of it is understood. */
 public final class K3supOptions {
-  private static final Set<String> COMMANDS = Set.of("install", "join");
-  private static final Set<String> HOST = Set.of("--ip", "--host");
-  private static final Set<String> SERVER = Set.of("--server-ip", "--server-host");
-  private static final Set<String> USER = Set.of("--user", "-l");
-  private static final Set<String> PORT = Set.of("--ssh-port", "--port", "-p");
+  private static final String EXTRA_ARGS = "--k3s-extra-args";
 
-  /** Matches an option, with its value if that is in the same word. */
-  static final Pattern OPTION = Pattern.compile("(?s)(-[a-zA-Z]|--[a-z-]+)=?(.*)");
+  /** The options that name a login. The seed knows the server that k3sup has to be told. */
+  private static final Set<String> LOGIN =
+      Stream.of(
+              ForeignLine.HOST,
+              ForeignLine.USER,
+              ForeignLine.PORT,
+              Set.of("--server-ip", "--server-host", "--server-user", "--server-ssh-port"))
+          .flatMap(Set::stream)
+          .collect(Collectors.toSet());
 
-  private static final Pattern LOGIN =
-      Pattern.compile("[^-\\s]\\S*@\\S+|(\\S+=)?[\\d.]{7,}(:\\d+)?");
+  /** The switches of k3sup for what `up` does anyway. */
+  private static final Set<String> IMPLIED = Set.of("--cluster", "--server", "--sudo");
 
   private K3supOptions() {}
 
   /**
-   * Returns the command that does what these arguments mean; empty if they have no such option.
+   * Returns the command that does what this line means; empty if it has no option for a login.
    *
    * @param isUp whether the command is `up`; otherwise it must be one of k3sup's
+   * @param spelling writes the words of a command as they are typed
+   * @throws BadInput if `up` cannot do all of it
    */
-  public static Optional<BadInput> explain(List<String> arguments, boolean isUp) {
-    boolean isK3sup = !arguments.isEmpty() && COMMANDS.contains(arguments.get(0));
-    Optional<String> first =
-        arguments.stream()
-            .map(OPTION::matcher)
-            .filter(Matcher::matches)
-            .map(option -> option.group(1))
-            .filter(
-                name -> Stream.of(HOST, SERVER, USER, PORT).anyMatch(names -> names.contains(name)))
-            .findFirst();
-    if (first.isEmpty() || !isUp && !isK3sup) {
-      return Optional.empty();
-    }
-    // k3sup joins an agent unless it is told otherwise.
-    boolean isAgent = arguments.get(0).equals("join") && !arguments.contains("--server");
-    String logins =
-        logins(arguments).stream()
-            .map(
-                login -> (isAgent ? "--agent " : "") + Shell.quote(SafeText.text(login.toString())))
-            .collect(Collectors.joining(" "));
-    String command = "etcd-bootstrap up " + logins + (isK3sup && !isAgent ? " --k3s" : "");
-    return Optional.of(
-        new BadInput(
-            first.get() + " is an option of k3sup or ssh; here a host is named as USER@ADDRESS",
-            SshOptions.keyCommand(arguments).map(add -> add + " && ").orElse("") + command));
-  }
-
-  /** Returns the hosts among the arguments, with the user and the port of the options. */
-  static List<Destination> hosts(List<String> arguments) {
-    Optional<String> user = values(arguments, USER).findFirst();
-    Optional<String> port = values(arguments, PORT).findFirst();
-    List<String> jumps =
-        values(arguments, Set.of("-J", "-o", "--server-ip", "--server-host", "--k3s-address"))
-            .toList();
-    return Stream.concat(
-            values(arguments, HOST),
-            arguments.stream()
-                .filter(LOGIN.asMatchPredicate())
-                .filter(word -> !jumps.contains(word)))
-        .distinct()
-        .flatMap(K3supOptions::destination)
+  public static Optional<BadInput> explain(
+      ForeignLine line, boolean isUp, CommandSpec up, Function<List<String>, String> spelling) {
+    boolean isK3sup = line.words().stream().limit(1).anyMatch(Set.of("install", "join")::contains);
+    return line.options().stream()
+        .map(option -> option.get(0))
+        .filter(name -> LOGIN.contains(name) && (isUp || isK3sup))
+        .findFirst()
         .map(
-            to ->
-                new Destination(
-                    to.name(), to.user().or(() -> user), to.host(), to.port().or(() -> port)))
-        .toList();
+            name ->
+                new BadInput(
+                    name + " is an option of k3sup or ssh; here a host is named as USER@ADDRESS",
+                    SshOptions.keyCommand(line).map(add -> add + " && ").orElse("")
+                        + spelling.apply(command(line, up))));
   }
 
-  private static List<Destination> logins(List<String> arguments) {
-    List<Destination> hosts = hosts(arguments);
-    Optional<String> user = values(arguments, USER).findFirst().or(() -> Optional.of("root"));
-    return hosts.isEmpty()
-        ? List.of(
-            new Destination(Optional.empty(), user, "ADDRESS", values(arguments, PORT).findFirst()))
-        : hosts.stream()
-            .map(to -> new Destination(to.name(), to.user().or(() -> user), to.host(), to.port()))
-            .toList();
-  }
-
-  private static Stream<Destination> destination(String word) {
-    return new InputProblems().collect(() -> Destination.of(word)).stream();
-  }
-
-  /** Returns the values of the options with these names. */
-  static Stream<String> values(List<String> arguments, Set<String> names) {
-    List<String> values = new ArrayList<>();
-    for (int i = 0; i < arguments.size(); i++) {
-      Matcher option = OPTION.matcher(arguments.get(i));
-      if (option.matches() && names.contains(option.group(1))) {
-        boolean isNext = option.group(2).isEmpty() && i + 1 < arguments.size();
-        values.add(isNext ? arguments.get(i + 1) : option.group(2));
+  private static List<String> command(ForeignLine line, CommandSpec up) {
+    String typed = line.words().get(0);
+    // k3sup joins an agent unless it is told otherwise.
+    boolean isAgent =
+        typed.equals("join")
+            && line.options().stream().noneMatch(option -> isOn(option, "--server"));
+    List<String> words = new ArrayList<>(List.of("up"));
+    for (Destination host :
+        line.hosts().isEmpty() ? List.of(Destination.of("ADDRESS")) : line.hosts()) {
+      words.addAll(isAgent ? List.of("--agent", line.login(host)) : List.of(line.login(host)));
+    }
+    boolean hasK3s = !typed.equals("up") && !isAgent;
+    List<String> forK3s = new ArrayList<>();
+    for (List<String> option : line.options()) {
+      String name = option.get(0);
+      boolean isOfK3s = name.matches("--k3s.*|--tls-san|--no-extras");
+      hasK3s |= isOfK3s;
+      if (isAgent && isOfK3s) {
+        throw notUnderstood("`up` would apply %s to the servers, not to this agent", name);
+      } else if (name.equals(EXTRA_ARGS)) {
+        option.stream().skip(1).forEach(forK3s::add);
+      } else if (name.equals("--tls-san")) {
+        option.stream().map(Shell::quote).forEach(forK3s::add);
+      } else if (isOn(option, "--no-extras")) {
+        forK3s.add("--disable servicelb --disable traefik");
+      } else if (LOGIN.contains(name)
+          || SshOptions.KEY.contains(name)
+          || isOn(option, "--k3s")
+          || IMPLIED.contains(name) && isOn(option, name)) {
+        continue;
+      } else if (up.findOption(name) != null && !up.findOption(name).hidden()) {
+        words.addAll(option);
+      } else {
+        throw notUnderstood(
+            "this line is for k3sup or ssh, and `up` has nothing like its %s", name);
       }
     }
-    return values.stream().filter(value -> !value.isEmpty());
+    String arguments = String.join(" ", forK3s);
+    // This refuses now what the suggested command would refuse.
+    InstallLine.of(
+        line.values(Set.of("--k3s-version", "--k3s-channel")).findFirst(), "stable", arguments);
+    words.addAll(hasK3s ? List.of("--k3s") : List.of());
+    words.addAll(arguments.isBlank() ? List.of() : List.of(EXTRA_ARGS, arguments));
+    return words;
+  }
+
+  private static boolean isOn(List<String> option, String name) {
+    return option.equals(List.of(name)) || option.equals(List.of(name, "true"));
+  }
+
+  private static BadInput notUnderstood(String cause, String option) {
+    return new BadInput(
+        cause.formatted(SafeText.text(option)), "leave it out, or see etcd-bootstrap up --help");
   }
 }

@@ -12,30 +12,26 @@ import java.util.stream.Stream;
 
 /** Explains options of ssh that were typed for `up`, which leaves them to ssh's configuration. */
 public final class SshOptions {
-  private static final Set<String> KEY = Set.of("-i", "--ssh-key", "--identity-file");
+  static final Set<String> KEY = Set.of("-i", "--ssh-key", "--identity-file");
   private static final Set<String> JUMP = Set.of("-J");
   private static final Set<String> ANY = Set.of("-o");
 
   private SshOptions() {}
 
-  /** Returns the remedy for the options of ssh among these arguments; empty if there are none. */
-  public static Optional<BadInput> explain(List<String> arguments) {
+  /** Returns the remedy for the options of ssh in this line; empty if there are none. */
+  public static Optional<BadInput> explain(ForeignLine typed) {
     List<String> settings =
         Stream.of(
-                keys(arguments)
+                keys(typed)
                     .map(file -> "IdentityFile " + (file.contains(" ") ? '"' + file + '"' : file)),
-                K3supOptions.values(arguments, JUMP).map("ProxyJump "::concat),
-                K3supOptions.values(arguments, ANY)
-                    .map(text -> text.replaceFirst("^(\\w+)=", "$1 ")))
+                typed.values(JUMP).map("ProxyJump "::concat),
+                typed.values(ANY).map(text -> text.replaceFirst("^(\\w+)=", "$1 ")))
             .flatMap(lines -> lines)
             .toList();
     if (settings.isEmpty()) {
       return Optional.empty();
     }
-    String hosts =
-        K3supOptions.hosts(arguments).stream()
-            .map(Destination::host)
-            .collect(Collectors.joining(" "));
+    String hosts = typed.hosts().stream().map(Destination::host).collect(Collectors.joining(" "));
     String lines =
         settings.stream().map(line -> Shell.quote("  " + line)).collect(Collectors.joining(" "));
     // The settings must never apply to the owner's other hosts. The empty line ends the file's last
@@ -52,15 +48,14 @@ public final class SshOptions {
   }
 
   /** Returns the command that gives the named key to the ssh agent; empty if none is named. */
-  static Optional<String> keyCommand(List<String> arguments) {
-    return keys(arguments)
+  static Optional<String> keyCommand(ForeignLine typed) {
+    return keys(typed)
         .findFirst()
         .map(file -> "ssh-add " + (file.matches("~[\\w/.-]*") ? file : Shell.quote(file)));
   }
 
   /** ssh reads a relative path from the folder in which it is started. */
-  private static Stream<String> keys(List<String> arguments) {
-    return K3supOptions.values(arguments, KEY)
-        .map(file -> file.startsWith("~") ? file : Program.absolute(file));
+  private static Stream<String> keys(ForeignLine typed) {
+    return typed.values(KEY).map(file -> file.startsWith("~") ? file : Program.absolute(file));
   }
 }

@@ -2,9 +2,12 @@ package io.github.etcdbootstrap.member.wiring;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.etcdbootstrap.core.port.Host;
 import io.github.etcdbootstrap.core.port.RunOptions;
+import io.github.etcdbootstrap.core.seed.SeedNotHere;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.member.plan.FakeReport;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -20,5 +23,14 @@ class LiveSessionsTest {
         .isInstanceOf(BadInput.class)
         .hasMessageContaining("there is no cluster here")
         .hasMessageNotContaining("OpenRC");
+  }
+
+  @Test
+  void advisesSudoOnlyOnAPi() {
+    Host.Identity laptop = new Host.Identity("a", List.of(), Optional.empty(), "", false, false);
+    Host.Identity pi = new Host.Identity("a", List.of(), Optional.empty(), "", false, true);
+
+    assertThatThrownBy(() -> LiveSessions.requireRoot(laptop)).isInstanceOf(SeedNotHere.class);
+    assertThatThrownBy(() -> LiveSessions.requireRoot(pi)).hasMessageContaining("sudo");
   }
 }
