@@ -6,7 +6,6 @@ import io.github.etcdbootstrap.core.seed.OwnersFile;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.owner.files.SshSettings;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -82,7 +81,7 @@ record SshConfigHosts(String source, String text, Consumer<String> notes) {
           REMEDY);
     }
     Stream<String> included =
-        INCLUDED.matcher(log).results().map(file -> OwnersFile.at(Path.of(file.group(1))).text());
+        INCLUDED.matcher(log).results().map(file -> OwnersFile.at("Include", file.group(1)).text());
     List<String> names =
         Stream.concat(Stream.of(text), included)
             .flatMap(file -> HOST.matcher(file).results())

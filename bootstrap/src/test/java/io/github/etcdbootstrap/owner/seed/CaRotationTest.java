@@ -100,7 +100,7 @@ class CaRotationTest {
     maker.next().advance();
     assertThat(maker.next().state()).contains(IN_USE);
     assertThat(text(seed.resolve("ca.pem"))).isEqualTo(old.get("ca.pem") + newCa);
-    assertThat(files(seed)).doesNotContainValue(old.get("a-key.pem")).hasSize(13 + 11);
+    assertThat(files(seed)).doesNotContainValue(old.get("a-key.pem")).hasSize(14 + 11);
     assertThat(text(keys.resolve("ca-key.pem")))
         .as("the old key stays until the last step")
         .isEqualTo(oldKey);
@@ -112,7 +112,7 @@ class CaRotationTest {
     maker.next().advance();
     assertThat(maker.next().state()).isEmpty();
     assertThat(files(seed)).containsOnlyKeys(old.keySet());
-    assertThat(files(keys)).hasSize(4).containsEntry("ca-key.pem", newKey).containsValue(oldKey);
+    assertThat(files(keys)).hasSize(5).containsEntry("ca-key.pem", newKey).containsValue(oldKey);
     maker.renew(false);
   }
 
@@ -191,7 +191,7 @@ class CaRotationTest {
     assertThat(text(seed.resolve("b-server.pem"))).isEqualTo(text(own.resolve("b-server.pem")));
     assertThat(files(keys))
         .as("the old certificate is moved aside")
-        .hasSize(2)
+        .hasSize(3)
         .doesNotContainKey("ca.pem");
     maker(seed, top.resolve("own-ca")).renew(false);
   }

@@ -51,7 +51,8 @@ class SeedMakerTest extends SeedMakerFixture {
             "x-k3s-m-2-server-key.pem",
             "x-k3s-m-2-server.pem",
             "x-k3s-m-2.pem");
-    assertThat(names(top.resolve("ca"))).containsExactlyInAnyOrder("ca.pem", "ca-key.pem");
+    assertThat(names(top.resolve("ca")))
+        .containsExactlyInAnyOrder(".gitignore", "ca.pem", "ca-key.pem");
     assertThat(Files.getPosixFilePermissions(top.resolve("ca")))
         .isEqualTo(PosixFilePermissions.fromString("rwx------"));
     Birth birth =
