@@ -51,6 +51,30 @@ public record K3sOption(String name, Optional<String> value) {
           "(agent-)?token(-file)?|cluster-secret",
           "K3s does not start with another token than the one in the cluster");
 
+  /** K3s' defaults (pkg/cli/cmds there), besides `false` for the other switches. */
+  private static final List<K3sOption> DEFAULTS =
+      parse(
+          Shell.split(
+              """
+              --cluster-cidr=10.42.0.0/16 --service-cidr=10.43.0.0/16 --cluster-dns=10.43.0.10
+              --cluster-domain=cluster.local --flannel-backend=vxlan --bind-address=0.0.0.0
+              --https-listen-port=6443 --advertise-port=6443 --lb-server-port=6444
+              --service-node-port-range=30000-32767 --egress-selector-mode=agent
+              --servicelb-namespace=kube-system --tls-san-security --snapshotter=overlayfs
+              --secrets-encryption-provider=aescbc --data-dir=/var/lib/rancher/k3s
+              --default-local-storage-path=/var/lib/rancher/k3s/storage
+              --private-registry=/etc/rancher/k3s/registries.yaml -v=0
+              --write-kubeconfig-mode=600 --write-kubeconfig-mode=0600
+              --kubelet-arg=root-dir=/var/lib/kubelet
+              """));
+
+  /** The options whose default follows from another option. */
+  private static final Map<String, String> DERIVED =
+      Map.of(
+          "cluster-dns", "service-cidr",
+          "advertise-port", "https-listen-port",
+          "default-local-storage-path", "data-dir");
+
   /** Reads the words of a command line, or options that each have their value. */
   public static List<K3sOption> parse(List<String> words) {
     return ServerOptions.joined(words).stream().flatMap(K3sOption::read).distinct().toList();
@@ -63,7 +87,7 @@ public record K3sOption(String name, Optional<String> value) {
       return Stream.of(new K3sOption(name, Optional.empty()));
     }
     Stream<String> values =
-        SETS.contains(name) ? Stream.of(parts[1].split(" *, *")) : Stream.of(parts[1]);
+        SETS.contains(name) ? Stream.of(parts[1].strip().split(" *, *")) : Stream.of(parts[1]);
     return values.map(value -> new K3sOption(name, Optional.of(value)));
   }
 
@@ -75,6 +99,25 @@ public record K3sOption(String name, Optional<String> value) {
   /** Returns whether both give a value to the same setting of the same component. */
   boolean setsTheSameAs(K3sOption other) {
     return name.equals(other.name) && setting().equals(other.setting());
+  }
+
+  /**
+   * Returns whether it only spells out what K3s does anyway.
+   *
+   * @param others the options that the server has or gets; a default that overrides one has an
+   *     effect
+   */
+  public boolean isDefault(List<K3sOption> others) {
+    return hasDefaultValue()
+        && others.stream()
+            .filter(other -> setsTheSameAs(other) || other.name.equals(DERIVED.get(name)))
+            .allMatch(K3sOption::hasDefaultValue);
+  }
+
+  private boolean hasDefaultValue() {
+    return DEFAULTS.stream().anyMatch(this::setsTheSameAs)
+        ? DEFAULTS.contains(new K3sOption(name, value.map(text -> text.replaceFirst("/+$", ""))))
+        : ServerOptions.isSwitch(name) && value.equals(Optional.of("false"));
   }
 
   /** Returns why it cannot be added, changed or removed in a running cluster; empty if it can. */

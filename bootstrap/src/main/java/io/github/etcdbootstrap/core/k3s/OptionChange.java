@@ -16,22 +16,27 @@ import java.util.stream.Stream;
 public record OptionChange(List<K3sOption> before, List<K3sOption> kept, List<K3sOption> typed) {
   /**
    * Works out what stays: secrets, what this program sets, and what belongs to this Pi. A label, or
-   * an option that cannot change, belongs to it unless all servers have the same.
+   * an option that cannot change, belongs to it unless all servers have the same. K3s' defaults are
+   * neither added nor removed.
    *
    * @param common the options that the services of all servers have
    */
   public static OptionChange of(
       List<K3sOption> before, List<K3sOption> typed, List<K3sOption> common) {
+    List<K3sOption> all = Stream.concat(before.stream(), typed.stream()).toList();
+    List<K3sOption> wanted =
+        typed.stream().filter(option -> before.contains(option) || !option.isDefault(all)).toList();
     Predicate<K3sOption> isReplaced =
-        old -> old.isLabel() ? typed.contains(old) : typed.stream().anyMatch(old::setsTheSameAs);
+        old -> old.isLabel() ? wanted.contains(old) : wanted.stream().anyMatch(old::setsTheSameAs);
     Predicate<K3sOption> stays =
         old ->
             old.isSecret()
                 || InstallLine.isSetByProgram(old.argument())
                 || old.isIndividual()
+                || old.isDefault(all)
                 || (old.isLabel() || old.whyFixed().isPresent()) && !common.contains(old);
     return new OptionChange(
-        before, before.stream().filter(stays.and(isReplaced.negate())).toList(), typed);
+        before, before.stream().filter(stays.and(isReplaced.negate())).toList(), wanted);
   }
 
   public List<K3sOption> after() {

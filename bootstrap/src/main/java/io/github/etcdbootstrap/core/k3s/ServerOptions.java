@@ -6,6 +6,7 @@ import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.core.text.Shell;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -63,6 +64,15 @@ record ServerOptions(String source, List<Problem> problems) {
           servicelb-namespace snapshotter system-default-registry token token-file v vmodule
           vpn-auth vpn-auth-file write-kubeconfig write-kubeconfig-group write-kubeconfig-mode
           """);
+
+  /** Options from old guides with which K3s does not start, and what to do about each. */
+  private static final Map<String, String> REMOVED =
+      Map.of(
+          "no-deploy", "write --disable",
+          "no-flannel", "write --flannel-backend=none",
+          "cluster-secret", "leave it out: this program sets K3s' token",
+          "disable-selinux", "leave it out",
+          "multi-cluster-cidr", "leave it out");
 
   /** Options with a value that belongs to one machine. */
   private static final Set<String> INDIVIDUAL =
@@ -227,6 +237,8 @@ record ServerOptions(String source, List<Problem> problems) {
       problem(
           " " + SafeText.text(option.flag()) + " is not an option of K3s' server",
           "did you mean --" + meant.get() + "?");
+    } else if (REMOVED.containsKey(name)) {
+      problem(" " + option.flag() + " is no longer an option of K3s", REMOVED.get(name));
     } else if (!option.more().isEmpty()) {
       ignored(option);
     } else if (option.value().isEmpty() && (LISTS.contains(name) || OTHERS.contains(name))) {
@@ -234,7 +246,10 @@ record ServerOptions(String source, List<Problem> problems) {
           " " + option.flag() + " has no value",
           "write it after that option, both in one pair of quotes");
     } else if (name.equals("disable")) {
-      option.value().stream().flatMap(all -> Stream.of(all.split(","))).forEach(this::disabled);
+      option.value().stream()
+          .flatMap(all -> Stream.of(all.split(",")))
+          .map(String::strip)
+          .forEach(this::disabled);
     }
   }
 
@@ -265,6 +280,12 @@ record ServerOptions(String source, List<Problem> problems) {
   }
 
   private void disabled(String item) {
+    if (item.matches("(?s).*[\\s;].*")) {
+      problem(
+          " --disable " + SafeText.text(Shell.quote(item)) + ": K3s separates names only at commas",
+          "write --disable " + SafeText.text(Shell.quote(item.replaceAll("[\\s;]+", ","))));
+      return;
+    }
     Optional<String> meant =
         DEPLOYED.contains(item) ? Optional.empty() : NearestWord.typo(item, DEPLOYED);
     meant.ifPresent(

@@ -87,6 +87,9 @@ class InstallLineTest {
         "--tls_san=x | ' --tls_san is not an option of K3s' | did you mean --tls-san?",
         "--disable traefk | ' --disable traefk: K3s has no component with this name' | did you mean"
             + " traefik?",
+        "--disable \"traefik servicelb\" | ' --disable ''traefik servicelb'': K3s separates' | write --disable traefik,servicelb",
+        "--disable \"traefik, servicelb, corednz\" | ' --disable corednz' | did you mean coredns?",
+        "--no-deploy traefik | ' --no-deploy is no longer an option' | write --disable",
         "disable traefik | ' disable is not an argument of K3s' | write --disable",
         "-- traefik | ' -- is not an argument of K3s' | write it like --k3s-extra-args '--disable"
             + " traefik'",

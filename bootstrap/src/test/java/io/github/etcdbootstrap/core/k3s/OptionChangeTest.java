@@ -30,6 +30,17 @@ class OptionChangeTest {
   }
 
   @Test
+  void aDefaultIsNeitherAddedNorRemoved() {
+    String defaults =
+        "--flannel-backend=vxlan --cluster-cidr=10.42.0.0/16 --service-cidr 10.43.0.0/16"
+            + " -d /var/lib/rancher/k3s/ --secrets-encryption=false --tls-san-security=true";
+
+    assertThat(change("--debug", defaults + " --debug").isEmpty()).isTrue();
+    assertThat(change(defaults + " --debug", "--debug").isEmpty()).isTrue();
+    assertThat(change("", "--tls-san-security=false").isEmpty()).isFalse();
+  }
+
+  @Test
   void keepsSecretsAndWhatBelongsToOnePi() {
     String own =
         "--agent-token=a --token-file=/t --etcd-s3-secret-key=b --datastore-cafile=/ca"
@@ -55,6 +66,8 @@ class OptionChangeTest {
         "--secrets-encryption | --secrets-encryption=false | changes --secrets-encryption",
         "| --secrets-encryption | adds --secrets-encryption",
         "--node-name one | --node-name two | changes --node-name=one",
+        "--flannel-backend host-gw | --flannel-backend vxlan | changes --flannel-backend=host-gw",
+        "-d /k | -d /k --default-local-storage-path /var/lib/rancher/k3s/storage | adds --default-local-storage-path=/var/lib/rancher/k3s/storage",
         "| --with-node-id | adds --with-node-id",
         "--agent-token swordfish | --agent-token swordtail | changes --agent-token=<hidden>",
         "| --cluster-cidr 10.52.0.0/16 | adds --cluster-cidr=10.52.0.0/16",
