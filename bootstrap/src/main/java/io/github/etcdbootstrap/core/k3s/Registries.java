@@ -7,14 +7,10 @@ import io.github.etcdbootstrap.core.model.Ownership;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.port.SmallFiles;
 import io.github.etcdbootstrap.core.text.BadInput;
-import io.github.etcdbootstrap.core.text.Enumeration;
-import io.github.etcdbootstrap.core.text.NearestWord;
+import io.github.etcdbootstrap.core.text.GoYaml;
 import io.github.etcdbootstrap.core.text.SavedText;
-import io.github.etcdbootstrap.core.text.Yaml;
-import io.github.etcdbootstrap.core.text.YamlReader;
-import java.util.Map;
+import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
@@ -27,13 +23,6 @@ public record Registries(Content settings) {
 
   private static final String HEADER = "# Written by etcd-bootstrap up from the seed. Checksum: ";
 
-  /** The sections that K3s reads, with the keys of a registry (pkg/registries in its wharfie). */
-  private static final Map<String, Set<String>> SECTIONS =
-      Map.of(
-          "mirrors", Set.of("endpoint", "rewrite"),
-          "configs", Set.of("auth", "tls"),
-          "auths", Set.of("username", "password", "auth", "identity_token"));
-
   /**
    * Reads the file in a seed, if there is one.
    *
@@ -45,70 +34,19 @@ public record Registries(Content settings) {
 
   private static Registries read(String source, Content file) {
     String text = SavedText.secret(source, file.bytes());
-    if (text.indexOf(SavedText.UNDECODABLE) >= 0) {
-      throw new BadInput(source + " " + SavedText.NOT_UTF_8, SavedText.SAVE_AS_UTF_8);
-    }
     // The owner may have copied the file from a node.
     String settings = text.replaceFirst("^" + Pattern.quote(HEADER) + ".*\n", "").stripTrailing();
-    if (!settings.lines().allMatch(line -> line.matches("\\s*(#.*)?|---"))) {
-      Yaml top = parse(source, text);
-      for (Map.Entry<String, Yaml> section : entries(source, top, SECTIONS.keySet()).entrySet()) {
-        for (Yaml registry : entries(source, section.getValue()).values()) {
-          entries(source, registry, SECTIONS.get(section.getKey()))
-              .forEach((key, value) -> checkValue(source, section.getKey() + "." + key, value));
-        }
-      }
-    }
+    check(source, Content.of(text.stripTrailing()));
     return new Registries(Content.of(settings + "\n"));
   }
 
-  /** The parser's own message could contain a password. */
-  private static Yaml parse(String source, String text) {
-    try {
-      return YamlReader.read(source, text);
-    } catch (BadInput e) {
-      String cause = e.problems().get(0).cause();
-      String line = cause.replaceFirst("(?s)^" + Pattern.quote(source) + "(:\\d+)?.*", "$1");
-      throw new BadInput(
-          source + line + " is not plain YAML",
-          "indent with spaces, put passwords and \"*\" into quotes, and repeat no key; use no anchors");
-    }
+  private static List<String> check(String source, Content file) {
+    return GoYaml.read(source, file.bytes()).map(RegistriesSchema::check).orElse(List.of());
   }
 
-  private static void checkValue(String source, String key, Yaml value) {
-    if (key.equals("mirrors.endpoint") && value instanceof Yaml.Scalar && !value.isEmpty()) {
-      throw new BadInput(
-          "%s:%d: `endpoint` is not a list".formatted(source, value.line()),
-          "write it like endpoint: [\"https://mirror.example.com\"]");
-    } else if (key.matches("mirrors.rewrite|configs.*")) {
-      entries(source, value);
-    }
-  }
-
-  private static Map<String, Yaml> entries(String source, Yaml node, Set<String> known) {
-    Map<String, Yaml> entries = entries(source, node);
-    entries.forEach(
-        (key, value) -> {
-          if (!known.contains(key)) {
-            throw new BadInput(
-                "%s:%d: K3s ignores this key".formatted(source, value.line()),
-                NearestWord.hint(key, known)
-                    + "check its indentation; the keys here are "
-                    + Enumeration.and(known.stream().sorted().toList()));
-          }
-        });
-    return entries;
-  }
-
-  private static Map<String, Yaml> entries(String source, Yaml node) {
-    if (node instanceof Yaml.Mapping mapping) {
-      return mapping.entries();
-    } else if (node.text(Yaml.Kind.EMPTY).isPresent()) {
-      return Map.of();
-    }
-    throw new BadInput(
-        "%s:%d: expected `key: value` lines".formatted(source, node.line()),
-        "write it as on https://docs.k3s.io/installation/private-registry");
+  /** Returns the certificates and keys that the settings name, which each node needs. */
+  public List<String> tlsFiles() {
+    return check(Seed.REGISTRIES, settings);
   }
 
   /** Returns the file for a node. */

@@ -3,11 +3,7 @@ package io.github.etcdbootstrap.core.k3s;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.port.Host;
-import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Shell;
-import io.github.etcdbootstrap.core.text.Yaml;
-import io.github.etcdbootstrap.core.text.YamlFields;
-import io.github.etcdbootstrap.core.text.YamlReader;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -18,7 +14,6 @@ import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -59,10 +54,9 @@ public final class ServerSettings {
     this.host = host;
     String confD = text(SERVICE_CONF).orElse("");
     text(service).ifPresent(script -> addArguments(confD, script));
-    List<String> files = new ArrayList<>(host.list(MORE));
-    Collections.reverse(files);
-    files.stream().filter(n -> n.matches(".*\\.ya?ml")).map(MORE::child).forEach(this::addFile);
-    addFile(CONFIG);
+    Map<HostPath, Content> contents = new HashMap<>();
+    files().forEach(file -> content(file).ifPresent(content -> contents.put(file, content)));
+    all.addAll(new ConfigFiles(contents).entries());
     text(ENVIRONMENT).ifPresent(text -> addEnvironment(ENVIRONMENT, "", text));
     addEnvironment(SERVICE_CONF, "export ", confD);
   }
@@ -135,7 +129,11 @@ public final class ServerSettings {
   }
 
   public Optional<String> text(HostPath file) {
-    return host.look(host.realPath(file)).content().map(Content::text);
+    return content(file).map(Content::text);
+  }
+
+  private Optional<Content> content(HostPath file) {
+    return host.look(host.realPath(file)).content();
   }
 
   private void addArguments(String confD, String script) {
@@ -161,49 +159,6 @@ public final class ServerSettings {
   public static String key(String argument) {
     String name = argument.replaceFirst("^--?", "");
     return SHORT.getOrDefault(name, name);
-  }
-
-  private void addFile(HostPath file) {
-    Optional<String> text = text(file).filter(t -> !t.isBlank());
-    if (text.isPresent()) {
-      Yaml.Mapping top = read(file, text.get());
-      YamlFields fields = new YamlFields(file.value(), top);
-      for (String key : top.entries().keySet()) {
-        String place = "%s:%d: `%s`".formatted(file, top.lineOf(key), key);
-        fields
-            .rawText(key)
-            .or(() -> list(top.entries().get(key)))
-            .ifPresent(value -> all.add(new Entry(key, value, file, place)));
-      }
-    }
-  }
-
-  /** Returns a list in the form that it has as an argument. */
-  private static Optional<String> list(Yaml node) {
-    return Optional.of(node)
-        .filter(Yaml.Sequence.class::isInstance)
-        .map(Yaml.Sequence.class::cast)
-        .map(
-            list ->
-                list.items().stream()
-                    .filter(Yaml.Scalar.class::isInstance)
-                    .map(item -> ((Yaml.Scalar) item).text())
-                    .collect(Collectors.joining(",")));
-  }
-
-  /**
-   * Reads a settings file. The parser's own message is not shown, because it could contain the
-   * token.
-   */
-  private static Yaml.Mapping read(HostPath file, String text) {
-    try {
-      return YamlReader.readMapping(file.value(), text);
-    } catch (BadInput e) {
-      String cause = e.problems().get(0).cause();
-      String line = cause.replaceFirst("^" + Pattern.quote(file.value()) + "(:\\d+)?.*", "$1");
-      throw new BadInput(
-          file + line + " is not a plain `key: value`", "correct it, then run again");
-    }
   }
 
   /**

@@ -31,7 +31,7 @@ public final class YamlReader {
    * The parsed document needs about a hundred times as much memory as the text, and a Pi has little
    * to spare.
    */
-  private static final int LARGEST = 128 << 10;
+  static final int LARGEST = 128 << 10;
 
   private static final int DEEPEST = 20;
   private static final String FILL_OR_REMOVE = "write its keys, or remove it";
@@ -214,7 +214,7 @@ public final class YamlReader {
         source + ":" + line + ": " + what, "correct line " + line + " of " + source + how);
   }
 
-  private static int lineAt(String text, int end) {
+  static int lineAt(String text, int end) {
     return 1 + (int) text.substring(0, end).chars().filter(c -> c == '\n').count();
   }
 

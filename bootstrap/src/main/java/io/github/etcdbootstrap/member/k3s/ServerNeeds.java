@@ -62,9 +62,9 @@ record ServerNeeds(Host host, PlannedOptions options) {
   /** Traefik gets all connections to these ports, also those for a program of the host itself. */
   private Optional<String> takenWebPorts() {
     boolean isTraefikOff =
-        Stream.of("disable", "disable+", "no-deploy")
-            .flatMap(options::values)
-            .flatMap(value -> Stream.of(value.split(",")))
+        options
+            .values("disable")
+            .flatMap(value -> Stream.of(value.split(" *, *")))
             .anyMatch(Set.of("traefik", "servicelb")::contains);
     String taken =
         (isTraefikOff ? List.<Host.Listener>of() : host.listeners(WEB_PORTS))

@@ -58,21 +58,56 @@ class RegistriesTest {
     assertThat(Registries.isFromSeed(read("").file().content().text().strip())).isTrue();
   }
 
+  @Test
+  void takesAnchorsMergesRepeatedKeysAndNumbers() throws IOException {
+    String text =
+        """
+        x-tls: &tls {ca_file: /etc/ca.pem, insecure_skip_verify: y, key_file: }
+        mirrors:
+          docker.io: &cache
+            endpoint:\t[http://192.168.7.2:5000]
+          ghcr.io: *cache
+        configs:
+          a.lan: {auth: {password: 1234}}
+        configs:
+          "[::1]:5000": {tls: {<<: *tls, cert_file: /etc/pi.pem}}
+        ---
+        """;
+    assertThat(read(text).tlsFiles()).containsExactly("/etc/ca.pem", "/etc/pi.pem");
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
       value = {
         "mirrors: | mirror: | :1: K3s ignores this key",
         "endpoint: | endpoints: | :4: K3s ignores this key",
-        "- https | https | :4: `endpoint` is not a list",
+        "- https | https | :5: `endpoint` is not a list",
         "{username: pi, password: \"sword–fish\"} | sword | :8: expected `key: value` lines",
-        "\"sword–fish\" | *sword | :8 is not plain YAML"
+        "\"sword–fish\" | *sword | :8: a word begins with a character that YAML reserves",
+        "\"sword–fish\"} | !sword } | :8: `password` has a value that YAML does not read as text",
+        "\"sword–fish\" | [sword] | :8: `password` has a value that YAML does not read as text",
+        "\"sword–fish\" | a,sword | :8: K3s ignores this key",
+        "\"sword–fish\" | \"\\sword\" | :8: a backslash within double quotes",
+        "\"sword–fish\" | \"sword | :8: a quote or bracket is not closed",
+        "\"sword–fish\" | “sword” | :8: `password` has typographic quotes",
+        "username | user | :8: K3s ignores this key: `user`",
+        "username: pi | tls: {} | :8: K3s ignores this key: `tls`",
+        "auth: { | tls: {ca-file: a, | :8: K3s ignores this key: `ca-file`",
+        "auth: { | tls: {insecure_skip_verify: \"true\", | :8: `insecure_skip_verify` is not a boolean",
+        "auth: { | tls: {<<: {insecure_skip_verify: 1}, | :8: `insecure_skip_verify` is not a boolean",
+        "configs | auths | :6: K3s ignores this key: `auths`",
+        "docker.io | https://docker.io | :3: K3s matches no registry with this name",
+        "'  docker' | '\tdocker' | :3: a tab is used for indentation",
+        "'  docker' | '\u00a0\u00a0docker' | :3: this line has a no-break space",
+        "mirrors: | '```yaml\nmirrors:' | :1: ``` is Markdown",
+        "configs: | '---\nconfigs:' | :7: K3s ignores the rest of the file",
+        "auth: { | auth: &a {<<: *a, | :8: an alias contains itself"
       })
   void refusesWhatK3sWouldNotUseWithoutQuotingIt(String right, String wrong, String cause) {
     assertThatThrownBy(() -> read(TEXT.replace(right, wrong)))
         .isInstanceOf(BadInput.class)
         .hasMessageContaining("registries.yaml" + cause)
-        .satisfies(
-            e -> assertThat(e.getMessage().replace("passwords", "")).doesNotContain("sword"));
+        .satisfies(e -> assertThat(e.getMessage().replace("password", "")).doesNotContain("sword"));
   }
 }

@@ -295,7 +295,7 @@ class TokenChoiceTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"abcdef.0123456789abcdef", "K10abc", " "})
+  @ValueSource(strings = {"abcdef.0123456789abcdef", "K10abc"})
   void anInvalidTokenIsReported(String text) {
     assertThat(Token.of(text)).isEqualTo(Optional.empty());
     file(one, CONFIG, "token: \"" + text + "\"\n");
@@ -308,14 +308,13 @@ class TokenChoiceTest {
 
   /** A parser's message may quote the token. */
   @ParameterizedTest
-  @ValueSource(
-      strings = {"token: &secret", "token: !secret x", "token: \"secret", "token: {{secret}}"})
+  @ValueSource(strings = {"token: *secret", "token: @secret", "token: \"secret", "token: {secret"})
   void anUnreadableFileIsReportedWithoutItsContents(String text) {
     file(one, CONFIG, "write-kubeconfig-mode: \"0600\"\n" + text + "\n");
 
     assertThatThrownBy(() -> run(one, true))
         .isInstanceOf(BadInput.class)
-        .hasMessageMatching(
-            CONFIG + ":[23] is not a plain `key: value`\n  correct it, then run again");
+        .hasMessageStartingWith(CONFIG + ":2: ")
+        .hasMessageNotContaining("secret");
   }
 }
