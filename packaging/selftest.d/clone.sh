@@ -8,7 +8,8 @@ prepare_machine() {
     mkdir "$work"/{jdk-17,jdk-25,libraries,origin}
     mount --bind "$OLDEST_JDK" "$work/jdk-17"
     mount --bind "$NEWEST_JDK" "$work/jdk-25"
-    mount --bind "$HOME/.m2/repository" "$work/libraries"
+    # Maven goes by the account, whatever HOME is.
+    mount --bind ~root/.m2/repository "$work/libraries"
     cp "$("$here/../test-fixtures/etcd/release" 3.5.2 "$(dpkg --print-architecture)")" "$work"
     chmod 644 "$work"/etcd-v*.tar.gz
     # The origin has the files of this checkout, also those that are not committed.

@@ -1,5 +1,7 @@
 package io.github.etcdbootstrap.scripts;
 
+import io.github.etcdbootstrap.SkipReporter;
+import io.github.etcdbootstrap.TestMachine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +20,7 @@ final class Applets {
   static Optional<Path> install(Path root) throws Exception {
     Optional<Path> busybox = busybox();
     if (busybox.isEmpty()) {
+      SkipReporter.report("the scripts with busybox", "test-fixtures/hosts build makes it");
       return Optional.empty();
     }
     Path applets = Files.createDirectory(root.resolve("applets"));
@@ -28,12 +31,10 @@ final class Applets {
   }
 
   private static Optional<Path> busybox() throws IOException {
-    String home = System.getenv("XDG_CACHE_HOME");
-    Path cache =
-        home == null || home.isEmpty()
-            ? Path.of(System.getProperty("user.home"), ".cache")
-            : Path.of(home);
-    Path folder = cache.resolve("etcd-bootstrap");
+    if (TestMachine.isAlpine()) {
+      return Optional.of(Path.of("/bin/busybox"));
+    }
+    Path folder = TestMachine.cache();
     if (!Files.isDirectory(folder)) {
       return Optional.empty();
     }

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.scripts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.TestMachine;
 import io.github.etcdbootstrap.core.k3s.VolumeReport;
 import io.github.etcdbootstrap.core.program.Program;
 import java.nio.charset.StandardCharsets;
@@ -128,6 +129,9 @@ final class VolumeHost {
 
   /** Returns the folder with restic and rest-server. */
   static Path programs() throws Exception {
+    if (TestMachine.isAlpine()) {
+      return Path.of("/usr/bin");
+    }
     Process build = new ProcessBuilder("../test-fixtures/restic/build").start();
     String folder = new String(build.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     Assumptions.assumeTrue(

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.Mockito.RETURNS_MOCKS;
 import static org.mockito.Mockito.mock;
 
+import io.github.etcdbootstrap.TestMachine;
 import io.github.etcdbootstrap.core.model.Architecture;
 import io.github.etcdbootstrap.core.model.Birth;
 import io.github.etcdbootstrap.core.model.EtcdVersion;
@@ -28,7 +29,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
@@ -58,10 +58,7 @@ public final class RealEtcd implements AutoCloseable {
   }
 
   private static Path tarball(EtcdVersion version) {
-    String cache =
-        Optional.ofNullable(System.getenv("XDG_CACHE_HOME"))
-            .orElse(System.getProperty("user.home") + "/.cache");
-    return Path.of(cache, "etcd-bootstrap/etcd", Release.nameOf(version, ARCHITECTURE) + ".tar.gz");
+    return TestMachine.cache().resolve("etcd/" + Release.nameOf(version, ARCHITECTURE) + ".tar.gz");
   }
 
   /** The same release with another checksum. */
