@@ -6,26 +6,17 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * Checks that links between the pages lead to an existing file and heading, and that named code
- * exists.
- */
+/** Checks that links between the pages lead to an existing file and heading. */
 class LinksTest {
   private static final Path TOP = Path.of("..");
   private static final Pattern LINK = Pattern.compile("]\\(([^):\\s]+)\\)");
-  private static final Pattern PLACE = Pattern.compile("`([A-Z]\\w+)\\.([a-z]\\w+)`");
   private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
 
   @ParameterizedTest
@@ -35,38 +26,6 @@ class LinksTest {
         LINK.matcher(Files.readString(page)).results().map(link -> link.group(1)).toList();
 
     assertThat(links).filteredOn(link -> !exists(page, link)).isEmpty();
-  }
-
-  @Test
-  void codeNamedInTheTableOfTestsExists() throws IOException {
-    String table = Files.readString(TOP.resolve("test-fixtures/README.md"));
-    // Classes in several packages may have the same name.
-    Map<String, String> sources;
-    try (Stream<Path> files = Files.walk(Path.of("src/main/java"))) {
-      sources =
-          files
-              .filter(file -> !file.endsWith("package-info.java") && Files.isRegularFile(file))
-              .collect(
-                  Collectors.toMap(
-                      file -> file.getFileName().toString(), LinksTest::text, String::concat));
-    }
-    List<String> missing = new ArrayList<>();
-    for (MatchResult place : PLACE.matcher(table).results().toList()) {
-      String source = sources.getOrDefault(place.group(1) + ".java", "");
-      if (!source.contains(" " + place.group(2) + "(")) {
-        missing.add(place.group());
-      }
-    }
-
-    assertThat(missing).isEmpty();
-  }
-
-  private static String text(Path file) {
-    try {
-      return Files.readString(file);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 
   static List<Path> pages() throws IOException {

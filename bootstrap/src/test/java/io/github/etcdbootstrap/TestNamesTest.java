@@ -51,7 +51,7 @@ class TestNamesTest {
     for (String element : List.of("exclude", "include")) {
       assertThat(Pattern.compile("<" + element + ">(.*Test.*)<").matcher(pom).results())
           .extracting(pattern -> pattern.group(1))
-          .as("the patterns that TestClasses.isSlow and changed.d/select.sh repeat")
+          .as("the patterns that TestClasses.isSlow and runner.d/select.sh repeat")
           .containsExactly("**/hosts/*HostsTest.java", "**/*JarTest.java");
     }
   }

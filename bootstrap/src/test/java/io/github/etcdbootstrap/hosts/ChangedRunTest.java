@@ -36,7 +36,7 @@ class ChangedRunTest {
     assertThat(checkout.calls())
         .hasSize(5)
         .anyMatch(call -> call.contains("-Dit.test=QuickHostsTest -Dpart=none() "))
-        .anyMatch(call -> call.matches(".*=JobsHostsTest .* -Djobs.cells=update.MEMBER_OFF"));
+        .anyMatch(call -> call.matches(".*=MediumHostsTest .* -Dsample.seed=\\d+"));
     assertThat(checkout.planAfter("git commit -qam gone", "HEAD~1")).isEmpty();
     assertThat(checkout.planAfter("touch sh/b/new", "HEAD~1"))
         .containsExactly("unit", "OtherHostsTest");
@@ -51,8 +51,7 @@ class ChangedRunTest {
         "1 | echo 'Tests run: 2, Failures: 1, Errors: 0, Skipped: 0'; exit 1",
         "1 | echo 'Tests run: 0, Failures: 0, Errors: 0, Skipped: 0'; exit",
         "1 | exit",
-        "3 | echo 'Tests run: 2, Failures: 0, Errors: 0, Skipped: 1'; exit",
-        "3 | echo 'OtherHostsTest did not run: no root'"
+        "3 | echo 'NOT RUN: OtherHostsTest: no root'"
       })
   void remembersNothingButAPass(int exit, String maven) {
     checkout.answer("OtherHostsTest", maven);
@@ -79,13 +78,13 @@ class ChangedRunTest {
 
     assertThat(checkout.calls()).hasSize(2);
     assertThat(result.out()).contains("FAILED: QuickHostsTest@usual, at a load of 50");
-    assertThat(result.lastLine()).endsWith(": update.MEMBER_OFF SlowHostsTest");
+    assertThat(result.lines()).contains("Left for the next run: MediumHostsTest SlowHostsTest");
   }
 
   @Test
   void runsTwoTestsForEachCore() {
     checkout.answer("QuickHostsTest", "until [ -e ../second ]; do sleep 0.1; done; touch ../ended");
-    checkout.answer("JobsHostsTest", "sleep 1; touch ../second ../ended");
+    checkout.answer("MediumHostsTest", "sleep 1; touch ../second ../ended");
     checkout.answer("SlowHostsTest", "[ -e ../ended ] || exit 1");
 
     checkout.shell("rm sh/a/one; " + RUN).expect(0);
@@ -111,7 +110,7 @@ class ChangedRunTest {
 
   @Test
   void saysThatANewerJdkDoesNotCheckTheFormat() {
-    assertThat(checkout.shell("rm docs/page.md; JDK=21 " + RUN).expect(0).lastLine())
-        .startsWith("warning: format and lint were not checked");
+    assertThat(checkout.shell("rm docs/page.md; JDK=21 " + RUN).expect(0).out())
+        .contains("warning: format and lint were not checked");
   }
 }

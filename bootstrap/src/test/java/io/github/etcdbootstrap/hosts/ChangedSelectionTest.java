@@ -29,7 +29,7 @@ class ChangedSelectionTest {
         .endsWith(
             "   5 min  unit",
             "   1 min  QuickHostsTest@usual",
-            "   6 min  update.MEMBER_OFF",
+            "   6 min  MediumHostsTest",
             "  20 min  SlowHostsTest",
             "Expect about 32 min on this machine.");
     assertThat(checkout.shell(state).out()).isEqualTo(before);
@@ -44,6 +44,7 @@ class ChangedSelectionTest {
         "touch 'sh/b/with a space'",
         "chmod +x sh/b/two",
         "rm sh/b/two",
+        "touch sh/lib/functions",
         "git mv sh/b/two elsewhere",
         "echo more >>test-fixtures/stick",
         "echo more >>$TESTS/hosts/OtherHostsTest.java",
@@ -59,9 +60,11 @@ class ChangedSelectionTest {
     "echo more >>docs/page.md, pages",
     "echo more >>$TESTS/PodTest.java, unit",
     "rm $TESTS/hosts/OtherHostsTest.java, unit",
+    "touch README.md, pages build MediumHostsTest",
+    "touch sh/kill, unit kills",
     "touch new.sh, shellcheck unit",
-    "echo more >>sh/b/special, unit QuickHostsTest",
-    "rm sh/b/special sh/a/one, unit QuickHostsTest update.MEMBER_OFF SlowHostsTest"
+    "echo more >>sh/b/special, unit OtherHostsTest QuickHostsTest",
+    "rm sh/b/special sh/a/one, unit OtherHostsTest QuickHostsTest MediumHostsTest SlowHostsTest"
   })
   void selectsNoMoreThanIsNeeded(String change, String tests) {
     assertThat(String.join(" ", checkout.planAfter(change))).isEqualTo(tests);
@@ -84,6 +87,11 @@ class ChangedSelectionTest {
     "./test --changed $(git commit-tree -m other HEAD:), has no history in common",
     "./test --changed main HEAD, takes one commit",
     "./test --changed --dry, has no option --dry",
+    "./test --all up nowhere, has no part or test \"nowhere\"",
+    "./test --all --shard 3/2, not \"3/2\"",
+    "./test --all --shard, --shard takes I/N",
+    "./test --all --no-build, which is missing",
+    "SAMPLE_SEED=x ./test --long, not a number",
     "rm -rf .git; ./test --changed, git cannot tell"
   })
   void wrongInputGetsACauseAndARemedy(String command, String cause) {

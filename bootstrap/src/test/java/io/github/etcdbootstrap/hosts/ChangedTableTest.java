@@ -2,145 +2,157 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.TestClasses;
 import io.github.etcdbootstrap.hosts.support.BadDay;
 import io.github.etcdbootstrap.hosts.support.JobRow;
 import io.github.etcdbootstrap.hosts.support.Jobs;
 import io.github.etcdbootstrap.hosts.support.LocalCommand;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashSet;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The table of `./test --changed` fits the sources and the tests, as its own scripts read it. */
+/** The table that `./test` derives from {@link Covers} and its suites fits the sources. */
 class ChangedTableTest {
-  private static final String TABLE = "test-fixtures/changed.d/table";
+  private static final String SUITES = "test-fixtures/runner.d/suites.sh";
   private static final String SOURCES =
       "find bootstrap/src/main conf openrc packaging test-fixtures -name target -prune"
           + " -o -name __pycache__ -prune -o -type f ! -name '*.md' ! -name '.*' ! -name '*~' -print";
-  private static final List<String> PARTS_FOR_RULES =
-      List.of("repairs restarts losses refusals stops together kills simulation".split(" "));
+  private static final String RUN_BY_NO_SLOW_TEST =
+      "test-fixtures/(runner.*|subreaper|shellcheck|build-all|bench.*|demo-hosts|record-dead-card"
+          + "|kill-hosts|stop-everywhere)";
   private static final List<Class<?>> SLOW =
       TestClasses.all().stream().filter(TestClasses::isSlow).toList();
 
   @Test
-  void eachSourceFileHasARow() {
+  void eachSourceFileIsCovered() {
     String uncovered =
-        SOURCES + " | while read -r file; do tests_in_table $file >/dev/null || echo $file; done";
+        SOURCES + " | while read -r file; do tests_covering $file >/dev/null || echo $file; done";
 
-    assertThat(shell(SOURCES)).contains("openrc/etcd-run");
-    assertThat(shell(uncovered)).as("files without a row in " + TABLE).isEmpty();
+    assertThat(shell(uncovered))
+        .contains("test-fixtures/runner")
+        .filteredOn(file -> !file.matches(RUN_BY_NO_SLOW_TEST))
+        .as("files that no slow test covers; add each, or its folder, to the @Covers of one")
+        .isEmpty();
   }
 
   @Test
   void eachPlaceExists() {
     String missing =
         """
-        names=$({ %s; ls test demo pom.xml bootstrap/pom.xml; find bootstrap/src/test -type f; } |
-          while read -r file; do name_in_table $file; done)
+        declare -A exists
+        while read -r file; do
+          find_places "$file"
+          for place in "${places[@]}"; do exists[$place]=yes; done
+        done < <(%s; find *.md docs pom.xml bootstrap/pom.xml bootstrap/src/test -type f)
         for place in "${!tests_of_place[@]}"; do
-          for name in $names; do [[ $name != $place && ${name%%/*}/ != "$place" ]] || continue 2; done
-          echo "$place"
+          [ "${exists[$place]-}" ] || echo "$place, named by${tests_of_place[$place]}"
         done
         """;
 
     assertThat(shell(missing.formatted(SOURCES)))
-        .as("places in " + TABLE + " that have no file")
+        .as("places that do not exist; rename or delete each in @Covers, or in " + SUITES)
         .isEmpty();
   }
 
   @Test
-  void eachTestExists() {
-    List<String> named =
-        shell(
-            "{ rows | cut -d: -f2-; sed '/^#/d; s/^[0-9]*//' test-fixtures/changed.d/minutes; }"
-                + " | grep -o '[^ ]*'");
-    Set<String> known = knownTests();
-
-    assertThat(named)
-        .isNotEmpty()
-        .filteredOn(test -> !known.contains(test) && !isScript(test))
-        .as("unknown tests in " + TABLE + ", or in the file minutes beside it")
-        .isEmpty();
-  }
-
-  @Test
-  void eachSlowCaseRunsAtLeastWeekly() {
-    List<String> run =
-        shell(
-            """
-            . test-fixtures/parts.sh
-            for part in $(sed -n 's/^# Parts: //p' test); do
-              declare -f part_$part | sed -nE 's/.*on_hosts ("[^"]*"|[a-z0-9]+) ([a-z0-9]+);?$/\\2/p'
-            done
-            echo usual
-            """);
-
+  void eachSlowTestSaysWhatItCovers() {
     assertThat(SLOW)
-        .isNotEmpty()
-        .filteredOn(test -> !run.containsAll(TestClasses.tags(test)))
-        .as("classes with a @Tag that no part in the line `# Parts:` of ./test runs")
+        .filteredOn(test -> !test.isAnnotationPresent(Covers.class))
+        .as("slow tests without @Covers, which --all leaves out; only the jobs run as suites")
+        .containsExactly(JobsHostsTest.class);
+  }
+
+  @Test
+  void theRunnerReadsTheAnnotationsAsJUnitDoes() {
+    List<String> expected = new ArrayList<>();
+    for (Class<?> test : SLOW) {
+      Covers covers = test.getAnnotation(Covers.class);
+      if (covers == null) {
+        continue;
+      }
+      String name = test.getSimpleName();
+      Stream.of(covers.value()).forEach(place -> expected.add("covers " + name + " " + place));
+      for (String place : covers.usual()) {
+        assertThat(TestClasses.tags(test)).as("the parts of " + name).contains("usual");
+        expected.add("covers " + name + "@usual " + place);
+      }
+      TestClasses.tags(test).forEach(tag -> expected.add("part " + name + " " + tag));
+    }
+    expected.remove("part UpInstallHostsTest alpine");
+    List<String> read = shell("read_classes");
+
+    assertThat(expected)
+        .filteredOn(line -> !read.contains(line))
+        .as("what classes.awk misses; write @Tag and @Covers in the test's own file, as literals")
+        .isEmpty();
+    assertThat(read)
+        .filteredOn(line -> !expected.contains(line))
+        .as("what only classes.awk finds")
         .isEmpty();
   }
 
   @Test
-  void onlyTheMembersCodeLeadsToThePartsForItsRules() {
-    List<String> places =
-        shell(
-            "rows | grep -E ':.* (%s)( |$)' | cut -d: -f1 | grep -o '[^ ]*'"
-                .formatted(String.join("|", PARTS_FOR_RULES)));
-
-    assertThat(places)
-        .contains("member/membership/")
-        .allMatch(place -> place.startsWith("member/"));
-  }
-
-  /** Only the member's rules, and the fixtures that have a part to themselves, may take longer. */
-  @Test
-  void aSubjectTakesAtMostHalfAnHourOnTwoCores() {
-    String tooLong =
+  void eachNamedTestExists() {
+    String unknown =
         """
-        rows | while IFS=: read -r places tests; do
-          [[ ! $tests =~ \\ (%s|k3s)( |$) ]] || continue
-          minutes=$(total_minutes listed_minutes 2 shellcheck unit $tests)
-          ((minutes <= 30)) || echo "$places: $minutes"
+        for test in $(sed '/^#/d; s/^[0-9]*//' test-fixtures/runner.d/minutes) "${!places_of[@]}"; do
+          [ "${mode_of[${test%@*}]-}" ] || is_quick $test || echo $test
         done
         """;
+    List<String> classes = TestClasses.all().stream().map(Class::getSimpleName).toList();
+    String files = String.join("\n", shell("cat test-fixtures/runner.d/{*.sh,may-skip}"));
 
-    assertThat(shell(tooLong.formatted(String.join("|", PARTS_FOR_RULES))))
-        .as("the minutes of rows in " + TABLE)
+    assertThat(shell(unknown))
+        .as("unknown tests in " + SUITES + ", or in the file minutes beside it")
+        .isEmpty();
+    assertThat(Pattern.compile("(?<![*\\w])[A-Z]\\w+Test\\b").matcher(files).results())
+        .extracting(MatchResult::group)
+        .filteredOn(name -> !classes.contains(name))
+        .as("unknown classes in test-fixtures/runner.d")
         .isEmpty();
   }
 
-  private static Set<String> knownTests() {
-    Set<String> known = new HashSet<>(List.of("pages", "shellcheck", "unit", "build"));
-    known.addAll(shell("sed -n 's/^# Parts: //p' test | grep -o '[^ ]*'"));
-    for (Class<?> test : SLOW) {
-      known.add(test.getSimpleName());
-      TestClasses.tags(test).forEach(tag -> known.add(test.getSimpleName() + "@" + tag));
-    }
-    for (JobRow job : Jobs.all()) {
-      Stream.of(BadDay.values())
-          .filter(day -> !job.senseless.containsKey(day))
-          .forEach(day -> known.add(job.name + "." + day));
-    }
-    return known;
+  @Test
+  void allHasEachJobAndEachBadDayAndLongHasEachCell() {
+    List<String> cells = Jobs.all().stream().flatMap(ChangedTableTest::cells).toList();
+    String inAll = patternOfCells("--all");
+    String inLong = patternOfCells("--long");
+
+    assertThat(cells.stream().filter(cell -> cell.matches(inAll)).flatMap(this::jobAndDay))
+        .as("the jobs and days of --all in " + SUITES)
+        .containsAll(cells.stream().flatMap(this::jobAndDay).distinct().toList());
+    assertThat(cells).allMatch(cell -> cell.matches(inLong));
   }
 
-  private static boolean isScript(String test) {
-    Path file = Path.of("..", test.split(":")[0]);
-    return test.contains("/") && Files.isRegularFile(file) && Files.isExecutable(file);
+  private Stream<String> jobAndDay(String cell) {
+    return Stream.of(cell.split("[.]"));
+  }
+
+  private static Stream<String> cells(JobRow job) {
+    return Stream.of(BadDay.values())
+        .filter(day -> !job.senseless.containsKey(day))
+        .map(day -> job.name + "." + day);
+  }
+
+  private static String patternOfCells(String mode) {
+    String print =
+        """
+        run_cells() { echo "${1//,/|}"; }
+        for test in $(tests_named %s jobs); do eval "${command_of[$test]-}"; done
+        """;
+    return String.join("|", shell(print.formatted(mode)));
   }
 
   private static List<String> shell(String script) {
     String start =
-        "set -euo pipefail; cd ..; . test-fixtures/changed.d/estimate.sh;"
-            + " . test-fixtures/changed.d/select.sh; read_table\n";
+        "set -euo pipefail; cd ..; . test-fixtures/runner.d/catalog.sh;"
+            + " . test-fixtures/runner.d/select.sh; read_catalog\n";
     return LocalCommand.run(Map.of(), Duration.ofMinutes(5), List.of("bash", "-c", start + script))
         .expect(0)
         .lines();

@@ -23,6 +23,7 @@ final class StopEverywhere {
   private final StopScenario scenario;
   private final String which;
   private final boolean powerCut;
+  private final int stride;
   private final AtomicInteger next;
   private final AtomicBoolean ended = new AtomicBoolean();
   private final Map<Integer, String> stops = new ConcurrentSkipListMap<>();
@@ -32,11 +33,13 @@ final class StopEverywhere {
    * @param which the kind of points that count
    * @param powerCut whether the power goes with the process, and the host boots before the rerun
    * @param from the number of the first point
+   * @param stride the distance between points, which is more than 1 in a sample
    */
-  StopEverywhere(StopScenario scenario, String which, boolean powerCut, int from) {
+  StopEverywhere(StopScenario scenario, String which, boolean powerCut, int from, int stride) {
     this.scenario = scenario;
     this.which = which;
     this.powerCut = powerCut;
+    this.stride = stride;
     this.next = new AtomicInteger(from);
   }
 
@@ -62,7 +65,7 @@ final class StopEverywhere {
       Runnable prepare = scenario.begin(cluster);
       State undisturbed = undisturbed(cluster, prepare);
       while (!ended.get()) {
-        int point = next.getAndIncrement();
+        int point = next.getAndAdd(stride);
         try {
           prepare.run();
           stopAt(point, cluster, undisturbed);
@@ -86,6 +89,11 @@ final class StopEverywhere {
   private void stopAt(int point, TestCluster cluster, State undisturbed) {
     Result stopped = cluster.runStoppedAt(point, which, StopScenario.HOST, scenario.command);
     if (stopped.exit() == 0) {
+      if (stride > 1 && point > 1 && stops.isEmpty()) {
+        // The sample began behind the last point of a short run.
+        next.set(point / 2);
+        return;
+      }
       ended.set(true);
     } else {
       stopped.expect(KILLED);

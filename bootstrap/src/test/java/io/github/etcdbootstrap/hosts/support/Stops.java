@@ -13,8 +13,16 @@ public record Stops(StopScenario scenario, String points, boolean powerCut, int 
   /** The first point, for continuing an earlier run. */
   private static final int FROM = Integer.getInteger("stop.from", 1);
 
+  /** With a seed, only a sample of the points is tried: one in {@link #STRIDE}. */
+  private static final Integer SEED = Integer.getInteger("sample.seed");
+
+  private static final int STRIDE = 23;
+
   public void rerunLeavesWhatAnUndisturbedRunLeaves() {
-    var outcome = new StopEverywhere(scenario, points, powerCut, FROM).run(fleets);
+    var outcome =
+        SEED == null
+            ? new StopEverywhere(scenario, points, powerCut, FROM, 1).run(fleets)
+            : new StopEverywhere(scenario, points, powerCut, 1 + SEED % STRIDE, STRIDE).run(1);
 
     System.out.printf(
         "%s: stopped at %d points, %d failed%n",

@@ -6,30 +6,38 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A small git repository with the real `./test --changed`, a table of its own, and a stub for
- * Maven. The machine has one core and no load.
+ * A small git repository with the real `./test`, tests of its own, and a stub for Maven. The
+ * machine has one core and no load.
  */
 public final class StubCheckout {
   private static final String SET_UP =
       """
-      mkdir -p test-fixtures/etcd sh/a sh/b docs $TESTS/hosts/support ../bin ../answers
+      mkdir -p test-fixtures/etcd packaging sh/a sh/b sh/lib docs $TESTS/hosts/support ../bin ../answers
       cp $TOP/test $TOP/.gitignore .
-      cp -r $TOP/test-fixtures/changed* $TOP/test-fixtures/parts.sh test-fixtures/
-      echo 'touch ../prepared' >test-fixtures/prepare.sh
-      echo '#!/bin/sh' >test-fixtures/etcd/release
-      cat >test-fixtures/changed.d/table <<'END'
-      sh/a/ : SlowHostsTest QuickHostsTest@usual
-          update.MEMBER_OFF
-      sh/b/ : OtherHostsTest
-      sh/b/special : QuickHostsTest
-      test-fixtures/stick : OtherHostsTest
+      cp -r $TOP/test-fixtures/{runner*,subreaper} test-fixtures/
+      printf '%s() { :; }\\n' say can_run_hosts can_cut_power >test-fixtures/prepare.sh
+      echo 'touch ../prepared' >>test-fixtures/prepare.sh
+      stubs=(test-fixtures/{etcd/release,shellcheck,bad-input} packaging/selftest)
+      for file in "${stubs[@]}"; do echo '#!/bin/sh' >$file; done
+      cat >test-fixtures/runner.d/suites.sh <<'END'
+      suite shellcheck --all usual test-fixtures/shellcheck
+      suite unit --all usual unit_tests
+      suite kills --all kills kill_hosts 1
+      covers kills 'sh/k*'
+      suite all-kills --long kills kill_hosts 100
       END
-      printf '%s\\n' '1 QuickHostsTest@usual' '5 unit' '20 SlowHostsTest' >test-fixtures/changed.d/minutes
-      for file in sh/a/one sh/b/two sh/b/special docs/page.md test-fixtures/stick; do echo $file >$file; done
+      printf '%s\\n' '1 QuickHostsTest@usual' '5 unit kills' '6 MediumHostsTest' '20 SlowHostsTest' \\
+        >test-fixtures/runner.d/minutes
+      echo ListedTest >test-fixtures/runner.d/may-skip
+      for file in sh/a/one sh/b/special docs/page.md test-fixtures/stick; do echo $file >$file; done
+      echo '# include functions' >sh/b/two
       echo '"docs/page.md"' >$TESTS/PageTest.java
       echo 'Pod' >$TESTS/PodTest.java
-      echo '"docs/page.md"' >$TESTS/hosts/SlowHostsTest.java
-      echo 'import x.hosts.support.Laptop;' >$TESTS/hosts/OtherHostsTest.java
+      class() { printf '%s\\n' "${@:2}" >$TESTS/hosts/$1HostsTest.java; }
+      class Slow '@Tag("up")' '@Covers("sh/a/")' '"docs/page.md"'
+      class Medium '@Tag("up")' '@Covers({"sh/a/", "README.md"})'
+      class Quick '@Covers(value = "sh/b/special", usual = "sh/a/")' '  @Test' '  @Test' '  @Tag("up")'
+      class Other 'import x.hosts.support.Laptop;' '@Covers({"sh/b/", "test-fixtures/stick"})'
       echo 'new Pod()' >$TESTS/hosts/support/Laptop.java
       echo 'class Pod' >$TESTS/hosts/support/Pod.java
 
@@ -44,7 +52,7 @@ public final class StubCheckout {
       echo '[INFO] Tests run: 2, Failures: 0, Errors: 0, Skipped: 0'
       END
       printf '#!/bin/sh\\necho 1\\n' >../bin/nproc
-      chmod +x ../bin/* test-fixtures/etcd/release
+      chmod +x ../bin/* "${stubs[@]}"
       echo 0.10 >../load
       git init -qb main . && git add . && git commit -qm first
       """;
@@ -68,7 +76,7 @@ public final class StubCheckout {
             "GIT_AUTHOR_NAME", "test",
             "GIT_COMMITTER_NAME", "test",
             "EMAIL", "test@example.org");
-    String start = "set -e; mkdir -p \"$0\"; cd \"$0\"\n";
+    String start = "set -e; unset CI SAMPLE_SEED; mkdir -p \"$0\"; cd \"$0\"\n";
     return LocalCommand.run(
         environment,
         Duration.ofMinutes(5),
@@ -81,7 +89,12 @@ public final class StubCheckout {
   }
 
   public List<String> planAfter(String script, String rev) {
-    return shell(script + "\n./test --changed --plan " + rev).expect(0).lines().stream()
+    shell(script).expect(0);
+    return plan("--changed " + rev);
+  }
+
+  public List<String> plan(String arguments) {
+    return shell("./test " + arguments + " --plan").expect(0).lines().stream()
         .filter(line -> line.matches(" *\\d+ min  .*"))
         .map(line -> line.substring(line.lastIndexOf(' ') + 1))
         .toList();

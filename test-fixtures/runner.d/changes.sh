@@ -1,5 +1,5 @@
 # What has changed since a commit.
-# shellcheck shell=bash disable=SC2154 # work: set by parts.sh
+# shellcheck shell=bash disable=SC2154 # work, mode, seed: set by runner
 
 refuse() { # CAUSE REMEDY
   local cause=$1 remedy=$2
@@ -33,15 +33,17 @@ changed_files() ( # COMMIT
   objects=$(realpath "$(git rev-parse --git-path objects)")
   export GIT_INDEX_FILE=$own/index GIT_OBJECT_DIRECTORY=$own GIT_ALTERNATE_OBJECT_DIRECTORIES=$objects
   git add --all
-  git diff --cached --raw --no-abbrev --no-renames --relative -z "$1" | while read -rd '' _ mode _ hash _ && read -rd '' file; do
-    echo "$mode:$hash $file"
+  git diff --cached --raw --no-abbrev --no-renames --relative -z "$1" | while read -rd '' _ bits _ hash _ && read -rd '' file; do
+    echo "$bits:$hash $file"
   done
 )
 
-# Prints a checksum of all that a test's result depends on: the commit, and the changed files that lead to the test.
-key_of() { # TEST COMMIT FILE-FROM-tests_for_changes
+# Prints a checksum of all that a test's result depends on: the commit, the seed, and the changed files that lead to the test.
+key_of() { # TEST COMMIT SELECTION
   local test=$1 commit=$2 selection=$3 shared='*'
-  if [ "$(kind_of "$test")" = quick ]; then shared=$test; fi
-  { echo "$commit"; awk -v test="$test" -v shared="$shared" '$1 == test || $1 == shared { $1 = ""; print }' "$selection" | sort -u; } |
-    sha256sum | cut -d' ' -f1
+  if [ "$mode" = --changed ] && is_quick "$test"; then shared=$test; fi
+  {
+    echo "$commit $seed ${ALPINE_IMAGE-}"
+    awk -v test="$test" -v shared="$shared" '$1 == test || $1 == shared { $1 = ""; print }' "$selection" | sort -u
+  } | sha256sum | cut -d' ' -f1
 }

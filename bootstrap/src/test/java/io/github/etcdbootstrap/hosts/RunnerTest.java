@@ -1,0 +1,100 @@
+package io.github.etcdbootstrap.hosts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.etcdbootstrap.hosts.support.StubCheckout;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What plain `./test`, `--all` and `--long` do differently from `--changed`. */
+class RunnerTest {
+  private StubCheckout checkout;
+
+  @BeforeEach
+  void makeCheckout(@TempDir Path folder) {
+    checkout = new StubCheckout(folder);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "--all usual, shellcheck unit OtherHostsTest QuickHostsTest@usual",
+    "--all up kills, build SlowHostsTest MediumHostsTest QuickHostsTest@up kills",
+    "--all QuickHostsTest@up, build QuickHostsTest@up",
+    "--long, build all-kills"
+  })
+  void selectsPartsAndTestsByName(String arguments, String tests) {
+    assertThat(String.join(" ", checkout.plan(arguments))).isEqualTo(tests);
+  }
+
+  @Test
+  void eachTestIsInOneShardWhateverThisMachineHasMeasured() {
+    assertThat(checkout.plan("--all --shard 1/2"))
+        .containsExactly("build", "SlowHostsTest", "MediumHostsTest", "OtherHostsTest");
+
+    checkout.shell("./test --all --shard=1/2").expect(0);
+
+    assertThat(checkout.plan("--all --shard 2/2"))
+        .containsExactly("shellcheck", "unit", "QuickHostsTest", "kills")
+        .isEqualTo(checkout.plan("--all"));
+  }
+
+  @Test
+  void goesOnAfterAFailureAndContinuesOnlyOnTheSameFiles() {
+    checkout.answer("package", "case $* in *skipTests*) ;; *) exit 1 ;; esac");
+
+    assertThat(checkout.shell("./test --all").expect(1).lastLine()).startsWith("6 of 7 passed");
+
+    assertThat(checkout.plan("--all")).containsExactly("unit");
+    checkout.shell("echo more >>docs/page.md").expect(0);
+    assertThat(checkout.plan("--all")).hasSize(7);
+  }
+
+  @Test
+  void anotherSeedIsAnotherSample() {
+    String jar = "mkdir bootstrap/target; echo built >bootstrap/target/etcd-bootstrap.jar;";
+
+    checkout
+        .shell(jar + "for seed in 7 7 8; do SAMPLE_SEED=$seed ./test --all kills --no-build; done")
+        .expect(0);
+
+    assertThat(checkout.calls())
+        .extracting(call -> call.replaceFirst(".*-Dkill.seed=(\\d+).*", "$1"))
+        .containsExactly("7", "8");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "./test, package, echo NOT RUN: PodTest, 0",
+    "./test, package, exit 1, 1",
+    "./test, failsafe:verify, exit 1, 1",
+    "CI=true ./test, package, echo NOT RUN: PodTest, 1",
+    "CI=true ./test, failsafe:verify, echo NOT RUN: OtherHostsTest, 1",
+    "CI=true ./test, package, echo NOT RUN: ListedTest, 0",
+    "CI=true ./test --all unit, package, echo NOT RUN: PodTest, 1",
+    "CI=true ./test --all unit, package, echo NOT RUN: ListedTest, 0"
+  })
+  void anUnlistedSkipIsAFailureInCi(String command, String goal, String maven, int exit) {
+    checkout.answer(goal, maven);
+
+    assertThat(checkout.shell(command).exit()).isEqualTo(exit);
+  }
+
+  @Test
+  void adoptsTheOrphansOfATest() {
+    checkout.answer(
+        "package",
+        """
+        orphan=$(sleep 60 >/dev/null 2>&1 & echo $!)
+        cut -d' ' -f4 /proc/$orphan/stat >../parent
+        kill $orphan
+        """);
+
+    String runner = checkout.shell("./test --all unit & wait $!; echo $!").expect(0).lastLine();
+
+    assertThat(checkout.shell("cat ../parent").lastLine()).isEqualTo(runner);
+  }
+}

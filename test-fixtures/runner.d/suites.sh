@@ -1,0 +1,63 @@
+# The tests that are not simply a class. Each has the machine to itself. The commands are in commands.sh, and a place
+# is written as in Covers.java.
+#   suite NAME --all|--long PART COMMAND...
+#   covers NAME PLACE...
+# shellcheck shell=bash
+
+suite shellcheck --all usual test-fixtures/shellcheck
+suite unit --all usual unit_tests
+suite release --all usual packaging_usual
+suite bad-input --all usual test-fixtures/bad-input ci
+covers bad-input cli/ conf/ core/{command,conf,message,model,port,release,seed,text}/ member/{command,wiring}/ \
+  'test-fixtures/bad-input*'
+
+# The searches. The classes of the part `stops` take their own sample.
+suite bad-input-sample --all input bad_input_sample 8
+covers bad-input-sample 'test-fixtures/bad-input*'
+suite simulation --all simulation simulate 100
+covers simulation member/{membership,quorum}/ test-fixtures/simulate
+suite kills --all kills kill_hosts 10
+covers kills member/change/
+
+suite all-bad-input --long input test-fixtures/bad-input
+suite all-cases --long input maven -pl bootstrap test -Dcases.all=true
+suite all-histories --long simulation simulate 2273
+suite all-kills --long kills kill_hosts 100
+suite all-stops --long stops run_class StoppedHostsTest
+suite all-membership-stops --long stops run_class StoppedMembershipHostsTest
+
+# Each job runs on the day on which it has to succeed, and each other day with one job.
+suite jobs-a-q --all jobs run_cells '[a-q].*TYPED_AGAIN' -Djobs.clusters=4
+suite jobs-r-z --all jobs run_cells '[r-z].*TYPED_AGAIN' -Djobs.clusters=4
+for jobs in jobs-a-q jobs-r-z; do covers $jobs 'owner/command/*Commands' 'tests/*Jobs'; done
+suite bad-days --all jobs run_cells \
+  new-card.MEMBER_OFF,volume-copies.AGENT_OFF,reboot-one.HOST_TYPED,reboot-all.MEMBER_DIES,k3s.LAPTOP_DIES -Djobs.clusters=3
+covers bad-days owner/up/{gate,step}/ sh/ssh/gate tests/JobsHostsTest tests/Job{Cell,Cluster,Judge}
+
+for letters in a-j k-m n-q r s-z; do
+  suite "all-jobs-$letters" --long jobs run_cells "[$letters].*"
+done
+
+# The classes that otherwise have the stand-in for K3s
+suite k3s-itself --all k3s with_k3s_itself K3sCardHostsTest
+covers k3s-itself 'test-fixtures/k3s/release*' 'test-fixtures/k3s/go.*' test-fixtures/k3s/behavior
+suite k3s-itself-options --long k3s with_k3s_itself K3sOptionsHostsTest,K3sNeedsHostsTest
+suite k3s-itself-keys --long k3s with_k3s_itself StolenHostsTest,RotateHostsTest
+suite k3s-itself-cards --long k3s with_k3s_itself BadDayVolumesHostsTest,UpAgentHostsTest
+suite k3s-itself-restarts --long k3s with_k3s_itself 'ShutdownHostsTest,UpdateHostsTest#all*'
+
+for version in 3.6.17 3.7.4; do
+  suite "amnesia-$version" --all upgrades run_class AmnesiaHostsTest "-Dtables.etcd=$version"
+  covers "amnesia-$version" "test-fixtures/etcd/$version/"
+done
+
+suite packaging --all fixtures packaging_itself
+covers packaging 'packaging/*' test-fixtures/jdk
+suite selftest --all fixtures test-fixtures/selftest
+covers selftest test-fixtures/{selftest,prepare.sh,packages,'etcd/*','seeds/*'}
+suite hosts-selftest --all fixtures test-fixtures/hosts-selftest
+covers hosts-selftest test-fixtures/{hosts,hosts-selftest,hosts.d/}
+suite pis --all pis virtual_pis
+covers pis 'test-fixtures/pis*' test-fixtures/demo-pis
+suite alpine --all alpine alpine_image
+covers alpine test-fixtures/alpine/
