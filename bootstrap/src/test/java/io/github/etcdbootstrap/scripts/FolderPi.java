@@ -8,7 +8,7 @@ import io.github.etcdbootstrap.core.host.OutputListener;
 import io.github.etcdbootstrap.owner.up.FakeRemote;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
-import io.github.etcdbootstrap.owner.up.ssh.HostScript;
+import io.github.etcdbootstrap.owner.up.ssh.HostCall;
 import io.github.etcdbootstrap.owner.up.ssh.RemoteHost;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -125,14 +125,13 @@ public final class FolderPi implements RemoteHost {
   }
 
   @Override
-  public Commands.Outcome run(
-      Duration limit, CommandInput input, OutputListener listener, String line) {
-    if (line.contains("SETTINGS_ROOT")) {
-      return runInCard(input, line);
-    } else if (line.equals(HostScript.UNPACK_FILES.line(List.of()))) {
-      return runInCard(input, "tar -xf - -C \"$SETTINGS_ROOT\"");
-    }
-    return machine.run(limit, input, listener, line);
+  public Commands.Outcome run(HostCall call) {
+    return switch (call.script()) {
+      case PACK_SETTINGS, UNPACK_SETTINGS ->
+          runInCard(call.input(), call.script().line(call.arguments()));
+      case UNPACK_FILES -> runInCard(call.input(), "tar -xf - -C \"$SETTINGS_ROOT\"");
+      default -> machine.run(call);
+    };
   }
 
   @Override
@@ -153,10 +152,5 @@ public final class FolderPi implements RemoteHost {
   @Override
   public List<String> identities() {
     return machine.identities();
-  }
-
-  @Override
-  public Commands.Outcome runInto(Duration limit, String to, String line) {
-    return machine.runInto(limit, to, line);
   }
 }

@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * The addresses of a host, and those from which it reaches other members. etcd lets the kernel
@@ -47,12 +46,7 @@ public record HostRoutes(List<Assigned> addresses, Map<IpAddress, IpAddress> sou
     }
   }
 
-  /** Returns the shell script whose output {@link #parse} reads. It sends no packet. */
-  public static String script(List<IpAddress> others) {
-    return "PATH=$PATH:/usr/sbin:/sbin; for to in %s; do echo route $to $(ip route get $to 2>&1); done; ip -o addr show"
-        .formatted(others.stream().map(IpAddress::value).collect(Collectors.joining(" ")));
-  }
-
+  /** Parses the output of the script `network sources`. */
   public static HostRoutes parse(String output) {
     List<Assigned> addresses = new ArrayList<>();
     Map<IpAddress, IpAddress> sources = new LinkedHashMap<>();

@@ -8,6 +8,7 @@ import io.github.etcdbootstrap.core.host.LiveHost;
 import io.github.etcdbootstrap.core.model.BootFiles;
 import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.program.Program;
+import io.github.etcdbootstrap.core.program.SystemClock;
 import io.github.etcdbootstrap.core.seed.ExposedSecrets;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.seed.PreparedCards;
@@ -20,11 +21,13 @@ import io.github.etcdbootstrap.owner.seed.SeedMaker;
 import io.github.etcdbootstrap.owner.up.UpOptions;
 import io.github.etcdbootstrap.owner.up.UpRun;
 import io.github.etcdbootstrap.owner.up.alpine.AlpineInstallation;
+import io.github.etcdbootstrap.owner.up.host.EtcdDownloads;
 import io.github.etcdbootstrap.owner.up.host.Job;
 import io.github.etcdbootstrap.owner.up.host.Job.DestroyJob;
 import io.github.etcdbootstrap.owner.up.host.Job.LockoutJob;
 import io.github.etcdbootstrap.owner.up.host.Job.RemovalJob;
 import io.github.etcdbootstrap.owner.up.host.Job.ShutdownJob;
+import io.github.etcdbootstrap.owner.up.host.SeedTarballs;
 import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import io.github.etcdbootstrap.owner.up.seed.AgentList;
 import io.github.etcdbootstrap.owner.up.seed.PreparedHosts;
@@ -203,7 +206,16 @@ public abstract class FleetCommand extends Subcommand implements Callable<Intege
     try (Ssh ssh = Ssh.forSeed(seed.folder()).reportingTo(view::commandStarted)) {
       BootFiles program = Program.bootFiles(Program.runningJar());
       RemoteHosts remotes = planOnly ? ssh.readOnly() : ssh;
-      UpContext all = new UpContext(seed, line, remotes, program, view, view.isTerminal());
+      UpContext all =
+          new UpContext(
+              seed,
+              line,
+              remotes,
+              program,
+              view,
+              view.isTerminal(),
+              new SystemClock(),
+              new EtcdDownloads(new SeedTarballs(seed.folder(), view)));
       UpRun run =
           new UpRun(
               all,

@@ -92,6 +92,7 @@ record InstallK3s(UpContext context, K3sRequest request, AlpineInstallation alpi
         nodes,
         () -> new AgentRun(context, alpine, request).run(List.of(), members),
         context.view(),
-        context.line().next());
+        context.line().next(),
+        clock);
   }
 }

@@ -1,8 +1,8 @@
 package io.github.etcdbootstrap.owner.up;
 
+import io.github.etcdbootstrap.core.port.Clock;
 import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.HostFailure;
-import io.github.etcdbootstrap.core.program.SystemClock;
 import io.github.etcdbootstrap.core.status.Finding;
 import io.github.etcdbootstrap.core.status.OverviewScreen;
 import io.github.etcdbootstrap.core.status.OwnersCommands;
@@ -31,7 +31,7 @@ import java.util.function.Supplier;
  *
  * @param status asks the Pis as `status` does
  */
-record ShowSummary(UpContext context, Supplier<OverviewScreen> status, SystemClock clock)
+record ShowSummary(UpContext context, Supplier<OverviewScreen> status, Clock clock)
     implements UnplannedStep {
 
   @Override

@@ -1,6 +1,6 @@
 package io.github.etcdbootstrap.owner.up;
 
-import io.github.etcdbootstrap.core.program.SystemClock;
+import io.github.etcdbootstrap.core.port.Clock;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.status.OverviewScreen;
 import io.github.etcdbootstrap.owner.up.agent.AgentRun;
@@ -102,7 +102,7 @@ record UpSteps(
     AlpineInstallation alpine,
     OwnersFolder work,
     Supplier<OverviewScreen> status,
-    SystemClock clock) {
+    Clock clock) {
   /** Returns the steps of one pass. Most runs have only one; each does nothing if not needed. */
   List<FleetStep> ofPass(UpOptions options) {
     RestoreDecision restore =

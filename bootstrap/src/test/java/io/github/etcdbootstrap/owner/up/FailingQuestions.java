@@ -6,6 +6,7 @@ import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
+import io.github.etcdbootstrap.owner.up.ssh.RemoteHost;
 import io.github.etcdbootstrap.owner.up.ssh.SshException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -61,7 +62,7 @@ public final class FailingQuestions {
     assertThat(all).isNotEmpty();
     SoftAssertions softly = new SoftAssertions();
     // The first `look` comes before any decision, and a host that fails it counts as off.
-    all.removeIf(asked -> asked.repetition == 0 && RemoteTask.of(asked.line) == RemoteTask.LOOK);
+    all.removeIf(asked -> asked.repetition == 0 && asked.line.equals("look"));
     for (Asked question : all) {
       for (Failure failure : failures(question)) {
         run(
@@ -97,13 +98,11 @@ public final class FailingQuestions {
       int number = job.hosts.indexOf(host);
       Map<String, Integer> counts = new ConcurrentHashMap<>();
       host.onQuestion =
-          (line, answer) -> {
+          (call, answer) -> {
+            String line = call.toString();
             Asked asked = new Asked(number, line, counts.merge(line, 1, Integer::sum) - 1);
             all.add(asked);
-            return failures
-                .apply(asked)
-                .map(failure -> spoil(failure, line, answer.get()))
-                .orElseGet(answer);
+            return failures.apply(asked).map(failure -> spoil(failure, line)).orElseGet(answer);
           };
     }
     try {
@@ -113,11 +112,10 @@ public final class FailingQuestions {
     }
   }
 
-  private static Commands.Outcome spoil(Failure failure, String line, Commands.Outcome good) {
+  private static Commands.Outcome spoil(Failure failure, String line) {
     return switch (failure) {
-      case EXIT_CODE -> FakeRemote.framed(line, any -> new Commands.Outcome(line, 1, "", "failed"));
-      case CUT_OFF ->
-          new Commands.Outcome(line, 0, good.out().substring(0, good.out().length() / 2), "");
+      case EXIT_CODE -> new Commands.Outcome(line, 1, "", "failed");
+      case CUT_OFF -> new Commands.Outcome(line, RemoteHost.INCOMPLETE, "", "cut off");
       case LOST_CONNECTION ->
           throw SshException.of(
               Destination.of("root@pi"), new Commands.Outcome("ssh", 255, "", "Broken pipe"));

@@ -15,7 +15,8 @@ import io.github.etcdbootstrap.owner.up.host.HostFiles;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
-import io.github.etcdbootstrap.owner.up.ssh.HostQuery;
+import io.github.etcdbootstrap.owner.up.ssh.HostCall;
+import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import io.github.etcdbootstrap.owner.up.ssh.RemoteHost;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -24,7 +25,6 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -34,7 +34,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -54,7 +53,7 @@ public final class FakeRemote implements RemoteHost {
   public Runnable before = () -> {};
 
   /** Answers each command that only reads, and may spoil the answer. */
-  public BiFunction<String, Supplier<Commands.Outcome>, Commands.Outcome> onQuestion =
+  public BiFunction<HostCall, Supplier<Commands.Outcome>, Commands.Outcome> onQuestion =
       (line, answer) -> answer.get();
 
   /** The result of a run. */
@@ -195,13 +194,11 @@ public final class FakeRemote implements RemoteHost {
     return identities.stream().map(Path::toString).toList();
   }
 
-  @Override
-  public Commands.Outcome runInto(Duration limit, String to, String line) {
-    before.run();
-    boolean keeps = line.contains("snapshot save");
-    done.add(name + (keeps ? " keeps" : " gives " + lastArgument(line).replaceFirst(".*/", "")));
+  private Commands.Outcome save(HostCall call) {
+    boolean keeps = call.script() == HostScript.SNAPSHOT;
+    record(keeps ? "keeps" : "gives " + last(call).replaceFirst(".*/", ""));
     try {
-      Files.write(Path.of(to), keeps ? kept : files.get(lastArgument(line)));
+      Files.write(Path.of(call.file().orElseThrow()), keeps ? kept : files.get(last(call)));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -209,98 +206,104 @@ public final class FakeRemote implements RemoteHost {
   }
 
   @Override
-  public Commands.Outcome run(
-      Duration limit, CommandInput input, OutputListener heard, String line) {
-    before.run();
-    return framed(line, command -> run(input, heard, command));
+  public Commands.Outcome run(HostCall call) {
+    Supplier<Commands.Outcome> answer =
+        () -> {
+          before.run();
+          return call.file().isPresent() ? save(call) : answer(call);
+        };
+    return call.onlyReads() && call.file().isEmpty()
+        ? onQuestion.apply(call, answer)
+        : answer.get();
   }
 
-  @Override
-  public Commands.Outcome ask(Duration limit, CommandInput input, String line) {
-    return onQuestion.apply(line, () -> run(limit, input, OutputListener.NONE, line));
-  }
-
-  /** Runs a command line, and frames its output as a host does if it is a {@link HostQuery}. */
-  public static Commands.Outcome framed(String line, Function<String, Commands.Outcome> host) {
-    if (!line.startsWith(HostQuery.FRAME)) {
-      return host.apply(line);
-    }
-    Commands.Outcome said = host.apply(line.substring(HostQuery.FRAME.length()));
-    String out =
-        "Welcome!\n%s\n%s\n%s%d".formatted(HostQuery.BEGIN, said.out(), HostQuery.END, said.exit());
-    return new Commands.Outcome(said.command(), 0, out, said.err());
-  }
-
-  private Commands.Outcome run(CommandInput input, OutputListener heard, String line) {
-    return switch (RemoteTask.of(line)) {
+  private Commands.Outcome answer(HostCall call) {
+    String words = String.join(" ", call.arguments()).strip();
+    String action = words.split(" ")[0];
+    OutputListener heard = call.listener();
+    return switch (call.script()) {
       case PACK_SETTINGS -> result("pack-settings", says.getOrDefault("pack-settings", ""));
-      case UNPACK_SETTINGS -> runScript("unpack-settings", "", heard);
-      case ETCD_REASON -> answer("etcd-reason");
-      case VITALS -> answer("vitals");
-      case ROUTES -> answer("routes");
-      case REPORT -> answer("report");
-      case ROTATE_K3S -> rotateK3s(line);
-      case SET_UP_ADDRESS -> setUpAddress(line);
-      case CHECK_ADDRESS -> result(line.contains("shared") ? "shared" : "k3s-ready", "");
-      case COPY_VOLUMES, MEET_K3S_NEEDS -> {
-        String what = line.replaceFirst(".*/", "");
-        record(what);
-        yield result(what, says.getOrDefault(what, ""));
-      }
-      case SHOW_TRUST -> success(says.getOrDefault("trust", "") + "\nend .");
-      case REMOVE -> remove(line);
-      case CHANGE_LOGINS -> changeLogins(line, input);
-      case FIND_EMPTY_FOLDERS -> answer("empty");
-      case LIST_PODS -> answer("pods");
-      case DELETE_PODS -> {
-        record(line.replaceFirst(".*(delete pod [^']*).*", "$1"));
+      case UNPACK_SETTINGS -> runScript("unpack-settings ", heard);
+      case ETCD_REASON, VITALS, REPORT -> answer(call.script().toString());
+      case NETWORK ->
+          action.equals("ports") ? recorded("netstat", answer("netstat")) : answer("routes");
+      case ROTATE -> rotateK3s(words.replaceFirst("\\S+ ", ""));
+      case ADDRESS -> recorded(call.toString(), result(words, ""));
+      case K3S_READY -> result(words.isEmpty() ? "k3s-ready" : "shared", "");
+      case K3S_VOLUMES, VOLUME_STORE, K3S_NEEDS, UPDATE, K3S_TRIAL, NODE ->
+          runScript(call.toString(), heard);
+      case LIST_TRUSTED_CAS -> answer("trust");
+      case REMOVE ->
+          recorded(
+              action.equals("volumes") ? action : call.toString(),
+              action.equals("volumes") ? answer(action) : result("remove", ""));
+      case KEYS -> changeLogins(words, call.input());
+      case VOLUME_FOLDERS -> answer("empty");
+      case KUBECTL ->
+          switch (action) {
+            case "delete-pods" -> recorded("delete pod " + words.split(" ", 3)[2], success(""));
+            case "delete-node" -> recorded("delete node", result("delete node", ""));
+            default -> answer(action.equals("users") ? "pods" : "nodes");
+          };
+      case DELETE_OLD_KEYS -> recorded("forget its keys", success(""));
+      case CARD -> recorded("gets the card of " + words, result("card", ""));
+      case GATE -> success(says.getOrDefault("gate", "permit yes"));
+      case LOOK -> success(String.join("\n", look) + "\n" + FakeReports.seedReport(seed));
+      case PRINT_SEED -> success(FakeReports.seedCopy(seed));
+      case K3S_SETTINGS ->
+          success(
+              "file /etc/rancher/k3s/config.yaml\n"
+                  + says.getOrDefault("config.yaml", "").replaceAll("(?m)^", "line "));
+      case FILE ->
+          switch (action) {
+            case "read", "list" -> answer(last(call));
+            case "exists", "same" ->
+                new Commands.Outcome(
+                    "file",
+                    says.containsKey(last(call)) || files.containsKey(last(call)) ? 0 : 1,
+                    "",
+                    "");
+            default -> recorded("file " + action, result("file " + action, ""));
+          };
+      case ETCDCTL ->
+          switch (action) {
+            case "get" ->
+                words.contains("/registry/")
+                    ? readObjects(words.replaceFirst(".*/registry/(\\w+)/.*", "$1"))
+                    : readKeys(call);
+            case "member" -> answer("members");
+            default -> recorded(words, success(""));
+          };
+      case TAKE_DOWN -> {
+        if (action.equals("etcd")) {
+          controlService("etcd stop");
+        } else {
+          record(action.equals("off") ? "poweroff" : "reboot");
+          onReboot.run();
+        }
         yield success("");
       }
-      case FORGET_KEYS -> {
-        record("forget its keys");
-        yield success("");
-      }
-      case DELETE_NODE -> {
-        record("delete node");
-        yield result("delete node", "");
-      }
-      case WRITE_CARD -> {
-        record("gets the card of " + lastArgument(line));
-        yield result("card", "");
-      }
-      case ASK_GATE -> success(says.getOrDefault("gate", "permit yes"));
-      case UPDATE_SYSTEM -> runScript("update", line, heard);
-      case TRY_K3S_SETTINGS -> runScript("k3s-trial", line, heard);
-      case MOVE_PODS -> runScript("node", line, heard);
-      case LOOK ->
-          success(String.join("\n", look) + "\n" + FakeReports.seedReport(seed) + "\nend .");
-      case COPY_SEED -> success(FakeReports.seedCopy(seed));
-      case SHOW_K3S_SETTINGS ->
-          success(RemoteHost.MARK + "\n" + says.getOrDefault("config.yaml", ""));
-      case READ_FILE -> answer(lastArgument(line));
-      case READ_K3S_OBJECTS -> readObjects(line.replaceFirst("(?s).*/registry/(\\w+)/.*", "$1"));
-      case REBOOT -> {
-        record(line);
-        onReboot.run();
-        yield success("");
-      }
-      case RUN_COMMAND -> runCommand(line);
-      case READ_KEYS -> readKeys(line);
-      case LIST_MEMBERS -> answer("members");
-      case LIST_NODES -> answer("nodes");
-      case RUN_K3S -> runK3s(line, heard);
+      case K3S -> runK3s(words.replaceAll(" +", " "), heard);
       case LOCK -> {
         record("lock");
         says.getOrDefault("lock", "locked").lines().forEach(heard.out());
         yield success("");
       }
-      case FIND_K3S_DATA -> success(says.getOrDefault("k3s-folder", "/var/lib/rancher/k3s"));
-      case CONTROL_SERVICE -> {
-        controlService(line.replaceFirst("(?s).*rc-service (\\w+ \\w+).*", "$1"));
-        yield answer("rc-service");
+      case K3S_FOLDER -> success(says.getOrDefault("k3s-folder", "/var/lib/rancher/k3s"));
+      case K3S_SERVICE -> {
+        controlService(action.equals("start") ? "k3s start" : "k3s stop");
+        yield success("");
       }
-      case RUN_PROGRAM -> runProgram(line, input, heard);
+      case K3S_VERSION -> result("k3s-version", says.getOrDefault("k3s-version", ""));
+      case PROGRAM -> runProgram(words, call.input(), heard);
+      case UNPACK_FILES -> runProgram("take", call.input(), heard);
+      default -> runProgram(call.toString(), call.input(), heard);
     };
+  }
+
+  private Commands.Outcome recorded(String what, Commands.Outcome outcome) {
+    record(what);
+    return outcome;
   }
 
   private void record(String what) {
@@ -314,7 +317,7 @@ public final class FakeRemote implements RemoteHost {
   }
 
   private static Commands.Outcome success(String out) {
-    return new Commands.Outcome("fake", 0, out, "");
+    return new Commands.Outcome("fake", 0, out.strip(), "");
   }
 
   /** Returns the exit code that a test has set for this command. */
@@ -329,42 +332,26 @@ public final class FakeRemote implements RemoteHost {
   }
 
   /** Answers with the keys that a test has set, unless they are not the ones that are asked for. */
-  private Commands.Outcome readKeys(String line) {
+  private Commands.Outcome readKeys(HostCall call) {
     String keys = says.getOrDefault("keys", "");
-    boolean isOther = line.contains("--prefix ") && !keys.startsWith(lastArgument(line));
+    boolean isOther = call.arguments().contains("--prefix") && !keys.startsWith(last(call));
     return success(isOther ? "" : keys);
   }
 
-  private Commands.Outcome rotateK3s(String line) {
-    String[] words = line.replaceFirst("(?s).* up /\\S+ ", "").replace("'", "").split(" ");
-    record("rotate " + String.join(" ", words));
-    onRotate.accept(words[0]);
+  private Commands.Outcome rotateK3s(String words) {
+    record("rotate " + words);
+    onRotate.accept(words.split(" ")[0]);
     return success("");
   }
 
-  private Commands.Outcome setUpAddress(String line) {
-    String what = line.replaceFirst("(?s).* up ", "").replace("'", "");
-    record("address " + what);
-    return result(what, "");
-  }
-
-  /** Runs an action of a script whose reports end with a line `end .`. */
-  private Commands.Outcome runScript(String script, String line, OutputListener heard) {
-    String words = script + " " + line.replaceFirst("(?s).* up ", "").replace("'", "");
+  private Commands.Outcome runScript(String words, OutputListener heard) {
     record(words);
     String said = says.getOrDefault(words, "");
     said.lines().forEach(heard.out());
-    return result(words, said + "\nend .");
+    return result(words, said);
   }
 
-  private Commands.Outcome remove(String line) {
-    String what = line.replaceFirst("(?s).* up '?(\\w+)'?$", "$1");
-    record(what.equals("volumes") ? what : "remove " + what);
-    return result("remove", says.getOrDefault(what, "") + "\nend .");
-  }
-
-  private Commands.Outcome changeLogins(String line, CommandInput input) {
-    String step = line.replaceFirst("(?s).* up ", "").replace("'", "");
+  private Commands.Outcome changeLogins(String step, CommandInput input) {
     String changed = text(input);
     if (step.equals("remove")) {
       record("removes ssh keys");
@@ -377,15 +364,8 @@ public final class FakeRemote implements RemoteHost {
     return success(logins.stream().map("line %s\n"::formatted).collect(Collectors.joining()));
   }
 
-  private Commands.Outcome runCommand(String line) {
-    String what = line.replaceFirst("(?s).*etcdctl ([^']*)'?$", "$1");
-    record(what.replaceFirst("^(ls|netstat|mkdir) .*", "$1"));
-    return answer(line.replaceFirst(" .*", ""));
-  }
-
   private Commands.Outcome runK3s(String line, OutputListener heard) {
-    String[] words = line.split(" up ", 2);
-    record("runs " + words[words.length - 1]);
+    record("runs " + line);
     onK3s.run();
     String said = says.getOrDefault("is_ready", "");
     said.lines().forEach(heard.out());
@@ -401,15 +381,12 @@ public final class FakeRemote implements RemoteHost {
     if (line.endsWith(" --plan-first")) {
       return planFirst(line.replace(" --plan-first", ""), input, heard);
     }
-    String what =
-        line.contains("tar -xf") ? "take" : line.replaceFirst("(?s).*etcd-bootstrap ", "");
-    String command =
-        line.contains("apk add") && !what.startsWith("k3s") ? "java" : what.replaceFirst(" .*", "");
-    record(command + (what.contains("--begin-empty") ? " --begin-empty" : ""));
+    String command = line.replaceFirst(" .*", "");
+    record(command + (line.contains("--begin-empty") ? " --begin-empty" : ""));
     switch (command) {
       case "take" -> given.add(text(input));
       case "apply" -> {
-        applied.add(what.substring(command.length()).strip());
+        applied.add(line.substring(command.length()).strip());
         onApply.run();
       }
       case "leave" -> onLeave.run();
@@ -420,7 +397,7 @@ public final class FakeRemote implements RemoteHost {
     String said = says.getOrDefault(command, "it was told to " + command);
     // A test that needs another kind of message gives all of them as JSON.
     String messages =
-        said.startsWith("{\"kind\"") || !line.contains(Message.AS_JSON)
+        said.startsWith("{\"kind\"") || command.matches("take|java|alert|save-file|set-clock")
             ? said
             : new Message(Message.Kind.RESULT, said).json();
     messages.lines().forEach(heard.out());
@@ -428,8 +405,7 @@ public final class FakeRemote implements RemoteHost {
   }
 
   private Commands.Outcome planFirst(String apply, CommandInput input, OutputListener heard) {
-    Commands.Outcome plan =
-        runProgram(apply.replaceFirst(" apply .*", " plan"), input, OutputListener.NONE);
+    Commands.Outcome plan = runProgram("plan", input, OutputListener.NONE);
     if (!plan.succeeded() && plan.exit() != ExitCode.CHANGES_PENDING) {
       return plan;
     }
@@ -466,8 +442,8 @@ public final class FakeRemote implements RemoteHost {
         .forEach(file -> seed.put(file.path().name(), file.content()));
   }
 
-  private static String lastArgument(String line) {
-    return line.replaceFirst("(?s).* '?([^ ']+)'?$", "$1");
+  private static String last(HostCall call) {
+    return call.arguments().get(call.arguments().size() - 1);
   }
 
   private static String text(CommandInput input) {

@@ -85,8 +85,7 @@ class HostScriptsTest {
 
     assertThat(run(HostScript.K3S_FOLDER).out()).isEqualTo(root + "/mnt/k3s");
     assertThat(run(HostScript.LOOK).out())
-        .contains("k3s-service %s %s/mnt/k3s\n".formatted(service, root))
-        .endsWith("end .");
+        .contains("k3s-service %s %s/mnt/k3s\n".formatted(service, root));
     assertThat(run(HostScript.REMOVE, "volumes").out())
         .matches("volume \\d+ pvc-1_home_photos\nend .");
     if (!files.containsKey(AGENT)) {

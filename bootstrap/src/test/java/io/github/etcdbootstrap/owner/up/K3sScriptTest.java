@@ -52,7 +52,14 @@ class K3sScriptTest {
             .replace("sleep 4", there("sleep 0.1; echo $(($(now) + 4)) >@/uptime"))
             .replace("/proc/uptime", there("@/uptime"));
     return Commands.ofUser(Map.of("PATH", "/usr/bin:/bin"))
-        .run(Duration.ofMinutes(1), "sh", "-c", script, "up", there(line));
+        .run(
+            Duration.ofMinutes(1),
+            "sh",
+            "-c",
+            script,
+            "up",
+            line.isEmpty() ? "await" : "install",
+            there(line));
   }
 
   /** Returns a line that starts K3s again whenever it ends, as OpenRC does, until the test ends. */

@@ -1,6 +1,5 @@
 package io.github.etcdbootstrap.owner.up;
 
-import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.owner.up.host.HostReport;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
@@ -14,8 +13,8 @@ public final class ReachedHosts {
    * @param lines as the script `look` prints them
    */
   public static ReachedHost host(String name, List<String> lines) {
-    String said = "name " + name + "\n" + String.join("\n", lines) + "\nend .";
-    HostReport look = HostReport.of(new Commands.Outcome("look", 0, said, ""), "", "");
+    String said = "name " + name + "\n" + String.join("\n", lines);
+    HostReport look = new HostReport(said);
     return new ReachedHost(Destination.of("root@" + name), new FakeRemote(1), look);
   }
 }

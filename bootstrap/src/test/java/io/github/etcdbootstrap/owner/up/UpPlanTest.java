@@ -149,7 +149,7 @@ class UpPlanTest {
                 .findFirst()
                 .orElseThrow(() -> new HostFailure("off", "on"));
     Content none = Content.of("");
-    return new UpContext(
+    return TestContext.of(
         new UpSeed(seed, maker(seed), "k3s", etcd),
         new TypedCommand(List.of(), named, Duration.ZERO, new SuggestedCommand("")),
         ssh.readOnly(),

@@ -6,7 +6,6 @@ import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.MessageText;
 import io.github.etcdbootstrap.core.port.Seed;
-import io.github.etcdbootstrap.core.program.SystemClock;
 import io.github.etcdbootstrap.core.seed.KubeconfigFile;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.owner.up.alpine.AlpineInstallation;
@@ -83,8 +82,8 @@ public final class AgentRun {
     MissingAgents missing = new MissingAgents(context, survey.missing(), added);
     StepPlan installed =
         StepPlan.changes(alpine.plan(survey), fleet)
-            .and(new RestoreSettings(context, new SystemClock()).plan(survey.hosts(), fleet))
-            .and(new FetchSettings(context, new SystemClock()).plan(survey.hosts(), fleet));
+            .and(new RestoreSettings(context, context.clock()).plan(survey.hosts(), fleet))
+            .and(new FetchSettings(context, context.clock()).plan(survey.hosts(), fleet));
     return installed.and(
         StepPlan.of(new UpOutcome(missing.wanted(), List.of(), planned, seed.place()), fleet));
   }
@@ -101,7 +100,7 @@ public final class AgentRun {
   /** Returns what would change on an agent; empty if nothing. */
   private Optional<String> change(
       ReachedHost host, Optional<AgentSetup> setup, List<ReachedHost> members) {
-    RenewK3sCertificates renewal = new RenewK3sCertificates(seed, view, new SystemClock().now());
+    RenewK3sCertificates renewal = new RenewK3sCertificates(seed, view, context.clock().now());
     return setup.isEmpty() || host.report().isInMemory()
         ? Optional.of("install the K3s agent")
         : K3sTrial.plan(host)
@@ -138,7 +137,7 @@ public final class AgentRun {
                 version.get(),
                 members.get(0),
                 nodes,
-                new LostVolumes(seed, allMembers(), view, new SystemClock(), members),
+                new LostVolumes(seed, allMembers(), view, context.clock(), members),
                 k3sRequest,
                 view));
   }
@@ -165,7 +164,7 @@ public final class AgentRun {
     HostSurvey checked = alpine.on(HostSurvey.of(context.ssh(), agents, context.terminal(), view));
     check(List.of(), setup.nodes()).requireGood(checked.hosts());
     Fleet restored =
-        new RestoreSettings(context, new SystemClock())
+        new RestoreSettings(context, context.clock())
             .on(Fleet.unknown().with(checked), members, /* areAgents= */ true);
     HostSurvey survey = restored.survey();
     boolean letsInStolenKeys =
@@ -174,7 +173,7 @@ public final class AgentRun {
     new MacAddresses(seed.folder()).saveAgents(survey.hosts());
     MaintenanceRecords.of(members.get(0)).withReports(survey.hosts(), members.get(0));
     int renewed =
-        new RenewK3sCertificates(seed, view, new SystemClock().now())
+        new RenewK3sCertificates(seed, view, context.clock().now())
             .onAgents(survey.hosts(), setup::hasSettings, members);
     int finished = new K3sTrial(view).finishInterrupted(survey.hosts());
     RegistriesRollout registries = RegistriesRollout.of(seed.folder(), view);
@@ -194,7 +193,7 @@ public final class AgentRun {
         new VolumeBackupSetup(seed, allMembers(), view, context.line().next())
             .onNodes(ready, () -> K3sNodes.of(members.get(0)).all());
     int shared = registries.run(ready);
-    new FetchSettings(context, new SystemClock()).from(survey.hosts());
+    new FetchSettings(context, context.clock()).from(survey.hosts());
     view.end();
     MissingAgents missing = new MissingAgents(context, survey.missing(), added);
     UpOutcome outcome = new UpOutcome(missing.wanted(), List.of(), results, seed.place());

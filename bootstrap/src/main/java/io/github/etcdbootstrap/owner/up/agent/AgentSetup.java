@@ -2,7 +2,6 @@ package io.github.etcdbootstrap.owner.up.agent;
 
 import static java.util.function.Predicate.not;
 
-import io.github.etcdbootstrap.core.host.OutputListener;
 import io.github.etcdbootstrap.core.k3s.Agent;
 import io.github.etcdbootstrap.core.k3s.K3sNode;
 import io.github.etcdbootstrap.core.k3s.K3sVersion;
@@ -14,13 +13,13 @@ import io.github.etcdbootstrap.core.model.NodeFile;
 import io.github.etcdbootstrap.core.model.Ownership;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.program.Program;
-import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.owner.up.host.HostFiles;
 import io.github.etcdbootstrap.owner.up.host.HostResult;
 import io.github.etcdbootstrap.owner.up.host.K3sNodes;
 import io.github.etcdbootstrap.owner.up.host.K3sService;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.k3s.K3sAction;
 import io.github.etcdbootstrap.owner.up.k3s.K3sFirstStart;
 import io.github.etcdbootstrap.owner.up.k3s.K3sInstallScript;
 import io.github.etcdbootstrap.owner.up.k3s.K3sRequest;
@@ -28,8 +27,8 @@ import io.github.etcdbootstrap.owner.up.k3s.K3sSettings;
 import io.github.etcdbootstrap.owner.up.k3s.MeetK3sNeeds;
 import io.github.etcdbootstrap.owner.up.k3s.NewCards;
 import io.github.etcdbootstrap.owner.up.k3s.ReportK3sNeeds;
+import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import io.github.etcdbootstrap.owner.up.volumes.LostVolumes;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -60,8 +59,6 @@ record AgentSetup(
   static final HostPath SETTINGS = ServerSettings.MORE.child("agent.yaml");
 
   static final HostPath HEAT_SCRIPT = Layout.ALERT_SCRIPT.parent().child("pi-heat");
-
-  private static final Duration SHORT = Duration.ofMinutes(1);
 
   /** Says what {@link #run} would do; empty if nothing. */
   Optional<String> plan(ReachedHost host) {
@@ -103,12 +100,12 @@ record AgentSetup(
   }
 
   /** Returns the command that remains to be run, if there is one. */
-  private Optional<String> prepare(ReachedHost host, boolean isInstalled) {
+  private Optional<K3sAction> prepare(ReachedHost host, boolean isInstalled) {
     ChronySettings chrony = chrony(host);
     chrony.warning().ifPresent(text -> view.say("warning: %s: %s".formatted(host.label(), text)));
     host.receive(new HostFiles(missingFiles(host, chrony), List.of()));
     new MeetK3sNeeds(view).meet(host);
-    return isInstalled ? restart(host) : Optional.of(install(host));
+    return isInstalled ? restart(host) : Optional.of(K3sAction.install(install(host)));
   }
 
   private static ChronySettings chrony(ReachedHost host) {
@@ -136,12 +133,12 @@ record AgentSetup(
    * Returns the command with which an agent takes new settings, such as another token; empty if it
    * has them.
    */
-  private Optional<String> restart(ReachedHost host) {
+  private Optional<K3sAction> restart(ReachedHost host) {
     if (hasSettings(host)) {
       return Optional.empty();
     }
     saveSettings(host);
-    return Optional.of("rc-service %s restart".formatted(SERVICE));
+    return Optional.of(K3sAction.RESTART);
   }
 
   /** Returns the command that installs the agent. */
@@ -192,21 +189,13 @@ record AgentSetup(
 
   /** Returns the version of the agent that runs on a host; empty if none does. */
   private static Optional<K3sVersion> running(ReachedHost host) {
-    String state =
-        "PATH=$PATH:/usr/local/bin; if rc-service %s status; then k3s --version || :; fi";
-    return K3sVersion.in(
-        host.ask("the version of its K3s", "sh -c " + Shell.quote(state.formatted(SERVICE))));
+    return K3sVersion.in(host.ask("the version of its K3s", HostScript.K3S_VERSION.call("agent")));
   }
 
   private void saveSettings(ReachedHost host) {
-    String save = "umask 077; mkdir -p %s; cat >%2$s.part && mv %2$s.part %2$s && sync";
+    Content settings = Content.of(settings(servers.get(0)) + "\n");
     host.requireSuccess(
-        host.remote()
-            .run(
-                SHORT,
-                stdin -> stdin.write(Content.of(settings(servers.get(0)) + "\n").bytes()),
-                OutputListener.NONE,
-                "sh -c " + Shell.quote(save.formatted(SETTINGS.parent(), SETTINGS))),
+        host.run(HostScript.FILE.call("write", SETTINGS.value()).withInput(settings)),
         "the settings of K3s could not be saved there",
         "check whether its card is full or worn out, then run the same command again");
   }

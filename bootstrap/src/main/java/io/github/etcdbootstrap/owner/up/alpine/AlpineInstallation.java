@@ -4,7 +4,6 @@ import io.github.etcdbootstrap.core.port.Clock;
 import io.github.etcdbootstrap.core.port.Deadline;
 import io.github.etcdbootstrap.core.port.Folder;
 import io.github.etcdbootstrap.core.port.HostFailure;
-import io.github.etcdbootstrap.core.program.SystemClock;
 import io.github.etcdbootstrap.core.seed.PreparedCards;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.InputProblems;
@@ -62,7 +61,7 @@ public record AlpineInstallation(
         to -> hosts.ssh().connect(to, false),
         to -> HostSurvey.of(hosts.ssh(), to, hosts.terminal(), hosts.view()),
         survey -> wrongs(hosts, survey),
-        new SystemClock(),
+        hosts.clock(),
         hosts.view(),
         hosts.terminal(),
         onWord);

@@ -1,6 +1,5 @@
 package io.github.etcdbootstrap.owner.up.alpine;
 
-import io.github.etcdbootstrap.core.host.CommandInput;
 import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.host.OutputListener;
 import io.github.etcdbootstrap.core.port.HostFailure;
@@ -9,6 +8,7 @@ import io.github.etcdbootstrap.owner.up.host.HostReport;
 import io.github.etcdbootstrap.owner.up.host.KnownReasons;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.ssh.HostQuery;
 import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import io.github.etcdbootstrap.owner.up.ssh.SshException;
 import java.time.Duration;
@@ -34,12 +34,10 @@ record DisklessHost(ReachedHost host, HostReport disks) {
   private static final String STEP = "step ";
 
   static DisklessHost of(ReachedHost host) {
-    return new DisklessHost(
-        host,
-        HostReport.of(
-            host.remote().ask(QUERY_TIMEOUT, HostScript.INSTALL.line(List.of())),
-            host.label() + ": its disks cannot be examined",
-            "restart it, then run the same command again"));
+    HostQuery disks =
+        host.question("its disks", HostScript.INSTALL.call().within(QUERY_TIMEOUT))
+            .withRemedy("restart it, then run the same command again");
+    return new DisklessHost(host, new HostReport(disks.answer()));
   }
 
   /** The number that `card` wrote to the card. It tells the seed that this card may be erased. */
@@ -103,8 +101,7 @@ record DisklessHost(ReachedHost host, HostReport disks) {
             disks.value("boot").orElse(""),
             cardNumber.orElse("-"));
     Commands.Outcome outcome =
-        host.remote()
-            .run(INSTALL_TIMEOUT, CommandInput.NONE, output, HostScript.INSTALL.line(expected));
+        host.run(HostScript.INSTALL.call(expected).within(INSTALL_TIMEOUT).withListener(output));
     if (!outcome.succeeded()) {
       Problem why =
           outcome

@@ -130,7 +130,7 @@ public record ChangeEtcdVersion(UpContext context, Clock clock) implements Fleet
     survey.hosts().stream()
         .filter(host -> host.report().isAheadOfItsCluster())
         .findFirst()
-        .ifPresent(host -> host.etcdctl("downgrade cancel"));
+        .ifPresent(host -> host.etcdctl("downgrade", "cancel"));
   }
 
   /**
@@ -146,7 +146,7 @@ public record ChangeEtcdVersion(UpContext context, Clock clock) implements Fleet
             host.destination(),
             "converting the data to the format of etcd " + reader.series(),
             CONVERSION_TIMEOUT);
-    String enable = "downgrade enable " + reader.series();
+    String[] enable = {"downgrade", "enable", reader.series()};
     Deadline deadline = Deadline.in(clock, CONVERSION_TIMEOUT);
     Commands.Outcome enabled = host.etcdctl(enable);
     while (countReady(host, reader) < members) {
@@ -169,7 +169,9 @@ public record ChangeEtcdVersion(UpContext context, Clock clock) implements Fleet
   /** Returns how many members are known to have converted their data. */
   private static long countReady(ReachedHost host, EtcdVersion reader) {
     try {
-      String answer = host.askEtcd("endpoint status --cluster --write-out=json", Optional::of);
+      String answer =
+          host.askEtcd(
+              List.of("endpoint", "status", "--cluster", "--write-out=json"), Optional::of);
       return Json.read("the status of etcd", answer).getAsJsonArray().asList().stream()
           .map(member -> member.getAsJsonObject().getAsJsonObject("Status"))
           .filter(status -> isReady(status, reader))

@@ -4,8 +4,8 @@ import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.text.SafeText;
-import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -20,10 +20,6 @@ import java.util.regex.Pattern;
 record DataFolder(HostPath wanted) {
   private static final Pattern DATA_DIR =
       Pattern.compile("(?m)^data-dir: *[\"']?(/[^\"'#\\r\\n]*)");
-
-  /** Prints the log in the first folder, unless the second one is the same folder. */
-  private static final String LOG_ELSEWHERE =
-      "[ \"$1\" -ef \"$2\" ] || ls \"$1\"/member/wal/*.wal 2>/dev/null || true";
 
   Optional<Refusal> refusal(List<ReachedHost> hosts) {
     List<String> seen = new ArrayList<>();
@@ -56,11 +52,13 @@ record DataFolder(HostPath wanted) {
         .filter(folder -> !folder.equals(wanted.value()) && hasLog(host, folder));
   }
 
+  /** Returns whether a folder has etcd's log, and is not just another name for the wanted one. */
   private boolean hasLog(ReachedHost host, String folder) {
-    String line =
-        "sh -c %s up %s %s"
-            .formatted(
-                Shell.quote(LOG_ELSEWHERE), Shell.quote(folder), Shell.quote(wanted.value()));
-    return !host.ask("the folder of etcd's data", line).isBlank();
+    String subject = "the folder of etcd's data";
+    return host.ask(subject, HostScript.FILE.call("list", folder + "/member/wal"))
+            .lines()
+            .anyMatch(name -> name.endsWith(".wal"))
+        && host.question(subject, HostScript.FILE.call("same", folder, wanted.value())).exitCode()
+            != 0;
   }
 }

@@ -31,7 +31,8 @@ public record UpdateSeed(UpContext context, Clock clock) implements FleetStep {
       seed.etcd().note(spec, fleet.changes()).ifPresent(view::say);
     }
     seed.history().collect(fleet.hosts(), clock.now().toString());
-    seed.addPublishedSums(fleet.hosts(), view);
+    context.downloads().loadInferred(fleet.hosts(), spec);
+    seed.sync().recordRevision();
     return fleet.with(fleet.changes().withBirth(seed.newBirth()));
   }
 }

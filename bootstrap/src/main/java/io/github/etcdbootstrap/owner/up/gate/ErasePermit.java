@@ -1,9 +1,9 @@
 package io.github.etcdbootstrap.owner.up.gate;
 
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.ssh.HostCall;
 import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import java.time.Duration;
-import java.util.List;
 
 /**
  * The permit to erase a host whose data no cluster needs any more. The data of a member that has
@@ -27,9 +27,9 @@ public final class ErasePermit {
 
   /** Removes K3s, etcd and this program from the host, or what an interrupted run has left. */
   public void erase() {
-    String line = HostScript.REMOVE.line(List.of(isWholeCluster ? "cluster" : "all"));
+    HostCall call = HostScript.REMOVE.call(isWholeCluster ? "cluster" : "all");
     host.requireSuccess(
-        host.remote().run(TIMEOUT, line),
+        host.run(call.within(TIMEOUT)),
         "not everything could be removed",
         "fix that there, then run the same command again: it continues from here");
   }

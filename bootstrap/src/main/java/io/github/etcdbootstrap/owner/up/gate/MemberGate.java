@@ -99,8 +99,8 @@ public final class MemberGate {
    */
   private record Answer(boolean isPermitted, List<String> down, Optional<Integer> voters) {
     static Answer of(ReachedHost host) {
-      return host.question("the state of etcd's members", HostScript.GATE.line(List.of()))
-          .answer(host.remote(), Answer::parse);
+      return host.question("the state of etcd's members", HostScript.GATE.call())
+          .answer(Answer::parse);
     }
 
     private static Optional<Answer> parse(String text) {

@@ -8,11 +8,9 @@ import io.github.etcdbootstrap.owner.up.host.RemoteService;
 import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import io.github.etcdbootstrap.owner.up.ssh.SshException;
 import java.time.Duration;
-import java.util.List;
 
 /** The permit to take a host or its etcd down, at once. Only {@link MemberGate} issues one. */
 public final class StopPermit {
-  private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
   private final ReachedHost host;
 
@@ -21,11 +19,11 @@ public final class StopPermit {
   }
 
   public void restart() {
-    order("reboot");
+    order("restart");
   }
 
   public void switchOff() {
-    order("poweroff");
+    order("off");
   }
 
   /**
@@ -35,17 +33,21 @@ public final class StopPermit {
    * @param orders the lines that let the script take its next step
    */
   public Commands.Outcome shutDown(Duration grace, CommandInput orders, OutputListener reports) {
-    String line = HostScript.SHUTDOWN.line(List.of(String.valueOf(grace.toSeconds())));
-    return host.remote().run(grace.multipliedBy(2).plusHours(1), orders, reports, line);
+    return host.run(
+        HostScript.SHUTDOWN
+            .call(String.valueOf(grace.toSeconds()))
+            .within(grace.multipliedBy(2).plusHours(1))
+            .withInput(orders)
+            .withListener(reports));
   }
 
   public void stopEtcd() {
-    new RemoteService(host).run(RemoteService.command("etcd stop"), "etcd does not stop");
+    new RemoteService(host).run(HostScript.TAKE_DOWN.call("etcd"), "etcd does not stop");
   }
 
   private void order(String command) {
     try {
-      host.remote().run(TIMEOUT, command);
+      host.run(HostScript.TAKE_DOWN.call(command));
     } catch (SshException e) {
       // The connection may end before the answer arrives.
     }

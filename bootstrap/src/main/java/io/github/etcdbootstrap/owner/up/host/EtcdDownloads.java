@@ -8,13 +8,7 @@ import io.github.etcdbootstrap.core.model.MinorStep;
 import io.github.etcdbootstrap.core.model.NodeFile;
 import io.github.etcdbootstrap.core.model.Release;
 import io.github.etcdbootstrap.core.release.PinnedReleases;
-import io.github.etcdbootstrap.core.release.ReleaseDownload;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
-import io.github.etcdbootstrap.owner.files.FetchedTarball;
-import io.github.etcdbootstrap.owner.seed.SeedChecksums;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -29,18 +23,23 @@ import java.util.regex.Pattern;
  *
  * @param loaded the releases that were already read, by file name
  */
-public record EtcdDownloads(OwnersFolder seed, Map<String, NodeFile> loaded) {
+public record EtcdDownloads(Source source, Map<String, NodeFile> loaded) {
   private static final Pattern NAME = Pattern.compile("etcd-v(.+)-linux-.+\\.tar\\.gz");
 
-  public EtcdDownloads(OwnersFolder seed) {
-    this(seed, new HashMap<>());
+  /** The place from which the tarballs come. */
+  public interface Source {
+    Content tarball(String name, ClusterSpec spec, Architecture architecture);
+  }
+
+  public EtcdDownloads(Source source) {
+    this(source, new HashMap<>());
   }
 
   /**
    * Returns the version of etcd whose releases the owner has put into a new seed for all of these
    * hosts. Of several versions it prefers the recommended one, then the newest.
    */
-  public Optional<EtcdVersion> versionInSeed(List<ReachedHost> hosts) {
+  public static Optional<EtcdVersion> versionInSeed(OwnersFolder seed, List<ReachedHost> hosts) {
     List<String> names = seed.names();
     List<EtcdVersion> available =
         names.stream()
@@ -64,72 +63,46 @@ public record EtcdDownloads(OwnersFolder seed, Map<String, NodeFile> loaded) {
    * Loads the releases that these hosts lack and whose checksums are only inferred. That may add
    * the published checksum to cluster.yml, so it is done before any host gets this file.
    */
-  public void loadInferred(List<ReachedHost> hosts, ClusterSpec spec, Progress view) {
+  public void loadInferred(List<ReachedHost> hosts, ClusterSpec spec) {
     PinnedReleases pinned = PinnedReleases.load();
     for (ReachedHost host : hosts) {
       if (host.identity().architecture().stream()
           .anyMatch(a -> pinned.isInferred(spec.version(), a))) {
-        of(host, spec, view);
+        of(host, spec);
       }
     }
   }
 
   /** Returns the release for a host; empty if the host has installed it. */
-  public Optional<NodeFile> of(ReachedHost host, ClusterSpec spec, Progress view) {
+  public Optional<NodeFile> of(ReachedHost host, ClusterSpec spec) {
     if (host.report().hasRelease(spec.version())) {
       return Optional.empty();
     }
-    return load(host, spec, view);
+    return load(host, spec);
   }
 
   /**
    * Returns the release for a host that has found its installed one damaged, and has failed for
    * lack of the tarball.
    */
-  public synchronized Optional<NodeFile> forRepair(
-      HostResult failed, ClusterSpec spec, Progress view) {
+  public synchronized Optional<NodeFile> forRepair(HostResult failed, ClusterSpec spec) {
     ReachedHost host = failed.host();
     boolean namesTarball =
         host.identity().architecture().stream()
             .anyMatch(
                 own -> failed.problem().contains(Release.nameOf(spec.version(), own) + ".tar.gz"));
     return host.report().hasRelease(spec.version()) && namesTarball
-        ? load(host, spec, view)
+        ? load(host, spec)
         : Optional.empty();
   }
 
-  private Optional<NodeFile> load(ReachedHost host, ClusterSpec spec, Progress view) {
+  private Optional<NodeFile> load(ReachedHost host, ClusterSpec spec) {
     return host.identity()
         .architecture()
         .map(
             architecture ->
                 loaded.computeIfAbsent(
                     Release.nameOf(spec.version(), architecture) + ".tar.gz",
-                    name -> HostFiles.secret(name, tarball(name, spec, architecture, view))));
-  }
-
-  private Content tarball(String name, ClusterSpec spec, Architecture architecture, Progress view) {
-    PinnedReleases pinned = PinnedReleases.load();
-    ReleaseDownload download =
-        new ReleaseDownload(view).onPublishedSum(new SeedChecksums(seed)::add);
-    if (seed.asSeed().uriOf(name).isEmpty()) {
-      Release release = pinned.of(spec, architecture, Optional.empty());
-      String remedy = "check the network, or put " + name + " into " + seed.place();
-      FetchedTarball.into(seed.place(), name, staging -> download.fetch(release, staging, remedy));
-      return read(name);
-    }
-    Content tarball = read(name);
-    if (pinned.isInferred(spec.version(), architecture)) {
-      download.lookUpSum(pinned.of(spec, architecture, Optional.empty()), tarball.sum());
-    }
-    return tarball;
-  }
-
-  private Content read(String name) {
-    try (InputStream in = seed.asSeed().uriOf(name).orElseThrow().toURL().openStream()) {
-      return Content.of(in.readAllBytes());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+                    name -> HostFiles.secret(name, source.tarball(name, spec, architecture))));
   }
 }

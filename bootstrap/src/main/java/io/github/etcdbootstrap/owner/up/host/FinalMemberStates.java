@@ -48,7 +48,7 @@ public record FinalMemberStates(ClusterSpec spec, Map<Member, Vitals> answers) {
   private static Optional<Vitals> ask(ReachedHost host, Member member) {
     String name = member.name().value();
     try {
-      String answer = host.ask("its vitals", HostScript.VITALS.line(List.of(name)));
+      String answer = host.ask("its vitals", HostScript.VITALS.call(name));
       PiShell shell = PiShell.over(host.remote().rootCommand());
       return Optional.of(new Vitals(name, shell, answer.lines().toList()));
     } catch (HostFailure e) {

@@ -5,16 +5,12 @@ import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.host.OutputListener;
 import io.github.etcdbootstrap.core.message.CommandNames;
 import io.github.etcdbootstrap.core.message.Message;
-import io.github.etcdbootstrap.core.port.Layout;
-import io.github.etcdbootstrap.core.seed.SeedPlaces;
-import io.github.etcdbootstrap.core.text.Shell;
+import io.github.etcdbootstrap.owner.up.ssh.HostCall;
 import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** This program on a host. It uses the host's copy of the seed. */
@@ -24,7 +20,7 @@ public record HostProgram(ReachedHost host) {
 
   /** Runs a command that only reads, such as `plan` or `status`. */
   public HostResult ask(String... command) {
-    return result(host.remote().ask(TIMEOUT, CommandInput.OPEN, programLine(command)));
+    return result(host.run(call(List.of(command), CommandInput.OPEN)));
   }
 
   /**
@@ -34,19 +30,14 @@ public record HostProgram(ReachedHost host) {
    *     doing as a line of the standard error
    */
   public HostResult run(OutputListener listener, String... command) {
-    return run(programLine(command), CommandInput.OPEN, message -> pass(message, listener));
+    return run(List.of(command), CommandInput.OPEN, message -> pass(message, listener));
   }
 
   /**
    * Starts a command line of `apply` that plans first, which saves the JVM of a separate `plan`.
    */
   public PlannedApply planFirst(OutputListener listener, List<String> apply) {
-    // The program reads the input itself here, so it needs no script that notices a lost
-    // connection.
-    String line =
-        words(apply).stream()
-            .map(Shell::quote)
-            .collect(Collectors.joining(" ", "", " --plan-first"));
+    List<String> line = Stream.concat(apply.stream(), Stream.of("--plan-first")).toList();
     return new PlannedApply(
         (input, passed) -> {
           Consumer<Message> receiver =
@@ -60,9 +51,9 @@ public record HostProgram(ReachedHost host) {
         });
   }
 
-  private HostResult run(String commandLine, CommandInput input, Consumer<Message> receiver) {
+  private HostResult run(List<String> command, CommandInput input, Consumer<Message> receiver) {
     Consumer<String> lines = line -> read(line).forEach(receiver);
-    return result(host.remote().run(TIMEOUT, input, new OutputListener(lines, lines), commandLine));
+    return result(host.run(call(command, input).withListener(new OutputListener(lines, lines))));
   }
 
   private static void pass(Message message, OutputListener listener) {
@@ -75,16 +66,8 @@ public record HostProgram(ReachedHost host) {
     }
   }
 
-  private static String programLine(String... command) {
-    return HostScript.RUN.line(words(List.of(command)));
-  }
-
-  private static List<String> words(List<String> command) {
-    String seed = SeedPlaces.VARIABLE + "=" + Layout.PRIVATE_SEED;
-    List<String> line =
-        new ArrayList<>(List.of("env", seed, Message.AS_JSON, Layout.LAUNCHER.value()));
-    line.addAll(command);
-    return line;
+  private static HostCall call(List<String> command, CommandInput input) {
+    return HostScript.PROGRAM.call(command).within(TIMEOUT).withInput(input);
   }
 
   private HostResult result(Commands.Outcome outcome) {

@@ -1,6 +1,5 @@
 package io.github.etcdbootstrap.owner.up.host;
 
-import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.k3s.Agent;
 import io.github.etcdbootstrap.core.k3s.Deployments;
 import io.github.etcdbootstrap.core.k3s.K3sNeeds;
@@ -19,7 +18,6 @@ import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Json;
 import io.github.etcdbootstrap.core.text.Problem;
-import io.github.etcdbootstrap.owner.up.ssh.NoAnswer;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -43,7 +41,7 @@ public final class HostReport {
   private final Map<String, List<String>> values = new HashMap<>();
   private final Map<String, Content> files;
 
-  HostReport(String text) {
+  public HostReport(String text) {
     this.files = files(text);
     for (String line : text.lines().toList()) {
       int space = line.indexOf(' ');
@@ -73,20 +71,6 @@ public final class HostReport {
     }
     files.keySet().removeIf(name -> !name.matches("[A-Za-z0-9][A-Za-z0-9._-]*"));
     return files;
-  }
-
-  /**
-   * Reads the output of a script.
-   *
-   * @param failure the message if the script did not reach its end
-   * @throws NoAnswer if it did not
-   */
-  public static HostReport of(Commands.Outcome outcome, String failure, String remedy) {
-    HostReport report = new HostReport(outcome.out());
-    if (!report.values.containsKey("end")) {
-      throw new NoAnswer(failure + ": " + outcome.reason(), remedy);
-    }
-    return report;
   }
 
   /** Returns the first value of a key. */

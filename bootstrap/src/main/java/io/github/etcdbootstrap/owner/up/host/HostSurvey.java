@@ -1,6 +1,5 @@
 package io.github.etcdbootstrap.owner.up.host;
 
-import io.github.etcdbootstrap.core.host.CommandInput;
 import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.host.OutputListener;
 import io.github.etcdbootstrap.core.message.LiveLines;
@@ -11,6 +10,7 @@ import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.core.text.WaitTime;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
+import io.github.etcdbootstrap.owner.up.ssh.HostCall;
 import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import io.github.etcdbootstrap.owner.up.ssh.HostTasks;
 import io.github.etcdbootstrap.owner.up.ssh.RemoteHost;
@@ -35,19 +35,9 @@ import java.util.stream.Stream;
  */
 public record HostSurvey(List<ReachedHost> hosts, List<Missing> missing) {
   private static final Duration LONGEST_LOCK = Duration.ofDays(1);
-  private static final long BETWEEN_LINES_MILLIS = 15_000;
+
   private static final Duration LONGEST_ELECTION = Duration.ofSeconds(20);
   private static final Duration PAUSE = Duration.ofSeconds(2);
-
-  /** Sends a line now and then. The script `lock` keeps the lock as long as they arrive. */
-  private static final CommandInput SIGNS_OF_LIFE =
-      stdin -> {
-        while (true) {
-          stdin.write('\n');
-          stdin.flush();
-          Thread.sleep(BETWEEN_LINES_MILLIS);
-        }
-      };
 
   /**
    * A host that was not reached.
@@ -278,7 +268,8 @@ public record HostSurvey(List<ReachedHost> hosts, List<Missing> missing) {
   private static CompletableFuture<Commands.Outcome> hold(
       ReachedHost host, Consumer<String> onLine) {
     OutputListener listener = new OutputListener(onLine, line -> {});
-    String lock = HostScript.LOCK.line(List.of());
-    return HostTasks.start(() -> host.remote().run(LONGEST_LOCK, SIGNS_OF_LIFE, listener, lock));
+    HostCall lock =
+        HostScript.LOCK.call().within(LONGEST_LOCK).withHeartbeat().withListener(listener);
+    return HostTasks.start(() -> host.run(lock));
   }
 }

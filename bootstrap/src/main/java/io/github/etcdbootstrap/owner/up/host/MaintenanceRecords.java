@@ -1,7 +1,6 @@
 package io.github.etcdbootstrap.owner.up.host;
 
 import io.github.etcdbootstrap.core.model.SystemNote;
-import io.github.etcdbootstrap.core.text.Shell;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -18,7 +17,7 @@ public record MaintenanceRecords(Map<String, SystemNote> all) {
    * @throws io.github.etcdbootstrap.owner.up.ssh.NoAnswer if it gives no whole answer
    */
   public static MaintenanceRecords of(ReachedHost member) {
-    return member.askEtcd("get --prefix " + SystemNote.KEYS, MaintenanceRecords::parse);
+    return member.askEtcd(List.of("get", "--prefix", SystemNote.KEYS), MaintenanceRecords::parse);
   }
 
   /** Parses lines that are a key and its value in turn. */
@@ -77,7 +76,7 @@ public record MaintenanceRecords(Map<String, SystemNote> all) {
       return this;
     }
     member.requireSuccess(
-        member.etcdctl("put %s \"%s\"".formatted(Shell.quote(note.key()), note.value())),
+        member.etcdctl("put", note.key(), note.value()),
         "the cluster could not record the state of " + note.machine(),
         "run the same command again");
     Map<String, SystemNote> changed = new LinkedHashMap<>(all);

@@ -1,7 +1,6 @@
 package io.github.etcdbootstrap.owner.up.host;
 
 import io.github.etcdbootstrap.core.host.Commands;
-import io.github.etcdbootstrap.core.host.OutputListener;
 import io.github.etcdbootstrap.core.k3s.ServerSettings;
 import io.github.etcdbootstrap.core.message.CommandNames;
 import io.github.etcdbootstrap.core.model.Content;
@@ -10,12 +9,11 @@ import io.github.etcdbootstrap.core.model.IpAddress;
 import io.github.etcdbootstrap.core.model.MemberName;
 import io.github.etcdbootstrap.core.port.Host;
 import io.github.etcdbootstrap.core.port.HostFailure;
-import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.text.Parse;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.core.text.Remedy;
-import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
+import io.github.etcdbootstrap.owner.up.ssh.HostCall;
 import io.github.etcdbootstrap.owner.up.ssh.HostQuery;
 import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import io.github.etcdbootstrap.owner.up.ssh.NoAnswer;
@@ -28,12 +26,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A host that was reached over ssh, with the state that it reported. */
 public record ReachedHost(Destination destination, RemoteHost remote, HostReport report) {
-  private static final Duration QUERY_TIMEOUT = Duration.ofMinutes(1);
+
   public static final Duration TRANSFER_TIMEOUT = Duration.ofMinutes(15);
 
   /** The exit code of the script `java` if the package mirror has no version that is needed. */
@@ -41,19 +38,6 @@ public record ReachedHost(Destination destination, RemoteHost remote, HostReport
 
   /** The data of a cluster may be large, and a card slow. */
   private static final Duration FETCH_TIMEOUT = Duration.ofHours(1);
-
-  /** Sends a snapshot. `etcdctl` can only write to a file, which is removed afterwards. */
-  private static final String SNAPSHOT =
-      """
-      PATH=$PATH:/usr/local/bin; . %s
-      kept=%s
-      trap 'rm -f "$kept" "$kept.part"' EXIT
-      etcdctl snapshot save "$kept" >/dev/null && printf '\\n%%s\\n' '%s' && cat "$kept"
-      """
-          .formatted(Layout.PROFILE, Layout.SNAPSHOTS.parent().child("kept.db"), RemoteHost.MARK);
-
-  /** Prints the file that follows, if it exists. */
-  private static final String READ_FILE = "sh -c 'if [ -e \"$1\" ]; then cat \"$1\"; fi' up ";
 
   /** How far the clock of a host may seem to be behind, because its report takes some time. */
   private static final Duration SKEW = Duration.ofMinutes(2);
@@ -83,11 +67,13 @@ public record ReachedHost(Destination destination, RemoteHost remote, HostReport
    *     another host at another time
    */
   public static ReachedHost of(Destination to, RemoteHost remote) {
-    HostReport report =
-        HostReport.of(
-            remote.ask(QUERY_TIMEOUT, HostScript.LOOK.line(List.of())),
+    HostQuery look =
+        new HostQuery(
+            remote,
+            HostScript.LOOK.call(),
             to.label() + ": its state cannot be read",
             "check that it runs Alpine Linux, and that this works: ssh " + to.login());
+    HostReport report = new HostReport(look.answer());
     if (report.wasReachedAtSharedAddress()) {
       throw new HostFailure(
           to.login() + ": this address moves from one K3s server to another",
@@ -114,6 +100,10 @@ public record ReachedHost(Destination destination, RemoteHost remote, HostReport
   /** Returns a problem of this host. */
   public Problem problem(String cause, String remedy) {
     return new Problem(cause.startsWith(label() + " ") ? cause : label() + ": " + cause, remedy);
+  }
+
+  public Commands.Outcome run(HostCall call) {
+    return remote.run(call);
   }
 
   /**
@@ -173,7 +163,7 @@ public record ReachedHost(Destination destination, RemoteHost remote, HostReport
 
   public void setClock(Instant now) {
     requireSuccess(
-        remote.run(QUERY_TIMEOUT, "date -u -s @" + now.getEpochSecond()),
+        run(HostScript.SET_CLOCK.call(Long.toString(now.getEpochSecond()))),
         "its clock is behind and cannot be set",
         commandNames()
             .rewrite(Remedy.here("", "rc-service ntpd restart || rc-service chronyd restart")));
@@ -188,7 +178,7 @@ public record ReachedHost(Destination destination, RemoteHost remote, HostReport
   }
 
   public void installJava() {
-    Commands.Outcome outcome = remote.run(TRANSFER_TIMEOUT, HostScript.JAVA.line(List.of()));
+    Commands.Outcome outcome = run(HostScript.JAVA.call().within(TRANSFER_TIMEOUT));
     if (outcome.exit() == NO_JAVA) {
       Problem why = withoutJava();
       throw new HostFailure(problem(why.cause(), why.remedy()));
@@ -207,11 +197,11 @@ public record ReachedHost(Destination destination, RemoteHost remote, HostReport
   public void receive(HostFiles files) {
     if (!files.isEmpty()) {
       requireSuccess(
-          remote.run(
-              TRANSFER_TIMEOUT,
-              files::tar,
-              OutputListener.NONE,
-              HostScript.UNPACK_FILES.line(files.obsolete())),
+          run(
+              HostScript.UNPACK_FILES
+                  .call(files.obsolete())
+                  .within(TRANSFER_TIMEOUT)
+                  .withInput(files::tar)),
           "the files could not be copied there",
           "check whether its card is full or worn out, then run the same command again");
     }
@@ -228,19 +218,33 @@ public record ReachedHost(Destination destination, RemoteHost remote, HostReport
    * @param subject what is read, such as `its ssh keys`
    * @throws NoAnswer if the command fails, or its output is incomplete
    */
-  public String ask(String subject, String line) {
-    return question(subject, line).answer(remote);
+  public String ask(String subject, HostCall call) {
+    return question(subject, call).answer();
   }
 
   /** Returns a question about this host, for an answer that is parsed or is an exit code. */
-  public HostQuery question(String subject, String line) {
-    return new HostQuery("%s: %s cannot be read".formatted(label(), subject), line);
+  public HostQuery question(String subject, HostCall call) {
+    return new HostQuery(
+        remote,
+        call,
+        "%s: %s cannot be read".formatted(label(), subject),
+        "run the same command again");
+  }
+
+  /** Returns whether a folder exists, or a file that is not empty. */
+  public boolean has(HostPath path) {
+    return question(path.value(), HostScript.FILE.call("exists", path.value())).exitCode() == 0;
+  }
+
+  /** Deletes a file or folder that only takes up space, so a failure does not matter. */
+  public void delete(HostPath path) {
+    run(HostScript.FILE.call("delete", path.value()).within(TRANSFER_TIMEOUT));
   }
 
   /** Reads the host's copy of the seed. */
   public Map<String, Content> seedFiles() {
-    return question("its copy of the seed", HostScript.PRINT_SEED.line(List.of()))
-        .answer(remote, text -> Parse.of(ReachedHost::decodeFiles, text));
+    return question("its copy of the seed", HostScript.PRINT_SEED.call())
+        .answer(text -> Parse.of(ReachedHost::decodeFiles, text));
   }
 
   private static Map<String, Content> decodeFiles(String text) {
@@ -255,13 +259,13 @@ public record ReachedHost(Destination destination, RemoteHost remote, HostReport
    * @throws NoAnswer if it exists, but cannot be read
    */
   public String read(HostPath file) {
-    return ask(file.value(), READ_FILE + Shell.quote(file.value()));
+    return ask(file.value(), HostScript.FILE.call("read", file.value()));
   }
 
   /** Returns the data folder of K3s as its settings name it now, also if K3s is not installed. */
   public HostPath k3sDataDir() {
-    return question("the data folder of K3s", HostScript.K3S_FOLDER.line(List.of()))
-        .answer(remote, ServerSettings::path);
+    return question("the data folder of K3s", HostScript.K3S_FOLDER.call())
+        .answer(ServerSettings::path);
   }
 
   /**
@@ -271,7 +275,7 @@ public record ReachedHost(Destination destination, RemoteHost remote, HostReport
    */
   public List<String> keys(String prefix) {
     return askEtcd(
-        "get --keys-only --prefix " + prefix,
+        List.of("get", "--keys-only", "--prefix", prefix),
         text ->
             Optional.of(text.lines().filter(line -> !line.isEmpty()).toList())
                 .filter(keys -> keys.stream().allMatch(key -> key.startsWith(prefix))));
@@ -280,15 +284,15 @@ public record ReachedHost(Destination destination, RemoteHost remote, HostReport
   /** Returns the members that its etcd lists; they are unknown while no majority answers. */
   public ListedMembers members() {
     try {
-      return askEtcd("member list", ListedMembers::read);
+      return askEtcd(List.of("member", "list"), ListedMembers::read);
     } catch (NoAnswer e) {
       return ListedMembers.UNKNOWN;
     }
   }
 
   /** Runs `etcdctl` with arguments that change something in the cluster. */
-  public Commands.Outcome etcdctl(String arguments) {
-    return remote.run(QUERY_TIMEOUT, etcdctlLine(arguments));
+  public Commands.Outcome etcdctl(String... arguments) {
+    return run(HostScript.ETCDCTL.call(arguments));
   }
 
   /**
@@ -297,18 +301,13 @@ public record ReachedHost(Destination destination, RemoteHost remote, HostReport
    * @param parser returns nothing for an output that it cannot parse
    * @throws NoAnswer if etcd gives no whole answer, or the parser returns nothing
    */
-  public <T> T askEtcd(String arguments, Function<String, Optional<T>> parser) {
+  public <T> T askEtcd(List<String> arguments, Function<String, Optional<T>> parser) {
     return new HostQuery(
-            "%s: etcd gives no answer to `%s`".formatted(label(), arguments),
-            etcdctlLine(arguments))
-        .withRemedy("check that a quorum of members is on, then run the same command again")
-        .answer(remote, parser);
-  }
-
-  private static String etcdctlLine(String arguments) {
-    return "sh -c "
-        + Shell.quote(
-            "PATH=$PATH:/usr/local/bin; . %s; etcdctl %s".formatted(Layout.PROFILE, arguments));
+            remote,
+            HostScript.ETCDCTL.call(arguments),
+            "%s: etcd gives no answer to `%s`".formatted(label(), String.join(" ", arguments)),
+            "check that a quorum of members is on, then run the same command again")
+        .answer(parser);
   }
 
   /**
@@ -318,19 +317,14 @@ public record ReachedHost(Destination destination, RemoteHost remote, HostReport
    */
   public void fetch(HostPath file, String to) {
     requireSuccess(
-        remote.askInto(
-            FETCH_TIMEOUT, to, HostScript.PRINT_FILE.line(List.of(RemoteHost.MARK, file.value()))),
+        run(HostScript.FILE.call("print", file.value()).within(FETCH_TIMEOUT).into(to)),
         file + " could not be copied to this machine",
         "check that both machines have free space, then run the same command again");
   }
 
   /** Removes copied releases after they were installed. */
   public void removeTarballs(HostFiles files) {
-    List<String> tarballs = files.tarballs();
-    if (!tarballs.isEmpty()) {
-      String words = tarballs.stream().map(Shell::quote).collect(Collectors.joining(" "));
-      remote.run(QUERY_TIMEOUT, "rm -f " + words);
-    }
+    files.tarballs().stream().map(HostPath::of).forEach(this::delete);
   }
 
   /** Returns this program on the host. */
@@ -350,7 +344,7 @@ public record ReachedHost(Destination destination, RemoteHost remote, HostReport
    */
   public void fetchSnapshot(String to) {
     requireSuccess(
-        remote.runInto(FETCH_TIMEOUT, to, "sh -c " + Shell.quote(SNAPSHOT)),
+        run(HostScript.SNAPSHOT.call().within(FETCH_TIMEOUT).into(to)),
         "no snapshot could be copied to this machine",
         "check whether its card is full: ssh %s df -h /var".formatted(login()));
   }

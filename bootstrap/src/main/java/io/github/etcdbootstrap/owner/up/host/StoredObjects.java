@@ -22,7 +22,8 @@ final class StoredObjects {
    * @throws io.github.etcdbootstrap.owner.up.ssh.NoAnswer if any of them is missing or damaged
    */
   static <T> List<T> read(ReachedHost member, String prefix, Function<byte[], Optional<T>> parser) {
-    return member.askEtcd("get --write-out=json --prefix " + prefix, json -> parse(json, parser));
+    return member.askEtcd(
+        List.of("get", "--write-out=json", "--prefix", prefix), json -> parse(json, parser));
   }
 
   private static <T> Optional<List<T>> parse(String json, Function<byte[], Optional<T>> parser) {

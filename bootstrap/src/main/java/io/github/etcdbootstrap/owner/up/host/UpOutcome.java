@@ -6,12 +6,12 @@ import io.github.etcdbootstrap.core.message.CommandNames;
 import io.github.etcdbootstrap.core.message.Message;
 import io.github.etcdbootstrap.core.message.SilentMembers;
 import io.github.etcdbootstrap.core.model.Member;
-import io.github.etcdbootstrap.core.port.AlertState;
 import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.MessageText;
 import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
+import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -107,7 +107,7 @@ public record UpOutcome(
   public int sendFirstMessage(Progress view, SuggestedCommand next) {
     ReachedHost from =
         results.stream().filter(HostResult::succeeded).findFirst().orElseThrow().host();
-    Commands.Outcome sent = from.remote().run(ALERT_TIMEOUT, AlertState.TRY);
+    Commands.Outcome sent = from.run(HostScript.ALERT.call("try").within(ALERT_TIMEOUT));
     if (sent.succeeded()) {
       view.say("A first message was sent: check that it has arrived");
     } else {

@@ -10,6 +10,7 @@ import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.owner.up.host.HostAddress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
+import io.github.etcdbootstrap.owner.up.ssh.HostCall;
 import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import io.github.etcdbootstrap.owner.up.ssh.HostTasks;
 import java.util.Collection;
@@ -113,8 +114,8 @@ public record AddressCheck(SharedAddress address, ClusterSpec spec, List<Reached
             .map(HostAddress::networkInterface)
             .findFirst()
             .orElse("eth0");
-    String line = HostScript.ADDRESS.line(List.of("is-free", address.toString(), card));
-    return host.question("the state of " + address, line).exitCode(host.remote()) == 0;
+    HostCall call = HostScript.ADDRESS.call("is-free", address.toString(), card);
+    return host.question("the state of " + address, call).exitCode() == 0;
   }
 
   private void refuse(String why) {

@@ -1,6 +1,8 @@
 package io.github.etcdbootstrap.owner.up.k3s;
 
 import io.github.etcdbootstrap.core.model.SharedAddress;
+import io.github.etcdbootstrap.core.port.Clock;
+import io.github.etcdbootstrap.core.port.Deadline;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
@@ -16,13 +18,13 @@ import java.util.stream.Collectors;
  *
  * @param servers the hosts on which keepalived runs with the right settings
  */
-record AddressRepair(SharedAddress address, List<ReachedHost> servers, Progress view) {
+record AddressRepair(SharedAddress address, List<ReachedHost> servers, Progress view, Clock clock) {
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
-  /** Waits until a server answers at the address, which takes some seconds. */
-  private static final String ANSWERS =
-      "sh -c 'for try in 1 2 3 4 5 6 7 8 9 10; do %s shared && exit; sleep 2; done; exit 1'"
-          .formatted(SharedAddress.CHECK);
+  /** The time that keepalived needs to choose a server. */
+  private static final Duration ELECTION = Duration.ofSeconds(20);
+
+  private static final Duration PAUSE = Duration.ofSeconds(2);
 
   /** Returns whether exactly one server held the address when the hosts were last looked at. */
   boolean isHeldByOne() {
@@ -37,7 +39,7 @@ record AddressRepair(SharedAddress address, List<ReachedHost> servers, Progress 
 
   /** Returns the servers whose K3s is ready, so that one of them should hold the address. */
   List<ReachedHost> ready() {
-    return servers.stream().filter(host -> isFine(host, SharedAddress.CHECK.value())).toList();
+    return servers.stream().filter(host -> isFine(host)).toList();
   }
 
   /**
@@ -48,9 +50,9 @@ record AddressRepair(SharedAddress address, List<ReachedHost> servers, Progress 
    */
   Optional<Problem> run(List<ReachedHost> ready) {
     ReachedHost first = ready.get(0);
-    if (!isFine(first, ANSWERS)) {
+    if (!awaitAnswer(first)) {
       HostTasks.map(ready, this::restart);
-      if (!isFine(first, ANSWERS)) {
+      if (!awaitAnswer(first)) {
         return Optional.of(
             new Problem(
                 "no server holds K3s' address %s, although K3s is ready on %s"
@@ -69,18 +71,20 @@ record AddressRepair(SharedAddress address, List<ReachedHost> servers, Progress 
         .filter(any -> holders.size() > 1);
   }
 
-  private static boolean isFine(ReachedHost host, String check) {
-    return host.question("the state of the shared address", check)
-            .withTimeout(TIMEOUT)
-            .exitCode(host.remote())
+  private boolean awaitAnswer(ReachedHost host) {
+    return Deadline.in(clock, ELECTION).await(PAUSE, () -> isFine(host, "shared"));
+  }
+
+  private static boolean isFine(ReachedHost host, String... check) {
+    return host.question("the state of the shared address", HostScript.K3S_READY.call(check))
+            .exitCode()
         == 0;
   }
 
   private boolean restart(ReachedHost host) {
     view.step(
         host.destination(), "restarting keepalived, since no server holds K3s' address", TIMEOUT);
-    boolean isRestarted =
-        host.remote().run(TIMEOUT, HostScript.ADDRESS.line(List.of("restart"))).succeeded();
+    boolean isRestarted = host.run(HostScript.ADDRESS.call("restart")).succeeded();
     view.idle(host.destination(), isRestarted ? "keepalived restarted" : "failed");
     if (isRestarted) {
       view.summary().done("restarted keepalived", host);

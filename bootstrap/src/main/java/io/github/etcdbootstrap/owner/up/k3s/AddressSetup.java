@@ -3,6 +3,8 @@ package io.github.etcdbootstrap.owner.up.k3s;
 import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.model.SharedAddress;
+import io.github.etcdbootstrap.core.port.Clock;
+import io.github.etcdbootstrap.core.port.Deadline;
 import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.text.Problem;
@@ -24,21 +26,16 @@ import java.util.Optional;
  *
  * @param next the command that installs K3s
  */
-public record AddressSetup(UpSeed seed, ClusterSpec spec, Progress view, String next) {
+public record AddressSetup(UpSeed seed, ClusterSpec spec, Progress view, String next, Clock clock) {
   private static final Duration INSTALL_TIMEOUT = Duration.ofMinutes(15);
-  private static final Duration CHECK_TIMEOUT = Duration.ofMinutes(5);
-  private static final String RESTART = "rc-service k3s restart";
 
   /** The exit code of the check if K3s' certificate does not carry the address. */
   private static final int OTHER_CERTIFICATE = 60;
 
-  /**
-   * Waits until K3s' certificate carries the address. After a restart K3s is ready some seconds
-   * before it has added the address.
-   */
-  private static final String CHECK_AFTER_RESTART =
-      "sh -c 'for try in $(seq 30); do %s; state=$?; [ $state = %d ] || break; sleep 2; done; exit $state'"
-          .formatted(SharedAddress.CHECK, OTHER_CERTIFICATE);
+  /** After a restart K3s is ready some seconds before its certificate carries the address. */
+  private static final Duration CERTIFICATE_TIMEOUT = Duration.ofMinutes(1);
+
+  private static final Duration PAUSE = Duration.ofSeconds(2);
 
   /**
    * Says what {@link #run} would do on each host.
@@ -60,7 +57,7 @@ public record AddressSetup(UpSeed seed, ClusterSpec spec, Progress view, String 
                 host -> new AddressCheck(address.get(), spec, hosts).otherNetwork(host).isEmpty())
             .toList();
     List<ReachedHost> left = servers.stream().filter(host -> !isSetUp(files, host)).toList();
-    AddressRepair repair = new AddressRepair(address.get(), servers, view);
+    AddressRepair repair = new AddressRepair(address.get(), servers, view, clock);
     return left.isEmpty() && !repair.isHeldByOne() && !repair.ready().isEmpty()
         ? List.of("let one of K3s' servers hold the address " + address.get())
         : left.stream()
@@ -100,7 +97,8 @@ public record AddressSetup(UpSeed seed, ClusterSpec spec, Progress view, String 
     List<HostResult> ended = left.isEmpty() ? List.of() : share(files, left, check.isTaken());
     UpOutcome outcome = new UpOutcome(List.of(), spec.members(), ended, seed.place());
     outcome.showProblems(view);
-    AddressRepair repair = new AddressRepair(address.get(), withoutFailed(servers, ended), view);
+    AddressRepair repair =
+        new AddressRepair(address.get(), withoutFailed(servers, ended), view, clock);
     boolean isSettled = left.isEmpty() && repair.isHeldByOne();
     return isSettled ? ExitCode.OK : Math.max(outcome.exit(), hold(repair, !left.isEmpty()));
   }
@@ -202,36 +200,34 @@ public record AddressSetup(UpSeed seed, ClusterSpec spec, Progress view, String 
   private void share(AddressFiles files, ReachedHost host) {
     view.step(host.destination(), "setting up K3s' address " + files.address());
     host.requireSuccess(
-        host.remote().run(INSTALL_TIMEOUT, HostScript.ADDRESS.line(List.of("install"))),
+        host.run(HostScript.ADDRESS.call("install").within(INSTALL_TIMEOUT)),
         "keepalived cannot be installed",
         "check that it can reach its package repositories: ssh %s apk update"
             .formatted(host.login()));
     host.receive(files.first(host));
-    if (hasOtherCertificate(host, SharedAddress.CHECK.value())) {
+    if (hasOtherCertificate(host)) {
       restartK3s(host);
     }
     host.receive(files.last(host, self(host)));
     host.requireSuccess(
-        host.remote().run(INSTALL_TIMEOUT, HostScript.ADDRESS.line(List.of("start"))),
+        host.run(HostScript.ADDRESS.call("start").within(INSTALL_TIMEOUT)),
         "keepalived does not start",
         "see why in /var/log/messages there, then run the same command again");
     view.finish(host.destination(), "can hold K3s' address");
     view.summary().done("set up K3s' address " + files.address(), host);
   }
 
-  private static boolean hasOtherCertificate(ReachedHost host, String check) {
-    return host.question("the certificate of its K3s", check)
-            .withTimeout(CHECK_TIMEOUT)
-            .exitCode(host.remote())
+  private static boolean hasOtherCertificate(ReachedHost host) {
+    return host.question("the certificate of its K3s", HostScript.K3S_READY.call()).exitCode()
         == OTHER_CERTIFICATE;
   }
 
   private void restartK3s(ReachedHost host) {
     view.step(host.destination(), "restarting K3s");
     new K3sInstallScript(view, "restarting K3s")
-        .require(host, Optional.of(RESTART), "K3s was restarted, but is not ready");
+        .require(host, Optional.of(K3sAction.RESTART), "K3s was restarted, but is not ready");
     view.summary().done("restarted K3s", host);
-    if (hasOtherCertificate(host, CHECK_AFTER_RESTART)) {
+    if (!Deadline.in(clock, CERTIFICATE_TIMEOUT).await(PAUSE, () -> !hasOtherCertificate(host))) {
       throw new HostFailure(
           "K3s was restarted, but its certificate does not carry the shared address",
           "look for a `tls-san` in /etc/rancher/k3s/config.yaml.d there that replaces the one in %s"
@@ -248,7 +244,7 @@ public record AddressSetup(UpSeed seed, ClusterSpec spec, Progress view, String 
         sharing,
         host -> {
           view.step(host.destination(), "giving up K3s' address", INSTALL_TIMEOUT);
-          return host.remote().run(INSTALL_TIMEOUT, HostScript.ADDRESS.line(List.of("stop")));
+          return host.run(HostScript.ADDRESS.call("stop").within(INSTALL_TIMEOUT));
         });
     view.end();
     new Kubeconfig(seed.folder()).update(all);

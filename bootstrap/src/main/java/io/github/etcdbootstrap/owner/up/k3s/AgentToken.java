@@ -6,7 +6,6 @@ import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.model.NodeFile;
 import io.github.etcdbootstrap.core.model.Ownership;
 import io.github.etcdbootstrap.core.port.HostFailure;
-import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.core.text.YamlString;
 import io.github.etcdbootstrap.owner.up.host.HostFiles;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
@@ -58,15 +57,6 @@ public record AgentToken(String text) {
       throw failure.get();
     }
     return Optional.empty();
-  }
-
-  /**
-   * Returns the command that restarts a server whose token for agents has changed. K3s exits if its
-   * file of passwords is newer than the one in the cluster, and fetches a missing one.
-   */
-  public static String restartCommand(ReachedHost server) {
-    String passwords = K3sFiles.dataDir(server).child("server/cred/passwd").value();
-    return "rm -f %s; rc-service k3s restart".formatted(Shell.quote(passwords));
   }
 
   /** Writes the token into the settings of a server, which reads them when K3s starts. */

@@ -162,7 +162,7 @@ record AgentTokenRepair(UpSeed seed, K3sNodes nodes, Progress view) {
 
   private boolean restart(List<ReachedHost> servers) {
     return succeeded(
-        new K3sInstallScript(view, "restarting K3s").run(servers, AgentToken::restartCommand));
+        new K3sInstallScript(view, "restarting K3s").run(servers, K3sAction::reloadPasswords));
   }
 
   private boolean succeeded(List<HostResult> ended) {

@@ -1,7 +1,6 @@
 package io.github.etcdbootstrap.owner.up.k3s;
 
 import io.github.etcdbootstrap.core.host.FileErrors;
-import io.github.etcdbootstrap.core.host.OutputListener;
 import io.github.etcdbootstrap.core.k3s.InstallLine;
 import io.github.etcdbootstrap.core.k3s.K3sVersion;
 import io.github.etcdbootstrap.core.model.Architecture;
@@ -17,6 +16,7 @@ import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.core.text.SavedText;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.ssh.HostCall;
 import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import java.io.IOException;
 import java.io.InputStream;
@@ -37,7 +37,7 @@ import java.util.stream.Stream;
 public record K3sFiles(OwnersFolder folder) {
   private static final int LONGEST = 300;
   private static final Duration TRANSFER_TIMEOUT = Duration.ofHours(1);
-  private static final Duration QUERY_TIMEOUT = Duration.ofMinutes(1);
+
   private static final HostPath PROGRAM = HostPath.of("/usr/local/bin/k3s");
 
   private static final String INSTALLER = "install.sh";
@@ -160,9 +160,9 @@ public record K3sFiles(OwnersFolder folder) {
     String checked = PROGRAM + ".new";
     copyTo(host, program, "755", checked, progress);
     Optional<K3sVersion> version =
-        K3sVersion.in(host.remote().run(QUERY_TIMEOUT, checked + " --version").out());
+        K3sVersion.in(host.run(HostScript.K3S_VERSION.call("file", checked)).out());
     if (!version.equals(Optional.of(servers))) {
-      host.remote().run(QUERY_TIMEOUT, "rm -f " + checked);
+      host.delete(HostPath.of(checked));
       throw new HostFailure(
           "%s: the servers run K3s %s, and %s is %s"
               .formatted(
@@ -173,7 +173,7 @@ public record K3sFiles(OwnersFolder folder) {
           "put the files of %s into that folder; or upgrade the servers first, with --k3s-version"
               .formatted(servers));
     }
-    host.remote().run(QUERY_TIMEOUT, "mv -f %s %s".formatted(checked, PROGRAM));
+    host.run(HostScript.FILE.call("move", checked, PROGRAM.value()));
     copyTo(host, line, progress);
   }
 
@@ -184,9 +184,9 @@ public record K3sFiles(OwnersFolder folder) {
 
   private void copyTo(ReachedHost host, String name, String mode, String to, Progress progress) {
     progress.detail(host.destination(), "copying " + name);
-    String line = HostScript.SAVE_FILE.line(List.of(sum(name).hex(), mode, to));
+    HostCall call = HostScript.SAVE_FILE.call(sum(name).hex(), mode, to);
     host.requireSuccess(
-        host.remote().run(TRANSFER_TIMEOUT, stdin -> write(name, stdin), OutputListener.NONE, line),
+        host.run(call.within(TRANSFER_TIMEOUT).withInput(stdin -> write(name, stdin))),
         to + " could not be copied there",
         "check whether its card is full or worn out, then run the same command again");
   }

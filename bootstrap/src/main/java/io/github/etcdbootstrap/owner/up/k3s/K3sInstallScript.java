@@ -1,6 +1,5 @@
 package io.github.etcdbootstrap.owner.up.k3s;
 
-import io.github.etcdbootstrap.core.host.CommandInput;
 import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.host.OutputListener;
 import io.github.etcdbootstrap.core.message.Message;
@@ -14,6 +13,7 @@ import io.github.etcdbootstrap.owner.up.host.K3sService;
 import io.github.etcdbootstrap.owner.up.host.KnownReasons;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.ssh.HostCall;
 import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -97,13 +97,13 @@ public record K3sInstallScript(Progress progress, String activity, String versio
    *
    * @return the results of the hosts that were tried; only the last one can be a failure
    */
-  public List<HostResult> run(List<ReachedHost> hosts, Function<ReachedHost, String> line) {
+  public List<HostResult> run(List<ReachedHost> hosts, Function<ReachedHost, K3sAction> line) {
     return runWhereNeeded(hosts, line.andThen(Optional::of));
   }
 
   /** Does the same, but only waits for the node of a host that needs no command. */
   public List<HostResult> runWhereNeeded(
-      List<ReachedHost> hosts, Function<ReachedHost, Optional<String>> line) {
+      List<ReachedHost> hosts, Function<ReachedHost, Optional<K3sAction>> line) {
     List<HostResult> results = new ArrayList<>();
     hosts.stream().skip(1).forEach(host -> progress.idle(host.destination(), "queued"));
     for (ReachedHost host : hosts) {
@@ -116,7 +116,7 @@ public record K3sInstallScript(Progress progress, String activity, String versio
     return results;
   }
 
-  private HostResult run(ReachedHost host, Optional<String> line) {
+  private HostResult run(ReachedHost host, Optional<K3sAction> line) {
     progress.step(host.destination(), line.isEmpty() ? "K3s is already installed" : activity);
     HostResult result = finish(host, line);
     if (result.succeeded() && line.isPresent()) {
@@ -137,7 +137,7 @@ public record K3sInstallScript(Progress progress, String activity, String versio
    * @param failure the message if it does not become ready; K3s' own reason is added
    * @throws HostFailure if it does not become ready
    */
-  public void require(ReachedHost host, Optional<String> line, String failure) {
+  public void require(ReachedHost host, Optional<K3sAction> line, String failure) {
     Optional<Problem> why = failure(host, line);
     if (why.isPresent()) {
       throw new HostFailure(host.problem(failure + ": " + why.get().cause(), why.get().remedy()));
@@ -145,7 +145,7 @@ public record K3sInstallScript(Progress progress, String activity, String versio
   }
 
   /** Does the same, and returns K3s' own reason if the node does not become ready. */
-  Optional<Problem> failure(ReachedHost host, Optional<String> line) {
+  Optional<Problem> failure(ReachedHost host, Optional<K3sAction> line) {
     progress.detail(host.destination(), activity);
     List<String> output = new ArrayList<>();
     int exit = runScript(host, line, output);
@@ -157,7 +157,7 @@ public record K3sInstallScript(Progress progress, String activity, String versio
         new Problem(SafeText.text(reason, LONGEST_LINE), remedy(exit == NOT_READY, output, host)));
   }
 
-  private HostResult finish(ReachedHost host, Optional<String> line) {
+  private HostResult finish(ReachedHost host, Optional<K3sAction> line) {
     List<String> output = new ArrayList<>();
     int exit = runScript(host, line, output);
     return exit == 0
@@ -169,29 +169,21 @@ public record K3sInstallScript(Progress progress, String activity, String versio
   }
 
   /** Returns the exit code of the script, and adds what it prints to {@code output}. */
-  private int runScript(ReachedHost host, Optional<String> line, List<String> output) {
+  private int runScript(ReachedHost host, Optional<K3sAction> line, List<String> output) {
     OutputListener listener = new OutputListener(text -> hear(host, text, output), text -> {});
     Commands.Outcome outcome =
-        host.remote()
-            .run(
-                LONGEST,
-                CommandInput.NONE,
-                listener,
-                HostScript.K3S.line(words(host, line.orElse(""))));
+        host.run(call(host, line.orElse(K3sAction.AWAIT)).within(LONGEST).withListener(listener));
     progress.finish(host.destination(), outcome.succeeded() ? "its node is ready" : "failed");
     return outcome.exit();
   }
 
-  /** Returns the arguments of the script: the later ones are only needed for an agent. */
-  private List<String> words(ReachedHost host, String line) {
-    Optional<String> folder =
-        K3sService.on(host).filter(K3sService::isAgent).map(agent -> agent.folder().value());
-    if (folder.isPresent()) {
-      return List.of(line, version, service, folder.get());
-    } else if (!service.equals(SERVER)) {
-      return List.of(line, version, service);
-    }
-    return version.isEmpty() ? List.of(line) : List.of(line, version);
+  private HostCall call(ReachedHost host, K3sAction action) {
+    String folder =
+        K3sService.on(host)
+            .filter(K3sService::isAgent)
+            .map(agent -> agent.folder().value())
+            .orElse("");
+    return HostScript.K3S.call(action.name(), action.argument(), version, service, folder);
   }
 
   private void hear(ReachedHost host, String text, List<String> last) {

@@ -1,19 +1,12 @@
 package io.github.etcdbootstrap.owner.up.k3s;
 
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
-import io.github.etcdbootstrap.owner.up.ssh.RemoteHost;
+import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** Reads K3s' settings files on a host. */
 public final class K3sSettings {
-  /** Prints the files in the order in which K3s reads them. */
-  private static final String FILES =
-      """
-      sh -c '[ -d /etc/rancher/k3s ] || exit 0; cd /etc/rancher/k3s && for file in config.yaml config.yaml.d/*.y*ml; do
-        [ ! -f "$file" ] || { printf "\\n%s\\n"; cat "$file" || exit; }
-      done'"""
-          .formatted(RemoteHost.MARK);
 
   private K3sSettings() {}
 
@@ -29,8 +22,12 @@ public final class K3sSettings {
   }
 
   static ConfiguredOptions read(ReachedHost host) {
-    String said = host.ask("the settings of K3s", FILES);
-    List<String> files = Stream.of(said.split(RemoteHost.MARK)).skip(1).toList();
+    String said = host.ask("the settings of K3s", HostScript.K3S_SETTINGS.call());
+    List<String> files =
+        Stream.of(said.split("(?m)^file .*\n?"))
+            .skip(1)
+            .map(lines -> lines.replaceAll("(?m)^line ?", ""))
+            .toList();
     return ConfiguredOptions.read(files);
   }
 }

@@ -7,9 +7,9 @@ import io.github.etcdbootstrap.core.k3s.SecretOptions;
 import io.github.etcdbootstrap.core.k3s.UnfinishedUpgrade;
 import io.github.etcdbootstrap.core.message.Message;
 import io.github.etcdbootstrap.core.model.Member;
+import io.github.etcdbootstrap.core.port.Clock;
 import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.Seed;
-import io.github.etcdbootstrap.core.program.SystemClock;
 import io.github.etcdbootstrap.owner.up.host.HostResult;
 import io.github.etcdbootstrap.owner.up.host.K3sNodes;
 import io.github.etcdbootstrap.owner.up.host.Progress;
@@ -44,7 +44,8 @@ public record K3sSetup(
     K3sNodes nodes,
     IntSupplier agents,
     Progress view,
-    SuggestedCommand nextUp) {
+    SuggestedCommand nextUp,
+    Clock clock) {
   static final String COPIES =
       "K3s' volumes will then be copied to other Pis every night. To do without, add: --volume-copies off";
   static final String QUESTION = "Install K3s now, on one Pi at a time?";
@@ -342,13 +343,14 @@ public record K3sSetup(
   private int install(List<HostResult> prepared) {
     Map<ReachedHost, Optional<String>> lines =
         prepared.stream().collect(Collectors.toMap(HostResult::host, K3sSetup::command));
-    LostVolumes volumes = new LostVolumes(seed, members, view, new SystemClock());
+    LostVolumes volumes = new LostVolumes(seed, members, view, clock);
     List<HostResult> refused = new NewCards(nodes, volumes, view).admit(withCommand(prepared));
     List<ReachedHost> hosts =
         hosts(prepared, end -> refused.stream().noneMatch(no -> no.host().equals(end.host())));
     view.resume(hosts);
     List<HostResult> installed =
-        new K3sInstallScript(view, "installing K3s").runWhereNeeded(hosts, lines::get);
+        new K3sInstallScript(view, "installing K3s")
+            .runWhereNeeded(hosts, host -> lines.get(host).map(K3sAction::install));
     List<HostResult> ended = Stream.concat(refused.stream(), installed.stream()).toList();
     view.end();
     new Kubeconfig(seed.folder())

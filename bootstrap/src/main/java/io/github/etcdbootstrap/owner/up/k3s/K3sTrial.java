@@ -112,7 +112,7 @@ public record K3sTrial(Progress view) {
   private Optional<Problem> start(ReachedHost host, String activity) {
     view.step(host.destination(), activity);
     return new K3sInstallScript(view, activity, "", service(host))
-        .failure(host, Optional.of("rc-service %s restart".formatted(service(host))));
+        .failure(host, Optional.of(K3sAction.RESTART));
   }
 
   private static String service(ReachedHost host) {
@@ -126,7 +126,7 @@ public record K3sTrial(Progress view) {
 
   private static void run(ReachedHost host, String... arguments) {
     host.requireSuccess(
-        host.remote().run(TIMEOUT, HostScript.K3S_TRIAL.line(List.of(arguments))),
+        host.run(HostScript.K3S_TRIAL.call(arguments).within(TIMEOUT)),
         "the old settings of K3s cannot be saved or restored",
         "check whether its card is full or worn out, then run the same command again");
   }

@@ -26,12 +26,6 @@ public record K3sTrust(
     UpSeed seed, Progress view, SuggestedCommand next, boolean agreed, boolean isLockout) {
   private static final String RESTART = "rc-service k3s restart";
 
-  /** Also waits up to a minute for the old process, since OpenRC gives up after 5 s. */
-  private static final String RESTART_AND_WAIT =
-      "old=$(grep -lsx k3s-server /proc/[0-9]*/comm); "
-          + RESTART
-          + " && for second in $(seq 60); do grep -qsx k3s-server $old /dev/null || break; sleep 1; done";
-
   /** Returns true if all servers trust the new CA, as far as this is known. */
   public boolean isReady(ClusterSpec spec, List<TrustUpdate> members) {
     view.end();
@@ -83,7 +77,7 @@ public record K3sTrust(
   private boolean restart(List<ReachedHost> older) {
     view.resume(older);
     List<HostResult> ended =
-        new K3sInstallScript(view, "restarting K3s").run(older, host -> RESTART_AND_WAIT);
+        new K3sInstallScript(view, "restarting K3s").run(older, host -> K3sAction.RESTART);
     view.end();
     UpOutcome outcome = new UpOutcome(List.of(), List.of(), ended, seed.place());
     outcome.showProblems(view);

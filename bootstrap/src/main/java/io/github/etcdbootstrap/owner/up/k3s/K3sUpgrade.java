@@ -11,7 +11,6 @@ import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.core.text.SafeText;
-import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.owner.up.host.HostResult;
 import io.github.etcdbootstrap.owner.up.host.Job.RemovalJob;
 import io.github.etcdbootstrap.owner.up.host.K3sNodes;
@@ -21,6 +20,7 @@ import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import io.github.etcdbootstrap.owner.up.host.UpOutcome;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
+import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -45,11 +45,6 @@ record K3sUpgrade(
     Progress view,
     SuggestedCommand nextUp) {
   private static final Duration QUERY_TIMEOUT = Duration.ofMinutes(5);
-
-  /** Prints the address of the release to which a channel leads, as K3s' installer finds it. */
-  private static final String RELEASE =
-      "apk add curl >/dev/null && curl -sSLo /dev/null -w '%%{url_effective}'"
-          + " https://update.k3s.io/v1-release/channels/%s";
 
   /** A host with a K3s server, and what that runs. */
   private record Server(ReachedHost host, K3sVersion version) {
@@ -169,7 +164,7 @@ record K3sUpgrade(
 
   private static K3sVersion newestOf(ReachedHost host, String channel) {
     Commands.Outcome answer =
-        host.remote().run(QUERY_TIMEOUT, "sh -c " + Shell.quote(RELEASE.formatted(channel)));
+        host.run(HostScript.K3S_VERSION.call("channel", channel).within(QUERY_TIMEOUT));
     String release = answer.out().strip().replace("%2B", "+").replaceFirst("(?s).*/", "");
     return K3sVersion.read(release)
         .orElseThrow(
@@ -200,7 +195,7 @@ record K3sUpgrade(
    * Returns the installer's command with the arguments of this host's service and the variables of
    * its environment, because the installer replaces the files that contain them.
    */
-  private String line(ReachedHost host, K3sVersion version) {
+  private K3sAction line(ReachedHost host, K3sVersion version) {
     String script = host.read(ServerSettings.SERVICE);
     if (script.contains("K3S_EXEC")) {
       throw new HostFailure(
@@ -210,8 +205,6 @@ record K3sUpgrade(
     }
     List<String> words =
         ServerSettings.ServiceArguments.words(host.read(ServerSettings.SERVICE_CONF), script);
-    String environment = ServerSettings.ENVIRONMENT.value();
-    return "set -a; [ ! -f %1$s ] || . %1$s; set +a; ".formatted(environment)
-        + order.line().upgrade(version, words.stream().skip(1).toList());
+    return K3sAction.upgrade(order.line().upgrade(version, words.stream().skip(1).toList()));
   }
 }

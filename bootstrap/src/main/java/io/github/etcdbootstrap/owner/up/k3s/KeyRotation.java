@@ -28,11 +28,7 @@ public record KeyRotation(UpSeed seed, Progress view) {
    */
   public String run(ReachedHost server, String step, String node) {
     Commands.Outcome ended =
-        server
-            .remote()
-            .run(
-                TIMEOUT,
-                HostScript.ROTATE.line(List.of(K3sFiles.dataDir(server).value(), step, node)));
+        server.run(HostScript.ROTATE.call(server.k3sDataDir().value(), step, node).within(TIMEOUT));
     server.requireSuccess(
         ended,
         "K3s could not replace its keys",

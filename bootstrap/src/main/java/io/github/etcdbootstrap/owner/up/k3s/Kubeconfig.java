@@ -2,7 +2,6 @@ package io.github.etcdbootstrap.owner.up.k3s;
 
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.HostPath;
-import io.github.etcdbootstrap.core.model.SharedAddress;
 import io.github.etcdbootstrap.core.port.Folder;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.Seed;
@@ -10,6 +9,7 @@ import io.github.etcdbootstrap.core.seed.KubeconfigFile;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -71,8 +71,9 @@ public record Kubeconfig(OwnersFolder seed) {
     return Seed.k3sAddress(seed)
         .filter(
             any ->
-                host.question("the state of the shared address", SharedAddress.CHECK + " shared")
-                        .exitCode(host.remote())
+                host.question(
+                            "the state of the shared address", HostScript.K3S_READY.call("shared"))
+                        .exitCode()
                     == 0)
         .map(address -> "https://" + address + ":");
   }
@@ -83,7 +84,7 @@ public record Kubeconfig(OwnersFolder seed) {
       return false;
     }
     String port = server.substring(LOCAL.length());
-    return host.ask("its open ports", "netstat -ltn")
+    return host.ask("its open ports", HostScript.NETWORK.call("ports"))
         .lines()
         .anyMatch(line -> line.contains(":" + port + " "));
   }

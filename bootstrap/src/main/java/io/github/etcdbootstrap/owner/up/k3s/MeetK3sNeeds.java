@@ -10,6 +10,7 @@ import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.owner.up.host.HostFiles;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.FleetStep;
 import io.github.etcdbootstrap.owner.up.step.StepPlan;
@@ -78,7 +79,7 @@ public record MeetK3sNeeds(Progress view) implements FleetStep {
     if (!host.report().has(script)) {
       host.receive(new HostFiles(List.of(script), List.of()));
     }
-    Commands.Outcome met = host.remote().run(TIMEOUT, script.path() + " meet");
+    Commands.Outcome met = host.run(HostScript.K3S_NEEDS.call("meet").within(TIMEOUT));
     host.requireSuccess(
         met,
         "Alpine cannot be prepared for K3s",

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.owner.up.k3s;
 
 import io.github.etcdbootstrap.core.k3s.K3sNode;
 import io.github.etcdbootstrap.core.k3s.ServerSettings;
+import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.text.Enumeration;
 import io.github.etcdbootstrap.owner.up.host.HostResult;
@@ -10,7 +11,6 @@ import io.github.etcdbootstrap.owner.up.host.ListedVolumes;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.volumes.LostVolumes;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -22,9 +22,7 @@ import java.util.Locale;
  */
 public record NewCards(K3sNodes nodes, LostVolumes volumes, Progress view) {
   /** K3s creates this file when it starts on a card for the first time. */
-  private static final String PASSWORD = "/etc/rancher/node/password";
-
-  private static final Duration QUERY_TIMEOUT = Duration.ofMinutes(1);
+  private static final HostPath PASSWORD = HostPath.of("/etc/rancher/node/password");
 
   /** Admits the new cards of servers, and returns those where K3s must not start yet. */
   List<HostResult> admit(List<ReachedHost> servers) {
@@ -51,7 +49,7 @@ public record NewCards(K3sNodes nodes, LostVolumes volumes, Progress view) {
    * @throws HostFailure if K3s must not start there yet
    */
   public void admit(ReachedHost host, K3sNode node, ReachedHost member) {
-    if (hasRunK3s(host)) {
+    if (host.has(PASSWORD)) {
       return;
     }
     volumes.restore(host, node, ListedVolumes.of(member));
@@ -69,17 +67,8 @@ public record NewCards(K3sNodes nodes, LostVolumes volumes, Progress view) {
                   host.remote().rootCommand()));
     }
     host.requireSuccess(
-        member.etcdctl("del " + node.passwordKey()),
+        member.etcdctl("del", node.passwordKey()),
         "K3s still expects its old card",
         "run the same command again");
-  }
-
-  /** If `ls` fails, the card counts as new. That is safe: folders with files are left alone. */
-  private static boolean hasRunK3s(ReachedHost host) {
-    return host.remote()
-        .ask(QUERY_TIMEOUT, "ls -d " + PASSWORD)
-        .out()
-        .lines()
-        .anyMatch(PASSWORD::equals);
   }
 }

@@ -7,13 +7,11 @@ import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import java.util.stream.Collectors;
 
 /** The nodes of K3s, as `kubectl get nodes` lists them. */
 record NodeTable(OwnersFolder seed, Progress view) {
-  /** Prints the path of K3s and its list of nodes. */
-  private static final String NODES =
-      "sh -c 'PATH=$PATH:/usr/local/bin; command -v k3s && k3s kubectl get nodes'";
 
   /**
    * Ends the run with the command that lists the nodes. A log, which lacks the table of `status`,
@@ -27,7 +25,7 @@ record NodeTable(OwnersFolder seed, Progress view) {
     String said = "";
     String unknown = "";
     try {
-      said = server.ask("the nodes of K3s", NODES);
+      said = server.ask("the nodes of K3s", HostScript.KUBECTL.call("nodes"));
     } catch (HostFailure e) {
       unknown = "The nodes of K3s are unknown: " + e.problem().cause() + "\n";
     }

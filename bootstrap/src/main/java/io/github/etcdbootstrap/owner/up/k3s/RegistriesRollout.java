@@ -10,7 +10,7 @@ import io.github.etcdbootstrap.owner.up.host.HostFiles;
 import io.github.etcdbootstrap.owner.up.host.K3sService;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
-import java.time.Duration;
+import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import java.util.List;
 import java.util.Optional;
 
@@ -21,7 +21,6 @@ import java.util.Optional;
  */
 public record RegistriesRollout(Optional<Registries> wanted, Progress view) {
   private static final HostPath SAVED = HostPath.of(Registries.FILE + ".before");
-  private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
   /** The change that a node's file needs. */
   private enum Need {
@@ -141,7 +140,7 @@ public record RegistriesRollout(Optional<Registries> wanted, Progress view) {
       return false;
     }
     host.requireSuccess(
-        host.remote().run(TIMEOUT, "install -m 600 %s %s".formatted(Registries.FILE, SAVED)),
+        host.run(HostScript.FILE.call("copy", Registries.FILE.value(), SAVED.value())),
         "its registries.yaml cannot be saved",
         "check whether its card is full or worn out, then run the same command again");
     return true;

@@ -2,7 +2,6 @@ package io.github.etcdbootstrap.owner.up.k3s;
 
 import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.text.Problem;
-import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.owner.up.host.HostProblems;
 import io.github.etcdbootstrap.owner.up.host.HostResult;
 import io.github.etcdbootstrap.owner.up.host.K3sService;
@@ -25,14 +24,6 @@ import java.util.function.Predicate;
 public record RenewK3sCertificates(UpSeed seed, Progress view, Instant now) {
   private static final Duration DAY = Duration.ofDays(1);
   private static final String RENEWAL = "restart K3s to renew its certificates";
-
-  /**
-   * Restarts an agent, and waits until a server has given it a new certificate. Its node may seem
-   * to be ready before that, as it was.
-   */
-  private static final String RESTART_AGENT =
-      "touch /run/k3s-restart; rc-service %1$s restart && for second in $(seq 120); do"
-          + " [ -s %2$s ] && [ ! %2$s -ot /run/k3s-restart ] && break; sleep 1; done";
 
   /** Says that K3s would be restarted on this host; empty if its certificates do not end soon. */
   public Optional<String> plan(ReachedHost host) {
@@ -154,11 +145,7 @@ public record RenewK3sCertificates(UpSeed seed, Progress view, Instant now) {
 
   private HostResult restart(ReachedHost host) {
     K3sService k3s = K3sService.on(host).orElseThrow();
-    String restart =
-        k3s.isAgent()
-            ? RESTART_AGENT.formatted(
-                k3s.name(), Shell.quote(k3s.folder().child("agent/client-kubelet.crt").value()))
-            : "rc-service %s restart".formatted(k3s.name());
+    K3sAction restart = k3s.isAgent() ? K3sAction.RENEW : K3sAction.RESTART;
     HostResult ended =
         new K3sInstallScript(view, "restarting K3s to renew its certificates", "", k3s.name())
             .run(List.of(host), any -> restart)

@@ -6,6 +6,7 @@ import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.MessageText;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.FleetStep;
 import io.github.etcdbootstrap.owner.up.step.StepPlan;
@@ -33,7 +34,7 @@ public record ReportK3sNeeds(Progress view) implements FleetStep {
     if (!MeetK3sNeeds.lacksSomething(host) && host.report().k3sNeeds().deferred().isEmpty()) {
       return;
     }
-    String answer = host.ask("what its K3s needs", Layout.K3S_NEEDS + " check");
+    String answer = host.ask("what its K3s needs", HostScript.K3S_NEEDS.call("check"));
     K3sNeeds needs = K3sNeeds.read(answer.lines().toList());
     needs.deferred().forEach(need -> view.summary().deferred(need, host));
     String remedy = "see why: %s %s meet".formatted(host.remote().rootCommand(), Layout.K3S_NEEDS);

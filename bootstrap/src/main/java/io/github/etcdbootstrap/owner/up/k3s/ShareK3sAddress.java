@@ -34,6 +34,7 @@ public record ShareK3sAddress(UpContext context, Optional<Content> typed) implem
         context.seed(),
         context.seed().spec().orElseThrow(),
         context.view(),
-        context.line().next().with("--k3s"));
+        context.line().next().with("--k3s"),
+        context.clock());
   }
 }

@@ -1,14 +1,12 @@
 package io.github.etcdbootstrap.owner.up.login;
 
-import io.github.etcdbootstrap.core.host.OutputListener;
+import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.LoginKey;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.ssh.HostScript;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -20,11 +18,11 @@ import java.util.stream.Collectors;
  * @param keys a key that is in several files, or has several options, is there several times
  */
 record HostLogins(ReachedHost host, List<LoginKey> keys) {
-  private static final Duration SHORT = Duration.ofMinutes(1);
+
   private static final String LINE = "line ";
 
   static HostLogins of(ReachedHost host) {
-    String said = host.ask("its ssh keys", HostScript.KEYS.line(List.of("show")));
+    String said = host.ask("its ssh keys", HostScript.KEYS.call("show"));
     return new HostLogins(
         host,
         said.lines()
@@ -91,12 +89,7 @@ record HostLogins(ReachedHost host, List<LoginKey> keys) {
 
   private void change(List<String> step, String input) {
     host.requireSuccess(
-        host.remote()
-            .run(
-                SHORT,
-                stdin -> stdin.write(input.getBytes(StandardCharsets.UTF_8)),
-                OutputListener.NONE,
-                HostScript.KEYS.line(step)),
+        host.run(HostScript.KEYS.call(step).withInput(Content.of(input))),
         "its ssh keys could not be changed",
         "fix that, then run the same command again");
   }

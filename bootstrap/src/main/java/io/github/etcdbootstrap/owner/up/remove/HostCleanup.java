@@ -6,7 +6,6 @@ import io.github.etcdbootstrap.core.model.DiskWarning;
 import io.github.etcdbootstrap.core.model.SystemNote;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.text.SafeText;
-import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.owner.up.gate.ErasePermit;
 import io.github.etcdbootstrap.owner.up.host.HostReport;
 import io.github.etcdbootstrap.owner.up.host.K3sNodes;
@@ -46,10 +45,8 @@ public record HostCleanup(Progress view) {
 
   private static List<String> volumes(ReachedHost host) {
     HostReport report =
-        HostReport.of(
-            host.remote().ask(QUERY_TIMEOUT, HostScript.REMOVE.line(List.of("volumes"))),
-            host.label() + ": its volumes cannot be read",
-            "check that this works: ssh " + host.login());
+        new HostReport(
+            host.ask("its volumes", HostScript.REMOVE.call("volumes").within(QUERY_TIMEOUT)));
     return report.values("volume").stream()
         .filter(line -> line.matches(VOLUME))
         .map(line -> SafeText.text(line.replaceFirst(VOLUME, "$2/$3")) + size(line, host))
@@ -77,9 +74,7 @@ public record HostCleanup(Progress view) {
   /** Deletes the notes about a removed machine, which would remind of its updates for ever. */
   static void deleteNotes(String machine, List<ReachedHost> members) {
     for (String keys : List.of(SystemNote.KEYS, DiskWarning.KEYS)) {
-      members.stream()
-          .findFirst()
-          .ifPresent(member -> member.etcdctl("del " + Shell.quote(keys + machine)));
+      members.stream().findFirst().ifPresent(member -> member.etcdctl("del", keys + machine));
     }
   }
 
@@ -101,9 +96,7 @@ public record HostCleanup(Progress view) {
   private void deleteNode(String node, ReachedHost server) {
     String command = "k3s kubectl delete node %s --ignore-not-found".formatted(node);
     Commands.Outcome said =
-        server
-            .remote()
-            .run(QUERY_TIMEOUT, "sh -c " + Shell.quote("PATH=$PATH:/usr/local/bin; " + command));
+        server.run(HostScript.KUBECTL.call("delete-node", node).within(QUERY_TIMEOUT));
     if (!said.succeeded()) {
       view.say(
           "warning: K3s still lists the node %s. To delete it: %s /usr/local/bin/%s"

@@ -9,7 +9,6 @@ import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import io.github.etcdbootstrap.owner.up.ssh.HostTasks;
 import java.time.Duration;
 import java.util.List;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -26,8 +25,6 @@ public record ClusterReport(Folder seed, Supplier<String> overview, String headi
   /** The script runs `plan` and `status`, which wait for members that are off. */
   private static final Duration LIMIT = Duration.ofMinutes(3);
 
-  private static final String SCRIPT = HostScript.REPORT.line(List.of());
-
   /** Returns the report on these hosts. */
   public String of(HostSurvey survey) {
     Stream<String> missing =
@@ -38,23 +35,25 @@ public record ClusterReport(Folder seed, Supplier<String> overview, String headi
             host ->
                 part(
                     host.name() + " (" + host.login() + ")",
-                    line -> host.remote().run(LIMIT, line)))
+                    () -> host.run(HostScript.REPORT.call().within(LIMIT))))
             .stream();
     return Stream.concat(missing, reached).collect(Collectors.joining("", beginning(), ""));
   }
 
   /** Returns the report on this host alone. */
   public String ofThisHost(Commands commands) {
-    return beginning() + part("this host", line -> commands.run(LIMIT, "sh", "-c", line));
+    return beginning()
+        + part(
+            "this host", () -> commands.run(LIMIT, "sh", "-c", HostScript.REPORT.line(List.of())));
   }
 
   private String beginning() {
     return PublicText.of(seed).of(overview.get()) + "\n" + heading;
   }
 
-  private String part(String host, Function<String, Commands.Outcome> shell) {
+  private String part(String host, Supplier<Commands.Outcome> script) {
     try {
-      return title(host) + PublicText.of(seed).of(read(shell.apply(SCRIPT).out()));
+      return title(host) + PublicText.of(seed).of(read(script.get().out()));
     } catch (HostFailure e) {
       return part(host, e.problem());
     }

@@ -1,13 +1,10 @@
 package io.github.etcdbootstrap.owner.up.restore;
 
-import io.github.etcdbootstrap.core.host.CommandInput;
-import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.host.OutputListener;
 import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.Layout;
-import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.owner.files.ImportedDatabase;
 import io.github.etcdbootstrap.owner.up.gate.MemberGate;
 import io.github.etcdbootstrap.owner.up.host.HostReport;
@@ -17,6 +14,7 @@ import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.host.RemoteService;
 import io.github.etcdbootstrap.owner.up.seed.SeedSnapshots;
+import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import io.github.etcdbootstrap.owner.up.ssh.HostTasks;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,20 +32,12 @@ import java.util.function.Predicate;
  * done, and does not repeat it.
  */
 record RestoreSteps(SeedSnapshots here, ClusterSpec spec, Progress view, Instant now) {
-  /** An etcd without a quorum takes up to a minute to stop, and a card may be slow. */
-  private static final Duration STOP_TIMEOUT = Duration.ofMinutes(10);
 
   private static final Duration TRANSFER_TIMEOUT = Duration.ofHours(1);
 
   private static final String REPLACED = "replaced";
 
   private static final HostPath DATABASE = Layout.SNAPSHOTS.parent().child("restore.db");
-
-  /**
-   * Marks a K3s that this program stopped. The file is in memory, since K3s starts by itself after
-   * a boot.
-   */
-  private static final String STOPPED = "/run/etcd-bootstrap/k3s-stopped";
 
   /** Restores the data on one host, and returns the result of its command. */
   HostResult restoreOn(PendingRestore pending, List<ReachedHost> hosts) {
@@ -84,11 +74,11 @@ record RestoreSteps(SeedSnapshots here, ClusterSpec spec, Progress view, Instant
   private void sendData(ReachedHost host) {
     view.step(host.destination(), "copying the data to restore", TRANSFER_TIMEOUT);
     host.requireSuccess(
-        shell(
-            host,
-            TRANSFER_TIMEOUT,
-            ImportedDatabase.input(here.folder().nameOf(PendingRestore.DATABASE)),
-            "umask 077; mkdir -p %s; cat >%s".formatted(DATABASE.parent(), DATABASE)),
+        host.run(
+            HostScript.FILE
+                .call("write", DATABASE.value())
+                .within(TRANSFER_TIMEOUT)
+                .withInput(ImportedDatabase.input(here.folder().nameOf(PendingRestore.DATABASE)))),
         "the data could not be copied there",
         checkWhetherFull(host));
     if (host.report().runsEtcd()) {
@@ -119,9 +109,7 @@ record RestoreSteps(SeedSnapshots here, ClusterSpec spec, Progress view, Instant
   /** Copies the database file if the cluster does not answer. A new card has none. */
   private void keepDatabase(PendingRestore pending, ReachedHost host) {
     HostPath database = Layout.database(spec.dataDir());
-    String isThere = "[ -s %s ]".formatted(Shell.quote(database.value()));
-    if (RestoreChoice.hasData(host)
-        && shell(host, STOP_TIMEOUT, CommandInput.NONE, isThere).succeeded()) {
+    if (RestoreChoice.hasData(host) && host.has(database)) {
       view.step(host.destination(), "copying its current data to this machine");
       String fetched = here.folder().nameOf(PendingRestore.FETCHED);
       host.fetch(database, fetched);
@@ -146,18 +134,12 @@ record RestoreSteps(SeedSnapshots here, ClusterSpec spec, Progress view, Instant
 
   private void stopK3s(ReachedHost host) {
     view.step(host.destination(), "stopping K3s while its data is replaced");
-    new RemoteService(host)
-        .run(
-            "[ -d %1$s ] || mkdir -m 755 %1$s; : >%2$s; "
-                    .formatted(HostPath.of(STOPPED).parent(), STOPPED)
-                + RemoteService.STOP_K3S,
-            "K3s does not stop");
+    new RemoteService(host).run(HostScript.K3S_SERVICE.call("pause"), "K3s does not stop");
     view.idle(host.destination(), "K3s is stopped");
   }
 
   static void startK3s(ReachedHost host) {
-    new RemoteService(host)
-        .run(RemoteService.command("k3s start") + "rm -f " + STOPPED, "K3s does not start");
+    new RemoteService(host).run(HostScript.K3S_SERVICE.call("start"), "K3s does not start");
   }
 
   private void stopEtcd(ReachedHost host) {
@@ -169,11 +151,6 @@ record RestoreSteps(SeedSnapshots here, ClusterSpec spec, Progress view, Instant
           "check `etcd-bootstrap status` for the cause, then run it again");
     }
     view.idle(host.destination(), "etcd is stopped");
-  }
-
-  private static Commands.Outcome shell(
-      ReachedHost host, Duration limit, CommandInput input, String line) {
-    return host.remote().run(limit, input, OutputListener.NONE, "sh -c " + Shell.quote(line));
   }
 
   /** Runs the command `restore` on the host. */
@@ -202,6 +179,6 @@ record RestoreSteps(SeedSnapshots here, ClusterSpec spec, Progress view, Instant
 
   /** Deletes the data that was sent to the host, once it is restored or no longer wanted. */
   static void forget(ReachedHost host) {
-    shell(host, STOP_TIMEOUT, CommandInput.NONE, "rm -f " + DATABASE);
+    host.delete(DATABASE);
   }
 }

@@ -79,7 +79,7 @@ public record EtcdVersionChoice(UpSeed seed, Optional<EtcdVersion> typed) {
   Content inNew(Content inventory, List<ReachedHost> hosts) {
     EtcdVersion version =
         typed
-            .or(() -> new EtcdDownloads(seed.folder()).versionInSeed(hosts))
+            .or(() -> EtcdDownloads.versionInSeed(seed.folder(), hosts))
             .orElseGet(PinnedReleases.load()::recommended);
     return new VersionChoice(version).applyTo(seed.inventoryFile(), inventory);
   }

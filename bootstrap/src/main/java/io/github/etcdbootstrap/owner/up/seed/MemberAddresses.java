@@ -9,8 +9,9 @@ import io.github.etcdbootstrap.core.seed.MemberIdentity;
 import io.github.etcdbootstrap.core.seed.SeedCertificates;
 import io.github.etcdbootstrap.core.text.Parse;
 import io.github.etcdbootstrap.core.text.Problem;
-import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.ssh.HostCall;
+import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import io.github.etcdbootstrap.owner.up.ssh.HostTasks;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -59,8 +60,9 @@ record MemberAddresses(UpSeed seed, Map<ReachedHost, Member> members, List<Membe
         seed.spec()
             .map(spec -> SeedCertificates.peerCovers(seed.folder().asSeed(), spec, self.name()))
             .orElse(any -> false);
-    String line = "sh -c " + Shell.quote(HostRoutes.script(others));
-    return HostRoutes.parse(host.ask("its routes", line))
+    HostCall call =
+        HostScript.NETWORK.call("sources", others.stream().map(IpAddress::value).toList());
+    return HostRoutes.parse(host.ask("its routes", call))
         .problem(self, isCovered)
         .map(found -> host.problem(found.cause(), found.remedy()));
   }

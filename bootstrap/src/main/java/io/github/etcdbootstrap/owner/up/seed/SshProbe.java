@@ -13,8 +13,8 @@ import io.github.etcdbootstrap.core.status.PiShell;
 import io.github.etcdbootstrap.core.status.Vitals;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.SafeText;
-import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
+import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import io.github.etcdbootstrap.owner.up.ssh.RemoteHost;
 import io.github.etcdbootstrap.owner.up.ssh.Ssh;
 import io.github.etcdbootstrap.owner.up.ssh.SshException;
@@ -104,13 +104,17 @@ public final class SshProbe implements PiProbe {
     receiver.accept(PiReading.PENDING);
     Commands.Outcome ended =
         host.run(
-            LONGEST,
-            stdin -> stdin.write(Program.script(Vitals.SCRIPT).bytes()),
-            new OutputListener(
-                Vitals.listener(
-                    name, shell, vitals -> receiver.accept(PiReading.of(withoutOwnLock(vitals)))),
-                line -> {}),
-            "sh -s %s %s".formatted(Shell.quote(name), mode));
+            HostScript.STATUS
+                .call(name, mode)
+                .within(LONGEST)
+                .withInput(Program.script(Vitals.SCRIPT))
+                .withListener(
+                    new OutputListener(
+                        Vitals.listener(
+                            name,
+                            shell,
+                            vitals -> receiver.accept(PiReading.of(withoutOwnLock(vitals)))),
+                        line -> {})));
     if (!ended.succeeded()) {
       receiver.accept(PiReading.failed(shell, SafeText.text(ended.reason())));
     }

@@ -9,7 +9,6 @@ import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.owner.up.host.HostReport;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.ssh.HostScript;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -20,7 +19,6 @@ import java.util.Optional;
  * @param isUpToDate true if `verify` found an etcd that is healthy and serves its certificates
  */
 public record TrustUpdate(ReachedHost host, HostReport report, boolean isUpToDate) {
-  private static final Duration QUERY_TIMEOUT = Duration.ofMinutes(1);
 
   /**
    * Asks a host.
@@ -48,10 +46,8 @@ public record TrustUpdate(ReachedHost host, HostReport report, boolean isUpToDat
   }
 
   private static HostReport look(ReachedHost host) {
-    return HostReport.of(
-        host.remote().ask(QUERY_TIMEOUT, HostScript.LIST_TRUSTED_CAS.line(List.of())),
-        host.label() + ": could not find out which authorities its etcd trusts",
-        "run the same command again");
+    return new HostReport(
+        host.ask("the authorities that its etcd trusts", HostScript.LIST_TRUSTED_CAS.call()));
   }
 
   /** Looks again whether K3s was started before etcd. */

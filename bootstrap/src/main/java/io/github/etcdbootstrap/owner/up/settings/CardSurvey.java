@@ -40,8 +40,8 @@ final class CardSurvey {
   }
 
   static CardSurvey of(ReachedHost host) {
-    return host.question("your settings", HostScript.PACK_SETTINGS.line(List.of("survey")))
-        .answer(host.remote(), text -> Parse.of(CardSurvey::new, text));
+    return host.question("your settings", HostScript.PACK_SETTINGS.call("survey"))
+        .answer(text -> Parse.of(CardSurvey::new, text));
   }
 
   List<String> values(String key) {

@@ -121,9 +121,9 @@ final class RemoteFileReader {
     }
     String input =
         paths.stream().map(path -> request + " " + path + "\n").collect(Collectors.joining());
-    host.question("your settings", HostScript.PACK_SETTINGS.line(List.of("answer")))
-        .withInput(Content.of(input))
-        .answer(host.remote(), text -> Parse.of(this::take, text));
+    host.question(
+            "your settings", HostScript.PACK_SETTINGS.call("answer").withInput(Content.of(input)))
+        .answer(text -> Parse.of(this::take, text));
   }
 
   /** Adds an answer to the tree. A step that was reached through a link is not where it seems. */

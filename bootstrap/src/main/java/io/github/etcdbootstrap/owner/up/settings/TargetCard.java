@@ -1,7 +1,6 @@
 package io.github.etcdbootstrap.owner.up.settings;
 
 import io.github.etcdbootstrap.core.host.Commands;
-import io.github.etcdbootstrap.core.host.OutputListener;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
@@ -113,12 +112,7 @@ final class TargetCard {
 
   Commands.Outcome run(Content input, String... action) {
     Commands.Outcome outcome =
-        host.remote()
-            .run(
-                TIMEOUT,
-                stdin -> stdin.write(input.bytes()),
-                OutputListener.NONE,
-                HostScript.UNPACK_SETTINGS.line(List.of(action)));
+        host.run(HostScript.UNPACK_SETTINGS.call(action).within(TIMEOUT).withInput(input));
     return new Commands.Outcome(outcome.command(), outcome.exit(), "", outcome.err());
   }
 

@@ -1,7 +1,5 @@
 package io.github.etcdbootstrap.owner.up.spare;
 
-import io.github.etcdbootstrap.core.host.CommandInput;
-import io.github.etcdbootstrap.core.host.OutputListener;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.model.IpAddress;
@@ -49,14 +47,8 @@ record CardExchange(Folder seed, Map<String, String> environment) {
     ReachedHost host = pi.host();
     NewCard card = card(host, member);
     Content overlay = card.overlay(release(host)).toContent();
-    CommandInput input = stdin -> stdin.write(overlay.bytes());
     host.requireSuccess(
-        host.remote()
-            .run(
-                TIMEOUT,
-                input,
-                OutputListener.NONE,
-                HostScript.CARD.line(List.of(member.name().value()))),
+        host.run(HostScript.CARD.call(member.name().value()).within(TIMEOUT).withInput(overlay)),
         "its card cannot be written",
         "take another card");
     card.recordIn(seed);
@@ -90,7 +82,11 @@ record CardExchange(Folder seed, Map<String, String> environment) {
             .filter(own -> own.hasInNetwork(member.address()))
             .findFirst();
     String said =
-        earlier.isPresent() ? "" : host.ask("its routes", "ip route") + "\n" + host.read(RESOLVERS);
+        earlier.isPresent()
+            ? ""
+            : host.ask("its routes", HostScript.NETWORK.call("routes"))
+                + "\n"
+                + host.read(RESOLVERS);
     return CardNetwork.of(
         assigned.map(HostAddress::networkInterface).orElse(CardSettings.USUAL_CABLE),
         member.address(),

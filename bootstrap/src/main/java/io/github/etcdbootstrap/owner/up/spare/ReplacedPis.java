@@ -5,14 +5,14 @@ import io.github.etcdbootstrap.core.program.Program;
 import io.github.etcdbootstrap.core.seed.MemberIdentity;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.core.text.SafeText;
-import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.seed.MacAddresses;
+import io.github.etcdbootstrap.owner.up.ssh.HostCall;
+import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /**
  * Recognizes a Pi that was replaced while only its cable was out. Until it falls silent, two Pis
@@ -36,7 +36,9 @@ record ReplacedPis(ClusterSpec spec, MacAddresses known) {
     if (host.report().isHealthy() || !host.report().hasData() || isOnUsualPi(host)) {
       return Optional.empty();
     }
-    return Optional.of(host.ask("its network", addressQuestion()).strip())
+    HostCall call =
+        HostScript.ADDRESS_CONFLICT.call().withInput(Program.serviceFiles().addressCheck());
+    return Optional.of(host.ask("its network", call))
         .filter(other -> !other.isEmpty())
         .map(
             other ->
@@ -53,16 +55,5 @@ record ReplacedPis(ClusterSpec spec, MacAddresses known) {
         || MemberIdentity.likeliest(spec, host.identity())
             .flatMap(member -> known.hostOn(addresses, List.of(member)))
             .isPresent();
-  }
-
-  /** Sends this program's script, since an old card has an old version of it. */
-  private static String addressQuestion() {
-    String script =
-        Program.resource("/openrc/etcd-address")
-            .text()
-            .lines()
-            .filter(line -> !line.stripLeading().startsWith("#"))
-            .collect(Collectors.joining("\n"));
-    return "sh -c %s up other".formatted(Shell.quote("PATH=$PATH:/usr/sbin:/sbin\n" + script));
   }
 }

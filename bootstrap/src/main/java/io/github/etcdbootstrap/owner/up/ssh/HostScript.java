@@ -1,53 +1,121 @@
 package io.github.etcdbootstrap.owner.up.ssh;
 
+import io.github.etcdbootstrap.core.host.CommandInput;
+import io.github.etcdbootstrap.core.host.OutputListener;
+import io.github.etcdbootstrap.core.model.HostPath;
+import io.github.etcdbootstrap.core.model.SharedAddress;
+import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.program.Program;
 import io.github.etcdbootstrap.core.text.Shell;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * The shell scripts that `up` runs on a host. They are in `src/main/sh/ssh`, and each begins with a
- * comment that says what it does. A line `# include NAME` stands for the function in the file
- * `lib/NAME`.
+ * Everything that this machine can run on a host. Most are shell scripts in `src/main/sh/ssh`, each
+ * of which begins with a comment that says what it does. A line `# include NAME` stands for the
+ * functions in the file `lib/NAME`. The others are installed on the host.
+ *
+ * <p>Each has a pattern for the first arguments with which it only reads. A plan can use no others.
  */
 public enum HostScript {
-  HOLD,
-  ASK,
-  LOOK,
-  LIST_TRUSTED_CAS,
-  ROTATE,
-  LOCK,
-  JAVA,
-  INSTALL,
-  CARD,
-  PRINT_SEED,
-  PRINT_FILE,
-  UNPACK_FILES,
-  REMOVE,
-  DELETE_OLD_KEYS,
-  RUN,
-  SAVE_FILE,
-  KEYS,
-  K3S,
-  K3S_FOLDER,
-  K3S_TRIAL,
-  ADDRESS,
-  REPORT,
-  VITALS,
-  ETCD_REASON,
-  PACK_SETTINGS,
-  UNPACK_SETTINGS,
-  UPDATE,
-  GATE,
-  SHUTDOWN,
-  NODE;
+  ADDRESS("is-free"),
+  ADDRESS_CONFLICT(Reads.ALWAYS),
+  ALERT(Layout.ALERT_SCRIPT, Reads.NEVER),
+  ASK(Reads.NEVER),
+  CARD(Reads.NEVER),
+  DELETE_OLD_KEYS(Reads.NEVER),
+  ETCDCTL("get|member list|endpoint"),
+  ETCD_REASON(Reads.ALWAYS),
+  FILE("read|print|exists|same|list"),
+  GATE(Reads.ALWAYS),
+  HOLD(Reads.NEVER),
+  INSTALL(Reads.WITHOUT_ARGUMENTS),
+  JAVA(Reads.NEVER),
+  K3S(Reads.NEVER),
+  K3S_FOLDER(Reads.ALWAYS),
+  K3S_NEEDS(Layout.K3S_NEEDS, "check"),
+  K3S_READY(SharedAddress.CHECK, Reads.ALWAYS),
+  K3S_SERVICE(Reads.NEVER),
+  K3S_SETTINGS(Reads.ALWAYS),
+  K3S_TRIAL(Reads.NEVER),
+  K3S_VERSION("agent|file"),
+  K3S_VOLUMES(Layout.RUNNER.parent().child("k3s-volumes"), "list"),
+  KEYS("show"),
+  KUBECTL("nodes|users"),
+  LIST_TRUSTED_CAS(Reads.ALWAYS),
+  LOCK(Reads.NEVER),
+  LOOK(Reads.ALWAYS),
+  NETWORK(Reads.ALWAYS),
+  NODE("pods"),
+  PACK_SETTINGS(Reads.ALWAYS),
+  PRINT_SEED(Reads.ALWAYS),
+  PROGRAM("plan|verify|status"),
+  REMOVE("volumes"),
+  REPORT(Reads.ALWAYS),
+  ROTATE(Reads.NEVER),
+  SAVE_FILE(Reads.NEVER),
+  SET_CLOCK(Reads.NEVER),
+  SHUTDOWN(Reads.NEVER),
+  SNAPSHOT(Reads.NEVER),
+  STATUS(Reads.ALWAYS),
+  TAKE_DOWN(Reads.NEVER),
+  UNPACK_FILES(Reads.NEVER),
+  UNPACK_SETTINGS(Reads.NEVER),
+  UPDATE("plan|copying"),
+  VITALS(Reads.ALWAYS),
+  VOLUME_FOLDERS("gaps|places|former"),
+  VOLUME_STORE(Layout.RUNNER.parent().child("volume-store"), Reads.NEVER);
+
+  private interface Reads {
+    String ALWAYS = ".*";
+    String NEVER = "(?!)";
+    String WITHOUT_ARGUMENTS = "$";
+  }
+
+  private final Optional<HostPath> installed;
+  private final String reading;
+
+  HostScript(String reading) {
+    this.installed = Optional.empty();
+    this.reading = reading;
+  }
+
+  HostScript(HostPath installed, String reading) {
+    this.installed = Optional.of(installed);
+    this.reading = reading;
+  }
+
+  public HostCall call(String... arguments) {
+    return call(List.of(arguments));
+  }
+
+  public HostCall call(String action, List<String> arguments) {
+    return call(Stream.concat(Stream.of(action), arguments.stream()).toList());
+  }
+
+  /** Returns a call without input, and with a timeout of a minute. */
+  public HostCall call(List<String> arguments) {
+    return new HostCall(
+        this,
+        arguments,
+        Duration.ofMinutes(1),
+        CommandInput.NONE,
+        OutputListener.NONE,
+        Optional.empty());
+  }
+
+  boolean onlyReads(List<String> arguments) {
+    return String.join(" ", arguments).matches("(?s)(" + reading + ")( .*)?");
+  }
 
   /** Returns the script as one line, which any login shell can run. */
   public String line(List<String> arguments) {
-    return "sh -c "
-        + Shell.quote(text())
-        + arguments.stream().map(Shell::quote).collect(Collectors.joining(" ", " up ", ""));
+    return installed.map(HostPath::value).orElseGet(() -> "sh -c " + Shell.quote(text()) + " up")
+        + arguments.stream().map(word -> " " + Shell.quote(word)).collect(Collectors.joining());
   }
 
   /**
@@ -55,11 +123,16 @@ public enum HostScript {
    * bytes.
    */
   String text() {
-    return Program.script("ssh/" + name().toLowerCase(Locale.ROOT).replace('_', '-'))
+    return Program.script("ssh/" + this)
         .text()
         .lines()
         .map(String::stripLeading)
         .filter(line -> !line.isEmpty() && !line.startsWith("#"))
         .collect(Collectors.joining("\n"));
+  }
+
+  @Override
+  public String toString() {
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 }

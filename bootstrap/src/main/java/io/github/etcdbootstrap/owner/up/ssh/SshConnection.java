@@ -31,21 +31,6 @@ final class SshConnection implements RemoteHost {
   private static final String ON_TERMINAL = "exec \"$@\" <\"$0\" >\"$0\" 2>&1";
 
   /**
-   * Saves the output after the mark. A shell reads a line from a pipe without taking any byte after
-   * it, so the rest is complete.
-   */
-  private static final String INTO =
-      """
-      umask 077
-      status=$({ { "$@"; echo $? >&3; } | {
-        while IFS= read -r line && [ "$line" != '%s' ]; do :; done
-        cat >"$0" || { echo 1 >&3; cat >/dev/null; }
-      }; } 3>&1)
-      exit "${status%%%%[!0-9]*}"
-      """
-          .formatted(RemoteHost.MARK);
-
-  /**
    * Matches the debugging messages that name the accepted key. Releases before 7.9 have them in
    * another form.
    */
@@ -181,16 +166,21 @@ final class SshConnection implements RemoteHost {
   }
 
   @Override
-  public Commands.Outcome run(
-      Duration limit, CommandInput input, OutputListener listener, String line) {
-    return run(limit, input, listener, "ssh", besides("-T", asRoot(line)));
-  }
-
-  @Override
-  public Commands.Outcome runInto(Duration limit, String file, String line) {
-    List<String> arguments = new ArrayList<>(List.of("-c", INTO, file, "ssh"));
-    arguments.addAll(besides("-T", asRoot(line)));
-    return run(limit, CommandInput.NONE, OutputListener.NONE, "sh", arguments);
+  public Commands.Outcome run(HostCall call) {
+    List<String> words = new ArrayList<>();
+    call.file().ifPresent(file -> words.addAll(List.of("sh", "-c", Frame.INTO, file)));
+    words.add("ssh");
+    words.addAll(besides("-T", asRoot(Frame.line(call))));
+    Commands.Outcome framed =
+        run(
+            call.timeout(),
+            call.input(),
+            Frame.inside(call.listener()),
+            words.get(0),
+            words.subList(1, words.size()));
+    String reason = framed.err().isEmpty() ? "the answer is incomplete" : framed.err();
+    return Frame.open(call, framed)
+        .orElse(new Commands.Outcome(call.script().toString(), INCOMPLETE, "", reason));
   }
 
   @Override

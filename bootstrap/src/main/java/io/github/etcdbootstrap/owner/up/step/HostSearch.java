@@ -1,7 +1,7 @@
 package io.github.etcdbootstrap.owner.up.step;
 
 import io.github.etcdbootstrap.core.model.ClusterSpec;
-import io.github.etcdbootstrap.core.program.SystemClock;
+import io.github.etcdbootstrap.core.port.Clock;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.Progress;
@@ -28,14 +28,14 @@ import java.util.function.Function;
  * @param terminal true if the owner can be asked
  */
 public record HostSearch(
-    UpSeed seed, TypedCommand line, RemoteHosts ssh, Progress view, boolean terminal) {
+    UpSeed seed, TypedCommand line, RemoteHosts ssh, Progress view, boolean terminal, Clock clock) {
   /** A Pi needs up to two minutes. */
   private static final Duration START_TIMEOUT = Duration.ofMinutes(10);
 
   /** Connects to the named hosts and to all members, and waits for those that are starting. */
   public HostSurvey look() {
     HostSurvey first = surveyAll(seed, line, this::look);
-    return new StartingHosts(seed, line.timeout(), new SystemClock(), view)
+    return new StartingHosts(seed, line.timeout(), clock, view)
         .await(first, this::lookAgain)
         .distinct(seed.spec().isPresent());
   }
@@ -51,7 +51,7 @@ public record HostSearch(
     List<HostSurvey.Missing> starting =
         restarting.stream().map(to -> new HostSurvey.Missing(to, why, true)).toList();
     view.begin(restarting);
-    return new StartingHosts(seed, START_TIMEOUT, new SystemClock(), view)
+    return new StartingHosts(seed, START_TIMEOUT, clock, view)
         .await(
             new HostSurvey(List.of(), starting),
             before ->

@@ -6,7 +6,6 @@ import io.github.etcdbootstrap.core.model.NodeFile;
 import io.github.etcdbootstrap.core.port.Clock;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.text.TimeFormat;
-import io.github.etcdbootstrap.owner.up.host.EtcdDownloads;
 import io.github.etcdbootstrap.owner.up.host.HostFiles;
 import io.github.etcdbootstrap.owner.up.host.HostReport;
 import io.github.etcdbootstrap.owner.up.host.HostResult;
@@ -87,8 +86,7 @@ public final class Rollout {
     Rollout rollout =
         new Rollout(
             files, seed.hasRun(to), newBirth, seed.history()::recordStart, clock, context.view());
-    EtcdDownloads downloads = new EtcdDownloads(seed.folder());
-    rollout.missingRelease = failed -> downloads.forRepair(failed, spec, context.view());
+    rollout.missingRelease = failed -> context.downloads().forRepair(failed, spec);
     return rollout;
   }
 

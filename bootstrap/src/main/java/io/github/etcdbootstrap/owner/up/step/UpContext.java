@@ -4,9 +4,10 @@ import io.github.etcdbootstrap.core.message.CardAdvice;
 import io.github.etcdbootstrap.core.model.BootFiles;
 import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.model.Member;
-import io.github.etcdbootstrap.core.program.SystemClock;
+import io.github.etcdbootstrap.core.port.Clock;
 import io.github.etcdbootstrap.core.seed.SpareCards;
 import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.owner.up.host.EtcdDownloads;
 import io.github.etcdbootstrap.owner.up.host.HostFiles;
 import io.github.etcdbootstrap.owner.up.host.HostResult;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
@@ -22,9 +23,11 @@ import io.github.etcdbootstrap.owner.up.seed.UpSeed;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import io.github.etcdbootstrap.owner.up.ssh.RemoteHosts;
 import java.util.List;
+import java.util.Optional;
 
 /**
- * What the steps of one run share: the seed, the typed command, ssh and the screen.
+ * What the steps of one run share: the seed, the typed command, ssh, the screen, the clock and
+ * downloads.
  *
  * @param program the files of this program that each host gets
  * @param terminal true if the owner can be asked
@@ -35,9 +38,11 @@ public record UpContext(
     RemoteHosts ssh,
     BootFiles program,
     Progress view,
-    boolean terminal) {
+    boolean terminal,
+    Clock clock,
+    EtcdDownloads downloads) {
   public HostSearch search() {
-    return new HostSearch(seed, line, ssh, view, terminal);
+    return new HostSearch(seed, line, ssh, view, terminal, clock);
   }
 
   /** Returns how this machine logs in to a member. */
@@ -51,7 +56,7 @@ public record UpContext(
    * @throws BadInput naming every problem on any host
    */
   public PreflightResult check(HostSurvey survey) {
-    return PreflightResult.of(survey, seed, line, new SystemClock().now());
+    return PreflightResult.of(survey, seed, line, clock.now());
   }
 
   /**
@@ -82,7 +87,14 @@ public record UpContext(
         .toList();
   }
 
+  /** Returns the files that have to change on a host. */
   public HostFiles files(ReachedHost host, ClusterSpec spec) {
-    return seed.filesOf(host, Inventory.memberOf(spec, host), spec, program, view);
+    return HostFiles.of(
+        host,
+        Inventory.memberOf(spec, host),
+        spec,
+        seed.folder().asSeed(),
+        Optional.of(program).filter(any -> !host.hasNewerProgram(clock.earliest())),
+        downloads.of(host, spec));
   }
 }

@@ -7,9 +7,9 @@ import io.github.etcdbootstrap.owner.up.host.ListedMembers;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
-import io.github.etcdbootstrap.owner.up.k3s.K3sFiles;
 import io.github.etcdbootstrap.owner.up.seed.PreflightResult;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
+import io.github.etcdbootstrap.owner.up.ssh.HostCall;
 import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.FleetStep;
@@ -69,9 +69,9 @@ public record AdmitReturnedHosts(UpSeed seed, Progress view, SuggestedCommand ne
 
   /** Deletes the old keys, and returns the host as it is without them. */
   private ReachedHost admit(ReachedHost host) {
-    String delete = HostScript.DELETE_OLD_KEYS.line(List.of(K3sFiles.dataDir(host).value()));
+    HostCall delete = HostScript.DELETE_OLD_KEYS.call(host.k3sDataDir().value());
     host.requireSuccess(
-        host.remote().run(DELETION_TIMEOUT, delete),
+        host.run(delete.within(DELETION_TIMEOUT)),
         "its old keys cannot be deleted",
         "give it a new card");
     view.say(

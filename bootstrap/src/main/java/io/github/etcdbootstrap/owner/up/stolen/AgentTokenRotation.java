@@ -11,6 +11,7 @@ import io.github.etcdbootstrap.core.text.RandomBytes;
 import io.github.etcdbootstrap.owner.up.host.HostFiles;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.k3s.AgentToken;
+import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -27,10 +28,6 @@ record AgentTokenRotation(OwnersFolder noted) {
   static final String FILE = "next-agent-token";
 
   private static final int BYTES = 16;
-
-  /** Prints the files in config.yaml.d, if there are any. */
-  private static final String MORE_FILES =
-      "sh -c 'ls -d %s/*.y*ml 2>/dev/null || :'".formatted(ServerSettings.MORE);
 
   /** The option, as an argument, in a settings file or as a variable, up to its value. */
   private static final String OPTION = "((?:agent-token|K3S_AGENT_TOKEN)[\"'\\s=:\\\\]+)";
@@ -85,10 +82,12 @@ record AgentTokenRotation(OwnersFolder noted) {
                     ServerSettings.ENVIRONMENT,
                     ServerSettings.CONFIG),
                 server
-                    .ask("the settings of K3s", MORE_FILES)
+                    .ask(
+                        "the settings of K3s",
+                        HostScript.FILE.call("list", ServerSettings.MORE.value()))
                     .lines()
-                    .filter(line -> line.startsWith("/"))
-                    .map(HostPath::of))
+                    .filter(name -> name.matches(".*\\.ya?ml"))
+                    .map(ServerSettings.MORE::child))
             .toList();
     Stream<HostPath> named =
         files.stream()

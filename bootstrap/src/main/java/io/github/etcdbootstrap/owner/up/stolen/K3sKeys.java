@@ -15,11 +15,13 @@ import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.host.RemoteService;
 import io.github.etcdbootstrap.owner.up.host.UpOutcome;
 import io.github.etcdbootstrap.owner.up.k3s.AgentToken;
+import io.github.etcdbootstrap.owner.up.k3s.K3sAction;
 import io.github.etcdbootstrap.owner.up.k3s.K3sFiles;
 import io.github.etcdbootstrap.owner.up.k3s.K3sInstallScript;
 import io.github.etcdbootstrap.owner.up.k3s.KeyRotation;
 import io.github.etcdbootstrap.owner.up.k3s.Kubeconfig;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
+import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import io.github.etcdbootstrap.owner.up.ssh.HostTasks;
 import java.time.Instant;
 import java.util.List;
@@ -40,8 +42,6 @@ import java.util.stream.Stream;
 record K3sKeys(UpSeed seed, Theft theft, Progress view, Instant now) {
   /** The folder in which the script `rotate` looks for new authorities. It is in memory. */
   private static final HostPath NEW = HostPath.of("/run/etcd-bootstrap/k3s");
-
-  private static final String START = RemoteService.command("k3s start");
 
   /** Returns the name under which K3s' keys are in the cluster; empty if there are none. */
   static String keysOf(ReachedHost host) {
@@ -113,7 +113,7 @@ record K3sKeys(UpSeed seed, Theft theft, Progress view, Instant now) {
     servers.forEach(server -> rotation.set(next.get(), server));
     return tell(
         new K3sInstallScript(view, "restarting K3s with a new token for agents")
-            .run(List.of(first), AgentToken::restartCommand));
+            .run(List.of(first), K3sAction::reloadPasswords));
   }
 
   private boolean replaceAuthorities(List<ReachedHost> servers) {
@@ -173,16 +173,21 @@ record K3sKeys(UpSeed seed, Theft theft, Progress view, Instant now) {
       HostTasks.forEach(servers, this::stopForNewCertificates);
     } catch (HostFailure e) {
       HostTasks.forEach(
-          servers, server -> new RemoteService(server).run(START, "K3s does not start"));
+          servers,
+          server ->
+              new RemoteService(server)
+                  .run(HostScript.K3S_SERVICE.call("start"), "K3s does not start"));
       throw e;
     }
     K3sInstallScript start = new K3sInstallScript(view, activity);
-    return tell(HostTasks.map(servers, server -> start.run(List.of(server), any -> START).get(0)));
+    return tell(
+        HostTasks.map(
+            servers, server -> start.run(List.of(server), any -> K3sAction.START).get(0)));
   }
 
   private void stopForNewCertificates(ReachedHost server) {
     view.step(server.destination(), "stopping K3s on all servers");
-    new RemoteService(server).run(RemoteService.STOP_K3S, "K3s does not stop");
+    new RemoteService(server).run(HostScript.K3S_SERVICE.call("stop"), "K3s does not stop");
     rotation().run(server, "certificates", "");
     view.idle(server.destination(), "K3s is stopped");
   }

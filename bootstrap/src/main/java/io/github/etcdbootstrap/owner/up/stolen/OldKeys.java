@@ -14,7 +14,6 @@ import io.github.etcdbootstrap.owner.up.host.HostResult;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.seed.Inventory;
-import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -25,7 +24,6 @@ import java.util.stream.Stream;
  */
 public record OldKeys(OwnersFolder folder, ClusterSpec spec, Progress view) {
   private static final HostPath THERE = HostPath.of("/run/etcd-bootstrap/stolen");
-  private static final Duration REMOVAL_TIMEOUT = Duration.ofMinutes(1);
 
   /** Returns true if all members refuse the old keys. Otherwise, prints which ones accept them. */
   boolean areRefused(ReachedHost host) {
@@ -49,7 +47,7 @@ public record OldKeys(OwnersFolder folder, ClusterSpec spec, Progress view) {
     view.step(host.destination(), "offering the old keys to all members");
     host.receive(keysFor(host));
     HostResult ended = host.program().run(answers, "certs", "refused", THERE.value());
-    host.remote().run(REMOVAL_TIMEOUT, "rm -rf " + THERE);
+    host.delete(THERE);
     return ended;
   }
 

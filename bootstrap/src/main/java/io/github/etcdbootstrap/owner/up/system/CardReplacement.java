@@ -3,7 +3,6 @@ package io.github.etcdbootstrap.owner.up.system;
 import io.github.etcdbootstrap.core.k3s.LocalVolume;
 import io.github.etcdbootstrap.core.model.DiskWarning;
 import io.github.etcdbootstrap.core.text.Problem;
-import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.owner.up.gate.MemberGate;
 import io.github.etcdbootstrap.owner.up.host.K3sNodes;
 import io.github.etcdbootstrap.owner.up.host.MaintenanceRecords;
@@ -58,7 +57,7 @@ record CardReplacement(Machine machine, ReachedHost member, SuggestedCommand nex
 
   /** Ends the warning about the old card, since the new one has no past. */
   void forgetWarning() {
-    member.etcdctl("del " + Shell.quote(DiskWarning.KEYS + machine.name()));
+    member.etcdctl("del", DiskWarning.KEYS + machine.name());
   }
 
   /** Says what the owner does next. */

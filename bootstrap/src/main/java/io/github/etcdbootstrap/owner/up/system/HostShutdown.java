@@ -84,9 +84,8 @@ final class HostShutdown {
 
   private void hear(String line) {
     said.add(line);
-    // The greeting of a login shell may not end with a line break.
     Stream.of(Step.values())
-        .filter(step -> line.endsWith(step.report()))
+        .filter(step -> line.equals(step.report()))
         .forEach(step -> done(step).complete(true));
   }
 

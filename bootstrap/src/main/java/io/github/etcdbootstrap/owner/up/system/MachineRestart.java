@@ -117,7 +117,7 @@ record MachineRestart(
           : "it runs, but fails its health check";
     }
     try {
-      String said = host.ask("etcd's state", HostScript.ETCD_REASON.line(List.of())).strip();
+      String said = host.ask("etcd's state", HostScript.ETCD_REASON.call());
       return said.isEmpty()
           ? "it has started, but does not answer"
           : SafeText.text(said, LONGEST_REASON);

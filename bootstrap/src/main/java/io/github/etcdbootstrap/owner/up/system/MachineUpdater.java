@@ -16,7 +16,6 @@ import io.github.etcdbootstrap.owner.up.ssh.SshException;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 import io.github.etcdbootstrap.owner.up.volumes.LastCopy;
 import io.github.etcdbootstrap.owner.up.volumes.VolumeSettings;
-import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -35,7 +34,6 @@ record MachineUpdater(
     Machines machines,
     Set<MemberGate.Interruption> announced,
     Clock clock) {
-  private static final Duration SHORT = Duration.ofMinutes(1);
 
   /**
    * Does all of it, and returns the machines that answer after that.
@@ -112,7 +110,7 @@ record MachineUpdater(
 
   /** Stops the timer that restarts the machine after an update if this program has gone. */
   private void stopTimer() {
-    machine().host().remote().run(SHORT, HostScript.UPDATE.line(List.of("keep")));
+    machine().host().run(HostScript.UPDATE.call("keep"));
   }
 
   /**

@@ -157,9 +157,7 @@ record Machines(List<Machine> all) {
    * @throws HostFailure if that fails
    */
   static HostReport ask(ReachedHost host, String... words) {
-    return HostReport.of(
-        host.remote().ask(LONGEST_LOOK, HostScript.UPDATE.line(List.of(words))),
-        host.label() + ": its system cannot be examined",
-        "run the same command again");
+    return new HostReport(
+        host.ask("the state of its system", HostScript.UPDATE.call(words).within(LONGEST_LOOK)));
   }
 }

@@ -1,6 +1,5 @@
 package io.github.etcdbootstrap.owner.up.system;
 
-import io.github.etcdbootstrap.core.host.CommandInput;
 import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.host.OutputListener;
 import io.github.etcdbootstrap.core.port.HostFailure;
@@ -8,6 +7,7 @@ import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.ssh.HostCall;
 import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import java.time.Duration;
 import java.util.List;
@@ -64,9 +64,7 @@ record NodeDrainer(List<ReachedHost> servers, String node) {
   List<Pod> all() {
     return servers
         .get(0)
-        .question("the pods on " + node, line("pods"))
-        .withTimeout(SHORT)
-        .answer(servers.get(0).remote())
+        .ask("the pods on " + node, HostScript.NODE.call("pods", node).within(SHORT))
         .lines()
         .filter(line -> line.startsWith("pod "))
         .flatMap(line -> Pod.read(line.substring("pod ".length())))
@@ -82,9 +80,9 @@ record NodeDrainer(List<ReachedHost> servers, String node) {
   void leave(Progress view, Machine machine) {
     view.step(machine.destination(), "draining its node", LONGEST_MOVE);
     OutputListener heard = view.output(machine.host());
-    String close = line("close", String.valueOf(LONGEST_MOVE.toSeconds()));
+    HostCall close = HostScript.NODE.call("close", node, String.valueOf(LONGEST_MOVE.toSeconds()));
     Commands.Outcome moved =
-        servers.get(0).remote().run(LONGEST_MOVE.plus(SHORT), CommandInput.NONE, heard, close);
+        servers.get(0).run(close.within(LONGEST_MOVE.plus(SHORT)).withListener(heard));
     if (!moved.succeeded()) {
       throw new HostFailure(stayed(machine, moved.out()));
     }
@@ -121,7 +119,7 @@ record NodeDrainer(List<ReachedHost> servers, String node) {
     for (ReachedHost server : servers) {
       try {
         server.requireSuccess(
-            server.remote().run(SHORT, line("open")),
+            server.run(HostScript.NODE.call("open", node).within(SHORT)),
             "K3s does not uncordon " + node,
             "run `up` again");
         return;
@@ -131,9 +129,5 @@ record NodeDrainer(List<ReachedHost> servers, String node) {
         }
       }
     }
-  }
-
-  private String line(String action, String... more) {
-    return HostScript.NODE.line(Stream.concat(Stream.of(action, node), Stream.of(more)).toList());
   }
 }

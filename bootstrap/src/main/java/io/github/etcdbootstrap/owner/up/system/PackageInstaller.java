@@ -8,11 +8,11 @@ import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.owner.up.gate.MemberGate;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.ssh.HostCall;
 import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Downloads and installs the packages of an update on one host. */
 record PackageInstaller(ReachedHost host, PackageUpdate update, Progress view) {
@@ -58,8 +58,8 @@ record PackageInstaller(ReachedHost host, PackageUpdate update, Progress view) {
   }
 
   private Commands.Outcome run(String action, CommandInput input) {
-    List<String> words = Stream.concat(Stream.of(action), update.release().stream()).toList();
-    return host.remote().run(TIMEOUT, input, view.output(host), HostScript.UPDATE.line(words));
+    HostCall call = HostScript.UPDATE.call(action, update.release().stream().toList());
+    return host.run(call.within(TIMEOUT).withInput(input).withListener(view.output(host)));
   }
 
   /** The script prints apk's reason as its last line. */

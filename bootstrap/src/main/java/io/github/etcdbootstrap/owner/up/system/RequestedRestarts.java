@@ -31,7 +31,7 @@ record RequestedRestarts(Instant since, Map<String, String> boots) {
   static RequestedRestarts of(List<Machine> machines, ReachedHost member, Instant now) {
     Map<String, String> boots =
         machines.stream().collect(Collectors.toMap(Machine::name, RequestedRestarts::boot));
-    return NOTE.matcher(member.askEtcd("get --print-value-only " + KEY, Optional::of))
+    return NOTE.matcher(member.askEtcd(List.of("get", "--print-value-only", KEY), Optional::of))
         .results()
         .map(note -> read(note.group(1), note.group(2)))
         .filter(noted -> noted.boots.keySet().equals(boots.keySet()))
@@ -63,12 +63,12 @@ record RequestedRestarts(Instant since, Map<String, String> boots) {
                 .map(one -> " %s=%s".formatted(one.getKey(), one.getValue()))
                 .collect(Collectors.joining());
     member.requireSuccess(
-        member.etcdctl("put %s \"%d%s\"".formatted(KEY, since.getEpochSecond(), machines)),
+        member.etcdctl("put", KEY, since.getEpochSecond() + machines),
         "the restarts could not be recorded in the cluster",
         "run the same command again");
   }
 
   static void forget(ReachedHost member) {
-    member.etcdctl("del " + KEY);
+    member.etcdctl("del", KEY);
   }
 }

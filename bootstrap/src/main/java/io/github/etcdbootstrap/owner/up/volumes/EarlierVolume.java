@@ -13,6 +13,8 @@ import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
+import io.github.etcdbootstrap.owner.up.ssh.HostCall;
+import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -45,15 +47,6 @@ public record EarlierVolume(
     Progress view,
     Clock clock) {
   private static final Duration SHORT = Duration.ofMinutes(2);
-
-  /** Prints the name of each pod that uses a claim, and the kind of its controller. */
-  private static final String PODS =
-      """
-      PATH=$PATH:/usr/local/bin
-      pods=$(k3s kubectl -n %s get pods -o json) && echo "$pods" | jq -r --arg claim %s '
-        .items[] | select(any(.spec.volumes[]?; .persistentVolumeClaim.claimName == $claim))
-          | "pod \\(.metadata.name) \\(.metadata.ownerReferences[0].kind // "")"'
-      """;
 
   /** A pod that uses the volume. */
   private record Pod(String name, boolean hasController) {}
@@ -233,12 +226,7 @@ public record EarlierVolume(
   private List<Pod> pods() {
     String[] claim = volume.claim().split("/", 2);
     Commands.Outcome asked =
-        server
-            .remote()
-            .run(
-                SHORT,
-                "sh -c "
-                    + Shell.quote(PODS.formatted(Shell.quote(claim[0]), Shell.quote(claim[1]))));
+        server.run(HostScript.KUBECTL.call("users", claim[0], claim[1]).within(SHORT));
     server.requireSuccess(
         asked, "K3s does not say which pods use the volume", "run the same command again");
     return asked
@@ -252,11 +240,12 @@ public record EarlierVolume(
 
   private void delete(List<Pod> pods) {
     String names = pods.stream().map(pod -> Shell.quote(pod.name)).collect(Collectors.joining(" "));
-    String line =
-        "PATH=$PATH:/usr/local/bin; k3s kubectl -n %s delete pod %s"
-            .formatted(Shell.quote(volume.claim().split("/", 2)[0]), names);
+    Stream<String> namespace = Stream.of(volume.claim().split("/", 2)[0]);
+    HostCall call =
+        HostScript.KUBECTL.call(
+            "delete-pods", Stream.concat(namespace, pods.stream().map(Pod::name)).toList());
     server.requireSuccess(
-        server.remote().run(LostVolumes.LIST_TIMEOUT, "sh -c " + Shell.quote(line)),
+        server.run(call.within(LostVolumes.LIST_TIMEOUT)),
         "the volume is restored, but its pods were not replaced",
         "delete them, so that they use the restored volume: kubectl -n %s delete pod %s"
             .formatted(volume.claim().split("/", 2)[0], names));

@@ -1,12 +1,12 @@
 package io.github.etcdbootstrap.owner.up.volumes;
 
 import io.github.etcdbootstrap.core.host.Commands;
-import io.github.etcdbootstrap.core.host.OutputListener;
 import io.github.etcdbootstrap.core.k3s.LocalVolume;
 import io.github.etcdbootstrap.core.k3s.VolumeReport;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -50,10 +50,7 @@ public record HostVolumeBackup(ReachedHost host) {
     for (LocalVolume volume : volumes) {
       arguments.addAll(List.of(volume.folder().replaceFirst("/+$", ""), volume.claim()));
     }
-    Commands.Outcome ended =
-        VolumeScript.K3S_VOLUMES.run(
-            host, TIMEOUT, OutputListener.NONE, arguments.toArray(String[]::new));
-    // The greeting of a login shell may come first.
+    Commands.Outcome ended = host.run(HostScript.K3S_VOLUMES.call(arguments).within(TIMEOUT));
     Optional<VolumeReport> report =
         ended
             .out()

@@ -1,6 +1,5 @@
 package io.github.etcdbootstrap.owner.up.volumes;
 
-import io.github.etcdbootstrap.core.host.OutputListener;
 import io.github.etcdbootstrap.core.k3s.K3sNode;
 import io.github.etcdbootstrap.core.k3s.LocalVolume;
 import io.github.etcdbootstrap.core.model.Member;
@@ -12,6 +11,7 @@ import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
+import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import io.github.etcdbootstrap.owner.up.volumes.VolumeFolders.Gap;
 import java.time.Duration;
 import java.time.Instant;
@@ -169,8 +169,7 @@ public record LostVolumes(
     }
     host.receive(VolumeFiles.lacking(host, files));
     host.requireSuccess(
-        VolumeScript.K3S_VOLUMES.run(
-            host, VolumeBackupSetup.INSTALL_TIMEOUT, OutputListener.NONE, "install"),
+        host.run(HostScript.K3S_VOLUMES.call("install").within(VolumeBackupSetup.INSTALL_TIMEOUT)),
         "restic cannot be installed",
         "fix that, then run the same command again");
   }

@@ -4,14 +4,15 @@ import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.host.OutputListener;
 import io.github.etcdbootstrap.core.k3s.LocalVolume;
 import io.github.etcdbootstrap.core.model.Content;
+import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.model.IpAddress;
 import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.text.SafeText;
-import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
+import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -49,7 +50,7 @@ record NodeStores(UpSeed seed, List<Member> members, ReachedHost host, String no
   CopyList list(List<ReachedHost> reached) {
     Commands.Outcome listed =
         run(LostVolumes.LIST_TIMEOUT, OutputListener.NONE, "", Stream.of("list", "--for-up"));
-    if (listed.out().lines().noneMatch("end ."::equals)) {
+    if (!listed.succeeded()) {
       throw new HostFailure(
           host.problem(
               "the copies cannot be listed: " + SafeText.text(listed.reason(), LONGEST_REASON),
@@ -85,10 +86,9 @@ record NodeStores(UpSeed seed, List<Member> members, ReachedHost host, String no
    * only go to the owner's own store.
    */
   private boolean storesNothing(String store, List<ReachedHost> reached) {
-    String test = "test -e " + Shell.quote(STORED + node);
     return reached.stream()
         .filter(member -> member.address().map(IpAddress::value).equals(Optional.of(store)))
-        .anyMatch(member -> member.question("its store", test).exitCode(member.remote()) == 1);
+        .anyMatch(member -> !member.has(HostPath.of(STORED + node)));
   }
 
   /**
@@ -179,7 +179,11 @@ record NodeStores(UpSeed seed, List<Member> members, ReachedHost host, String no
             .collect(Collectors.joining());
     Content settings =
         Content.of("name %s\npassword %s\n%s%s".formatted(node, password, stores, more));
-    return VolumeScript.K3S_VOLUMES.run(
-        host, limit, stdin -> stdin.write(settings.bytes()), listener, arguments.toList());
+    return host.run(
+        HostScript.K3S_VOLUMES
+            .call(arguments.toList())
+            .within(limit)
+            .withInput(settings)
+            .withListener(listener));
   }
 }

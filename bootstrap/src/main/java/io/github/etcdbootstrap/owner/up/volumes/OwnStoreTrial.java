@@ -1,7 +1,6 @@
 package io.github.etcdbootstrap.owner.up.volumes;
 
 import io.github.etcdbootstrap.core.host.Commands;
-import io.github.etcdbootstrap.core.host.OutputListener;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.model.NodeFile;
@@ -13,6 +12,7 @@ import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.owner.up.host.HostFiles;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -38,8 +38,7 @@ record OwnStoreTrial(SmallFiles seed, Progress view) {
     }
     String name = seed.nameOf(Seed.VOLUME_STORE);
     view.detail(host.destination(), "trying the place in " + name);
-    Commands.Outcome ended =
-        VolumeScript.K3S_VOLUMES.run(host, TIMEOUT, OutputListener.NONE, "try");
+    Commands.Outcome ended = host.run(HostScript.K3S_VOLUMES.call("try").within(TIMEOUT));
     view.idle(host.destination(), "");
     if (ended.succeeded()) {
       host.receive(new HostFiles(List.of(tried), List.of()));

@@ -1,7 +1,6 @@
 package io.github.etcdbootstrap.owner.up.volumes;
 
 import io.github.etcdbootstrap.core.host.Commands;
-import io.github.etcdbootstrap.core.host.OutputListener;
 import io.github.etcdbootstrap.core.k3s.K3sNode;
 import io.github.etcdbootstrap.core.k3s.VolumeReport;
 import io.github.etcdbootstrap.core.model.HostPath;
@@ -18,6 +17,7 @@ import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
+import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import io.github.etcdbootstrap.owner.up.ssh.HostTasks;
 import java.time.Duration;
 import java.util.List;
@@ -146,9 +146,7 @@ public record VolumeBackupSetup(
     List<VolumeReport.Volume> volumes = node.copies().volumes();
     List<VolumeCopy> copies =
         VolumeCopy.readAll(
-            VolumeScript.K3S_VOLUMES
-                .run(host, LostVolumes.LIST_TIMEOUT, OutputListener.NONE, "list")
-                .out());
+            host.run(HostScript.K3S_VOLUMES.call("list").within(LostVolumes.LIST_TIMEOUT)).out());
     return !volumes.isEmpty()
         && volumes.stream()
             .allMatch(
@@ -168,7 +166,7 @@ public record VolumeBackupSetup(
     }
     view.detail(host.destination(), "setting up copies of K3s' volumes");
     host.receive(VolumeFiles.lacking(host, files));
-    Commands.Outcome installed = script.run(host, INSTALL_TIMEOUT, OutputListener.NONE, "install");
+    Commands.Outcome installed = host.run(script.call("install").within(INSTALL_TIMEOUT));
     if (!installed.succeeded()) {
       String what =
           script == VolumeScript.K3S_VOLUMES
@@ -194,7 +192,7 @@ public record VolumeBackupSetup(
   private static void remove(ReachedHost host, VolumeScript script) {
     if (script.isSetUpOn(host)) {
       host.requireSuccess(
-          script.run(host, INSTALL_TIMEOUT, OutputListener.NONE, "remove"),
+          host.run(script.call("remove").within(INSTALL_TIMEOUT)),
           "copies of K3s' volumes cannot be turned off",
           "fix that there, then run the same command again");
     }

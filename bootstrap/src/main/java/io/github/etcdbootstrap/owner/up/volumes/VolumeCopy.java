@@ -42,7 +42,7 @@ record VolumeCopy(
     return lines.lines().flatMap(line -> read(line).stream()).toList();
   }
 
-  /** Reads a line; empty if it is something else, such as the greeting of a login shell. */
+  /** Reads a line; empty if it is something else, such as a store that has failed. */
   private static Optional<VolumeCopy> read(String line) {
     if (line.split("\t").length < FIELDS) {
       return Optional.empty();

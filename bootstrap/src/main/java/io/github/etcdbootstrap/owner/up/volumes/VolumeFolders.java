@@ -2,8 +2,9 @@ package io.github.etcdbootstrap.owner.up.volumes;
 
 import io.github.etcdbootstrap.core.k3s.LocalVolume;
 import io.github.etcdbootstrap.core.model.HostPath;
-import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.ssh.HostCall;
+import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import io.github.etcdbootstrap.owner.up.ssh.NoAnswer;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -13,72 +14,8 @@ import java.util.stream.Stream;
 
 /** The folders of K3s' volumes on a host. This works without the scripts that copy them. */
 record VolumeFolders(ReachedHost host) {
-  /**
-   * Prints a line for each folder without files: `missing` or `empty`, then `card`, `disk` or
-   * `unmounted`. The last means that a link or /etc/fstab leads to a disk that is not there. Lines
-   * with `mounted` and each mount point follow.
-   */
-  private static final String LOOK =
-      """
-      for folder; do
-        state=missing near=$folder place=card
-        if [ -d "$folder" ]; then
-          state=empty
-          files=$(ls -A "$folder") || exit
-          [ -d "$folder/.restored" ] || [ "${files:-lost+found}" = lost+found ] || continue
-        elif [ -e "$folder" ]; then
-          continue
-        fi
-        until [ -e "$near/" ] || [ -L "$near" ] || [ -z "$near" ]; do near=${near%/*}; done
-        [ "$(stat -c %d "$near/")" = "$(stat -c %d /)" ] || place=disk
-        [ -e "$near/" ] || place=unmounted
-        for point in $(awk '!/^ *#/ && $2 ~ "^/." { sub("/$", "", $2); print $2 }' /etc/fstab); do
-          case $folder/ in "$point"/*) grep -qF " $point " /proc/mounts || place=unmounted ;; esac
-        done
-        printf '%s %s %s\\n' $state $place "$folder"
-      done 2>/dev/null
-      awk '{ gsub(/\\\\040/, " ", $2); print "mounted", $2 }' /proc/mounts
-
-      """;
 
   private static final String MOUNTED = "mounted ";
-
-  /** K3s keeps the folder of its volumes closed, since each of them has the mode 777. */
-  private static final String CREATE =
-      """
-      for folder; do
-        if [ ! -d "${folder%/*}/" ]; then
-          (umask 022 && mkdir -p "${folder%/*}") || exit
-          case ${folder##*/} in pvc-*_*_*) chmod 700 "${folder%/*}" ;; esac
-        fi
-        mkdir -p -m 777 "$folder" && rm -rf "$folder/.restored" || exit
-      done
-      """;
-
-  /** Prints each folder that exists, the mount point of its disk, and `files` or `empty`. */
-  private static final String PLACES =
-      """
-      points=$(awk '{ gsub(/\\\\040/, " ", $2); print $2 }' /proc/mounts)
-      for folder; do
-        [ -d "$folder" ] || continue
-        point=$(readlink -f "$folder") state=empty
-        [ "$(stat -c %d "$folder/")" != "$(stat -c %d /)" ] || point=
-        while [ "$point" ] && ! echo "$points" | grep -qxF "$point"; do point=${point%/*}; done
-        [ -z "$(ls -A "$folder")" ] || state=files
-        printf '%s\\t%s\\t%s\\n' "$folder" "${point:-/}" $state
-      done
-      """;
-
-  /**
-   * Prints the folders of `local-path` in these parents, and those in the list that `k3s-volumes`
-   * last got from K3s. Only that list knows the volumes that were made by hand.
-   */
-  private static final String FORMER =
-      """
-      for parent; do ls -d "$parent"/pvc-*_*_*; done 2>/dev/null
-      jq -r '.[].folder' /var/lib/etcd-bootstrap/volumes/listed 2>/dev/null
-      true
-      """;
 
   /** dropbear accepts a command of 9,000 bytes at most. */
   private static final int FOLDERS_PER_COMMAND = 20;
@@ -133,7 +70,7 @@ record VolumeFolders(ReachedHost host) {
 
   /** Returns the disks of those of these folders that exist. */
   List<Place> places(List<String> folders) {
-    return ask(PLACES, folders.stream()).stream()
+    return ask("places", folders.stream()).stream()
         .map(line -> line.split("\t"))
         .filter(fields -> fields.length == 3 && folders.contains(fields[0]))
         .map(fields -> new Place(fields[0], fields[1], fields[2].equals("files")))
@@ -143,7 +80,7 @@ record VolumeFolders(ReachedHost host) {
   /** Returns those of these volumes whose folder is missing, empty or half restored. */
   List<Gap> lacking(List<LocalVolume> volumes) {
     List<Gap> gaps = new ArrayList<>();
-    List<String> lines = ask(LOOK, volumes.stream().map(LocalVolume::folder));
+    List<String> lines = ask("gaps", volumes.stream().map(LocalVolume::folder));
     List<String> mountPoints =
         lines.stream()
             .filter(line -> line.startsWith(MOUNTED))
@@ -174,9 +111,9 @@ record VolumeFolders(ReachedHost host) {
 
   /** Creates empty folders, without which kubelet does not start the pods. */
   void create(List<LocalVolume> volumes) {
-    for (String line : commands(CREATE, volumes.stream().map(LocalVolume::folder))) {
+    for (HostCall call : calls("create", volumes.stream().map(LocalVolume::folder))) {
       host.requireSuccess(
-          host.remote().run(LostVolumes.LIST_TIMEOUT, line),
+          host.run(call.within(LostVolumes.LIST_TIMEOUT)),
           "the folders of its volumes cannot be created",
           "fix that there, then run the same command again");
     }
@@ -192,7 +129,7 @@ record VolumeFolders(ReachedHost host) {
     Stream<String> parents =
         Stream.concat(folders.stream(), noted.stream())
             .map(folder -> parentOf(folder).replaceFirst("/$", ""));
-    List<String> found = ask(FORMER, Stream.concat(Stream.of(storage.value()), parents));
+    List<String> found = ask("former", Stream.concat(Stream.of(storage.value()), parents));
     List<String> former =
         Stream.concat(found.stream(), noted.stream())
             .map(folder -> folder.replaceAll("/+", "/"))
@@ -202,19 +139,19 @@ record VolumeFolders(ReachedHost host) {
     return places(former).stream().filter(Place::hasFiles).map(Place::folder).toList();
   }
 
-  private List<String> ask(String script, Stream<String> folders) {
-    return commands(script, folders).stream()
-        .flatMap(line -> host.ask("the folders of its volumes", line).lines())
+  private List<String> ask(String action, Stream<String> folders) {
+    return calls(action, folders).stream()
+        .flatMap(call -> host.ask("the folders of its volumes", call).lines())
         .toList();
   }
 
-  private static List<String> commands(String script, Stream<String> folders) {
-    List<String> words = folders.distinct().map(Shell::quote).toList();
-    List<String> lines = new ArrayList<>();
+  private static List<HostCall> calls(String action, Stream<String> folders) {
+    List<String> words = folders.distinct().toList();
+    List<HostCall> calls = new ArrayList<>();
     for (int from = 0; from < words.size(); from += FOLDERS_PER_COMMAND) {
       List<String> some = words.subList(from, Math.min(words.size(), from + FOLDERS_PER_COMMAND));
-      lines.add("sh -c %s up %s".formatted(Shell.quote(script), String.join(" ", some)));
+      calls.add(HostScript.VOLUME_FOLDERS.call(action, some));
     }
-    return lines;
+    return calls;
   }
 }

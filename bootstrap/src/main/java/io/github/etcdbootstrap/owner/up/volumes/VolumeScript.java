@@ -1,20 +1,15 @@
 package io.github.etcdbootstrap.owner.up.volumes;
 
-import io.github.etcdbootstrap.core.host.CommandInput;
-import io.github.etcdbootstrap.core.host.Commands;
-import io.github.etcdbootstrap.core.host.OutputListener;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.model.NodeFile;
 import io.github.etcdbootstrap.core.model.Ownership;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.program.Program;
-import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
-import java.time.Duration;
+import io.github.etcdbootstrap.owner.up.ssh.HostCall;
+import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** The programs for copies of K3s' volumes, which stay on the hosts. Their texts explain them. */
 enum VolumeScript {
@@ -68,21 +63,7 @@ enum VolumeScript {
     return host.report().sums().containsKey(shows);
   }
 
-  Commands.Outcome run(
-      ReachedHost host, Duration limit, OutputListener listener, String... arguments) {
-    return run(host, limit, CommandInput.NONE, listener, List.of(arguments));
-  }
-
-  Commands.Outcome run(
-      ReachedHost host,
-      Duration limit,
-      CommandInput input,
-      OutputListener listener,
-      List<String> arguments) {
-    String line =
-        Stream.concat(Stream.of(path(files.get(0)).value()), arguments.stream())
-            .map(Shell::quote)
-            .collect(Collectors.joining(" "));
-    return host.remote().run(limit, input, listener, line);
+  HostCall call(String action) {
+    return HostScript.valueOf(name()).call(action);
   }
 }

@@ -12,6 +12,7 @@ import io.github.etcdbootstrap.core.seed.SpareCards;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.owner.up.FakeRemote;
 import io.github.etcdbootstrap.owner.up.RecordedProgress;
+import io.github.etcdbootstrap.owner.up.TestContext;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
@@ -19,7 +20,6 @@ import io.github.etcdbootstrap.owner.up.seed.AgentList;
 import io.github.etcdbootstrap.owner.up.seed.TypedCommand;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
-import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -49,7 +49,7 @@ class AgentAdmissionTest {
         new TypedCommand(List.of(), List.of(), Duration.ZERO, new SuggestedCommand(""));
     admission =
         new AgentAdmission(
-            new UpContext(
+            TestContext.of(
                 new UpSeed(seed, null, "k3s", Optional.empty()), line, null, null, view, true));
   }
 

@@ -87,7 +87,7 @@ class AgentSetupTest {
   @Test
   void changesNothingOnAnAgentThatIsSetUpCorrectly() {
     agent.says.put("/etc/rancher/k3s/config.yaml.d/agent.yaml", SETTINGS);
-    agent.says.put("rc-service", "k3s version v1.35.1+k3s1 (1234)");
+    agent.says.put("k3s-version", "k3s version v1.35.1+k3s1 (1234)");
     setUp();
     assertThat(done).noneMatch(line -> line.contains("INSTALL_K3S"));
   }
@@ -96,19 +96,19 @@ class AgentSetupTest {
   @Test
   void givesAnAgentThatHasNeverJoinedTheServerThatAnswers() {
     agent.says.put("/etc/rancher/k3s/config.yaml.d/agent.yaml", SETTINGS);
-    agent.says.put("rc-service", "k3s version v1.35.1+k3s1 (1234)");
+    agent.says.put("k3s-version", "k3s version v1.35.1+k3s1 (1234)");
     agent.says.put("/etc/rancher/k3s/first-start", "yes");
 
     setUp();
 
-    assertThat(done).anyMatch(line -> line.contains("runs 'rc-service k3s-agent restart'"));
+    assertThat(done).anyMatch(line -> line.contains("runs restart k3s-agent"));
   }
 
   /** It keeps silent if another Pi has replaced it. */
   @Test
   void letsAnAgentCheckItsAddress() {
     agent.says.put("/etc/rancher/k3s/config.yaml.d/agent.yaml", SETTINGS);
-    agent.says.put("rc-service", "k3s version v1.35.1+k3s1 (1234)");
+    agent.says.put("k3s-version", "k3s version v1.35.1+k3s1 (1234)");
     agent.look.add("sum %s  %s".formatted(NEEDS.content().sum(), NEEDS.path()));
     String script = "/etc/network/if-pre-up.d/etcd-address";
     assertThat(setup().plan(agent.reached())).contains("write " + script);
@@ -129,9 +129,9 @@ class AgentSetupTest {
   @Test
   void restartsAnAgentThatOnlyNeedsAnotherToken() {
     agent.says.put("/etc/rancher/k3s/config.yaml.d/agent.yaml", SETTINGS.replace(TOKEN, "old"));
-    agent.says.put("rc-service", "k3s version v1.35.1+k3s1 (1234)");
+    agent.says.put("k3s-version", "k3s version v1.35.1+k3s1 (1234)");
     setUp();
-    assertThat(done).anyMatch(line -> line.contains("runs 'rc-service k3s-agent restart'"));
+    assertThat(done).anyMatch(line -> line.contains("runs restart k3s-agent"));
     assertThat(done).noneMatch(line -> line.contains("INSTALL_K3S"));
   }
 
@@ -142,7 +142,7 @@ class AgentSetupTest {
     agent.runK3sUntil(end, "k3s-agent");
     member.runK3sUntil(end, "k3s");
     agent.says.put("/etc/rancher/k3s/config.yaml.d/agent.yaml", SETTINGS);
-    agent.says.put("rc-service", "k3s version v1.35.1+k3s1 (1234)");
+    agent.says.put("k3s-version", "k3s version v1.35.1+k3s1 (1234)");
     agent.says.put("/mnt/k3s/agent/server-ca.crt", "new");
     member.says.put("/mnt/k3s/server/tls/server-ca.crt", "new");
     setUp();
@@ -150,14 +150,14 @@ class AgentSetupTest {
 
     agent.says.put("/mnt/k3s/agent/server-ca.crt", "old");
     setUp();
-    assertThat(done).anyMatch(line -> line.contains("runs 'rc-service k3s-agent restart'"));
+    assertThat(done).anyMatch(line -> line.contains("runs restart k3s-agent"));
   }
 
   /** An upgrade of the servers that was interrupted may have left it like that. */
   @Test
   void leavesANewerVersionOnAnAgent() {
     agent.says.put("/etc/rancher/k3s/config.yaml.d/agent.yaml", SETTINGS);
-    agent.says.put("rc-service", "k3s version v1.36.0+k3s1 (1234)");
+    agent.says.put("k3s-version", "k3s version v1.36.0+k3s1 (1234)");
     setUp();
     assertThat(done).noneMatch(line -> line.contains("INSTALL_K3S"));
   }
@@ -209,7 +209,7 @@ class AgentSetupTest {
     folder = place;
     if (!token.isEmpty()) {
       agent.says.put("/etc/rancher/k3s/config.yaml.d/agent.yaml", SETTINGS.replace(TOKEN, token));
-      agent.says.put("rc-service", "k3s version v1.35.1+k3s1 (1234)");
+      agent.says.put("k3s-version", "k3s version v1.35.1+k3s1 (1234)");
     }
     return new FailingQuestions.Job(
         List.of(member, agent),

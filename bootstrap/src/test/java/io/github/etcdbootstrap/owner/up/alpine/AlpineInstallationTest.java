@@ -4,9 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.etcdbootstrap.Phrases;
-import io.github.etcdbootstrap.core.host.CommandInput;
 import io.github.etcdbootstrap.core.host.Commands;
-import io.github.etcdbootstrap.core.host.OutputListener;
 import io.github.etcdbootstrap.core.model.IpAddress;
 import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.model.MemberName;
@@ -21,7 +19,8 @@ import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.seed.ErasedCards;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
-import io.github.etcdbootstrap.owner.up.ssh.HostQuery;
+import io.github.etcdbootstrap.owner.up.ssh.HostCall;
+import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import io.github.etcdbootstrap.owner.up.ssh.RemoteHost;
 import io.github.etcdbootstrap.owner.up.ssh.SshException;
 import java.nio.file.Path;
@@ -80,19 +79,18 @@ class AlpineInstallationTest {
     }
 
     @Override
-    public Commands.Outcome run(
-        Duration limit, CommandInput input, OutputListener heard, String line) {
-      if (line.equals("reboot") || losesPower && line.contains("setup-disk") && !isLook(line)) {
+    public Commands.Outcome run(HostCall call) {
+      if (call.script() == HostScript.TAKE_DOWN
+          || losesPower && call.script() == HostScript.INSTALL && !call.onlyReads()) {
         boot++;
         done.add("reboot");
         throw SshException.of(Destination.of("root@pi"), new Commands.Outcome("ssh", 255, "", ""));
-      } else if (line.contains("may_go_down")) {
-        String answer = "%s\npermit yes\n%s0".formatted(HostQuery.BEGIN, HostQuery.END);
-        return new Commands.Outcome("gate", 0, answer, "");
-      } else if (line.contains("flock /run") || line.contains("up.lock")) {
-        heard.out().accept("locked");
+      } else if (call.script() == HostScript.GATE) {
+        return said(List.of("permit yes"));
+      } else if (call.script() == HostScript.LOCK) {
+        call.listener().out().accept("locked");
         return new Commands.Outcome("lock", 0, "", "");
-      } else if (!line.contains("setup-disk")) {
+      } else if (call.script() != HostScript.INSTALL) {
         return said(
             List.of(
                 "user 0",
@@ -101,23 +99,19 @@ class AlpineInstallationTest {
                 "address 192.168.7.1" + host,
                 "root " + (isOnCard() ? "ext4" : "tmpfs"),
                 isOnCard() ? "card " + NUMBER.replace('0', (char) ('0' + host)) : "card "));
-      } else if (isLook(line)) {
+      } else if (call.onlyReads()) {
         List<String> lines = new ArrayList<>(disks);
         lines.add("boot " + boot);
         lines.add(installed && boot == 1 ? "installed yes" : "installed ");
         return said(lines);
       }
-      done.add(line.replaceFirst("(?s).* up ", ""));
+      done.add(String.join(" ", call.arguments()));
       installed = true;
       return new Commands.Outcome("install", 0, "", "");
     }
 
-    private static boolean isLook(String line) {
-      return line.endsWith(" up ");
-    }
-
     private static Commands.Outcome said(List<String> lines) {
-      return new Commands.Outcome("look", 0, String.join("\n", lines) + "\nend .", "");
+      return new Commands.Outcome("look", 0, String.join("\n", lines), "");
     }
 
     @Override
@@ -138,11 +132,6 @@ class AlpineInstallationTest {
     @Override
     public boolean needsPassword() {
       return false;
-    }
-
-    @Override
-    public Commands.Outcome runInto(Duration limit, String to, String line) {
-      throw new UnsupportedOperationException();
     }
   }
 

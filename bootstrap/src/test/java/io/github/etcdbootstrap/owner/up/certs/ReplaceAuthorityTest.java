@@ -120,7 +120,8 @@ class ReplaceAuthorityTest {
   void readsAllProgramsOfAHostOnlyOnce() {
     List<Boolean> areFull = new ArrayList<>();
     hosts.get(0).onQuestion =
-        (line, answer) -> {
+        (call, answer) -> {
+          String line = call.toString();
           if (line.contains("verify --json")) {
             areFull.add(!line.contains("--again"));
           }
@@ -273,11 +274,11 @@ class ReplaceAuthorityTest {
     assertThat(view.said)
         .contains(Phrases.THIS_RESTARTS_K3S_ON + " x-k3s-m-2. Continue?")
         .anyMatch(said -> said.endsWith("\n  ssh root@x-k3s-m-2 rc-service k3s restart"));
-    assertThat(done).noneMatch(what -> what.contains("rc-service"));
+    assertThat(done).noneMatch(what -> what.contains("runs restart"));
 
     view.yes = true;
     assertThat(changeAuthority(false)).isZero();
-    assertThat(done).anyMatch(what -> what.matches("x-k3s-m-2 runs .*rc-service k3s restart.*"));
+    assertThat(done).anyMatch(what -> what.matches("x-k3s-m-2 runs restart.*"));
   }
 
   @Test

@@ -19,26 +19,38 @@ class OneGateTest {
   private static final Pattern WAY_DOWN =
       Pattern.compile(
           "(?<![-\\w])(?<!host )(reboot|poweroff|halt|kexec)(?![-\\w(])|shutdown -|\\betcd (stop|restart)\\b"
-              + "|(killall|pkill)[^\\n\"]*\\betcd\\b|member remove|sysrq-trigger|HostScript\\.(REMOVE|SHUTDOWN)\\b"
+              + "|(killall|pkill)[^\\n\"]*\\betcd\\b|member remove|sysrq-trigger|HostScript\\.(REMOVE|SHUTDOWN|TAKE_DOWN)\\b"
               + "|new (Stop|Erase)Permit");
 
   /** The only places with such a command, and how often each has one. */
   private static final Map<String, Long> KNOWN =
       Map.of(
-          "MemberGate.java", 3L,
-          "StopPermit.java", 4L,
-          "ErasePermit.java", 1L,
+          "MemberGate.java",
+          3L,
+          "StopPermit.java",
+          3L,
+          // Needs a StopPermit.
+          "take-down",
+          3L,
+          "ErasePermit.java",
+          1L,
           // Needs an ErasePermit, and asks etcd once more.
-          "remove", 1L,
+          "remove",
+          1L,
           // The timer, which asks the gate's rule first.
-          "update", 1L,
+          "update",
+          1L,
           // Needs a StopPermit. One of the matches ends the script for alerts, not etcd.
-          "shutdown", 4L,
+          "shutdown",
+          4L,
           // Only lists the volumes.
-          "HostCleanup.java", 1L,
+          "HostCleanup.java",
+          1L,
           // Advice that is printed for the owner.
-          "DisklessHost.java", 1L,
-          "ReplaceAuthority.java", 1L);
+          "DisklessHost.java",
+          1L,
+          "ReplaceAuthority.java",
+          1L);
 
   @Test
   void onlyPermitsTakeAMemberDown() throws IOException {

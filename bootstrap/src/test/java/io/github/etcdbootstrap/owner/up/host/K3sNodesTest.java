@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.owner.up.FakeRemote;
-import io.github.etcdbootstrap.owner.up.ssh.HostQuery;
 import io.github.etcdbootstrap.owner.up.ssh.NoAnswer;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -43,7 +42,7 @@ class K3sNodesTest {
   private ReachedHost printing(String answer, int exit) throws IOException {
     ReachedHost reached = host.reached();
     Path file = Files.writeString(folder.resolve("answer"), answer);
-    String line = "echo Welcome; %ssh -c 'cat %s; exit %d'".formatted(HostQuery.FRAME, file, exit);
+    String line = "cat %s; exit %d".formatted(file, exit);
     host.onQuestion =
         (asked, usual) -> new Commands(Commands.PATH).run(Duration.ofMinutes(1), "sh", "-c", line);
     return reached;

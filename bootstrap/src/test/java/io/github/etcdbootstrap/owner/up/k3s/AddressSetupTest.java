@@ -9,6 +9,7 @@ import io.github.etcdbootstrap.core.model.SharedAddress;
 import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.member.plan.ExampleCluster;
+import io.github.etcdbootstrap.member.plan.FakeClock;
 import io.github.etcdbootstrap.owner.up.FakeRemote;
 import io.github.etcdbootstrap.owner.up.RecordedProgress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
@@ -46,7 +47,7 @@ class AddressSetupTest {
 
   private int run() {
     done.clear();
-    return new AddressSetup(seed, ExampleCluster.spec(), view, "up --k3s")
+    return new AddressSetup(seed, ExampleCluster.spec(), view, "up --k3s", new FakeClock())
         .run(FakeRemote.reached(hosts), true);
   }
 
@@ -96,8 +97,8 @@ class AddressSetupTest {
 
     assertThat(run()).isZero();
 
-    assertThat(done.stream().filter(line -> line.contains("rc-service k3s restart")))
-        .containsExactly("x-k3s-m-2 runs 'rc-service k3s restart'");
+    assertThat(done.stream().filter(line -> line.contains("runs restart")))
+        .containsExactly("x-k3s-m-2 runs restart k3s");
   }
 
   @Test

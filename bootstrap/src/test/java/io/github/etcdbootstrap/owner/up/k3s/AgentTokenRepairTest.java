@@ -20,8 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class AgentTokenRepairTest {
   private static final String TOKEN = "/var/lib/rancher/k3s/server/agent-token";
-  private static final String RESTART =
-      " runs 'rm -f /var/lib/rancher/k3s/server/cred/passwd; rc-service k3s restart'";
+  private static final String RESTART = " runs reload /var/lib/rancher/k3s/server/cred/passwd k3s";
 
   @TempDir private Path seed;
   private final List<String> done = new ArrayList<>();

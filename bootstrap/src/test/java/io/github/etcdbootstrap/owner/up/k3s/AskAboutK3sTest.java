@@ -6,6 +6,7 @@ import io.github.etcdbootstrap.core.k3s.InstallLine;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.owner.up.FakeRemote;
 import io.github.etcdbootstrap.owner.up.RecordedProgress;
+import io.github.etcdbootstrap.owner.up.TestContext;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
@@ -26,7 +27,7 @@ class AskAboutK3sTest {
 
   private void ask(boolean isBeforeAlpine) {
     UpContext context =
-        new UpContext(
+        TestContext.of(
             new UpSeed(OwnersFolder.at(seed.toString()), null, "k3s", Optional.empty()),
             null,
             null,

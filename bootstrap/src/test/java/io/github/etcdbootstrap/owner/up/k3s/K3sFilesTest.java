@@ -81,7 +81,7 @@ class K3sFilesTest {
     file("k3s-arm64", "program");
     file("k3s-airgap-images-arm64.tar.zst", "images");
     FakeRemote agent = new FakeRemote(4);
-    agent.says.put("/usr/local/bin/k3s.new", "k3s version v1.36.0+k3s1 (1234)\ngo version go1.26");
+    agent.says.put("k3s-version", "k3s version v1.36.0+k3s1 (1234)\ngo version go1.26");
     K3sFiles files = new K3sFiles(OwnersFolder.at(folder.toString()));
 
     assertThatThrownBy(() -> copyToAgent(files, agent, "v1.35.1+k3s1"))

@@ -13,12 +13,12 @@ import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.owner.up.FakeRemote;
 import io.github.etcdbootstrap.owner.up.RecordedProgress;
+import io.github.etcdbootstrap.owner.up.TestContext;
 import io.github.etcdbootstrap.owner.up.host.K3sNodes;
 import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import io.github.etcdbootstrap.owner.up.seed.TypedCommand;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
-import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -38,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Changes the options and registries of three simulated servers. */
 class K3sReconfigurationTest {
   private static final String SERVICE = "/etc/init.d/k3s";
-  private static final String RESTART = "runs 'rc-service k3s restart'";
+  private static final String RESTART = "runs restart k3s";
 
   @TempDir private Path seed;
   private final List<String> done = new ArrayList<>();
@@ -87,7 +87,7 @@ class K3sReconfigurationTest {
     InstallLine typed = InstallLine.of(Optional.empty(), "stable", options);
     K3sRequest request = new K3sRequest(true, false, typed, false, true, Optional.empty(), false);
     return new K3sReconfiguration(
-        new UpContext(there, line, null, null, view, true), request, nodes);
+        TestContext.of(there, line, null, null, view, true), request, nodes);
   }
 
   private int change(String options, List<FakeRemote> reached) {

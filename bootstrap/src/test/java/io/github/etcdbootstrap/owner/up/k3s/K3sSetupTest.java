@@ -8,6 +8,7 @@ import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.k3s.InstallLine;
 import io.github.etcdbootstrap.core.message.Message;
 import io.github.etcdbootstrap.core.port.ExitCode;
+import io.github.etcdbootstrap.core.program.SystemClock;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.member.plan.ExampleCluster;
 import io.github.etcdbootstrap.owner.up.FakeRemote;
@@ -62,7 +63,8 @@ class K3sSetupTest {
         nodes,
         () -> 0,
         view,
-        new SuggestedCommand("", "--k3s"));
+        new SuggestedCommand("", "--k3s"),
+        new SystemClock());
   }
 
   private static void runK3sOn(FakeRemote host) {
@@ -117,9 +119,9 @@ class K3sSetupTest {
 
     assertThat(installed())
         .containsExactly(
-            "x-k3s-m-1 runs 'install it'",
-            "x-k3s-m-2 runs 'install it'",
-            "x-k3s-m-3 runs 'install it'");
+            "x-k3s-m-1 runs install install it k3s",
+            "x-k3s-m-2 runs install install it k3s",
+            "x-k3s-m-3 runs install install it k3s");
     assertThat(view.said)
         .contains("x-k3s-m-2: Using v1.34", "x-k3s-m-3: " + Phrases.ITS_NODE_IS_READY)
         .doesNotContain(AGAIN);
@@ -138,7 +140,8 @@ class K3sSetupTest {
 
     assertThat(installed())
         .hasSize(3)
-        .allMatch(what -> what.endsWith(" runs 'install server --agent-token swordfish'"));
+        .allMatch(
+            what -> what.endsWith(" runs install install server --agent-token swordfish k3s"));
     assertThat(view.said)
         .anyMatch(said -> said.endsWith(":\n  install server --agent-token <hidden>"))
         .noneMatch(said -> said.contains("swordfish"));
@@ -161,7 +164,9 @@ class K3sSetupTest {
     run(true);
     assertThat(installed())
         .containsExactly(
-            "x-k3s-m-1 runs ''", "x-k3s-m-2 runs 'install it'", "x-k3s-m-3 runs 'install it'");
+            "x-k3s-m-1 runs await k3s",
+            "x-k3s-m-2 runs install install it k3s",
+            "x-k3s-m-3 runs install install it k3s");
 
     done.clear();
     hosts.forEach(host -> host.says.put("k3s", "nothing to change"));
@@ -201,7 +206,7 @@ class K3sSetupTest {
         .containsSubsequence(
             "x-k3s-m-3 k3s",
             "x-k3s-m-3 del /registry/secrets/kube-system/x-k3s-m-3.node-password.k3s",
-            "x-k3s-m-3 runs 'install it'")
+            "x-k3s-m-3 runs install install it k3s")
         .noneMatch(what -> what.startsWith("x-k3s-m-2"));
   }
 
@@ -209,7 +214,7 @@ class K3sSetupTest {
   @Test
   void keepsThePasswordOfACardThatK3sKnows() throws IOException {
     replaceTheThirdCard();
-    hosts.get(2).says.put("ls", "/etc/rancher/node/password\n");
+    hosts.get(2).says.put("/etc/rancher/node/password", "known");
 
     assertThat(k3s(false).repair(FakeRemote.reached(hosts))).isZero();
 

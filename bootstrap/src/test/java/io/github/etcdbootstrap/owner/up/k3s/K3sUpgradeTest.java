@@ -44,7 +44,10 @@ class K3sUpgradeTest {
         .says
         .put("/etc/init.d/k3s", "command_args=\"server \\\n  '--disable' \\\n  'traefik' >>log\"");
     // The answer to the question for the newest release of a channel.
-    hosts.get(2).says.put("java", "https://github.com/k3s-io/k3s/releases/tag/v1.34.3%2Bk3s1");
+    hosts
+        .get(2)
+        .says
+        .put("k3s-version", "https://github.com/k3s-io/k3s/releases/tag/v1.34.3%2Bk3s1");
   }
 
   private static String node() {

@@ -49,9 +49,7 @@ class RenewK3sCertificatesTest {
     ends(3, 30, "k3s");
 
     assertThat(renew()).isZero();
-    assertThat(done)
-        .containsExactly(
-            "x-k3s-m-2 runs 'rc-service k3s restart'", "x-k3s-m-3 runs 'rc-service k3s restart'");
+    assertThat(done).containsExactly("x-k3s-m-2 runs restart k3s", "x-k3s-m-3 runs restart k3s");
     assertThat(view.said).anyMatch(line -> line.startsWith("K3s also runs on x-old, which"));
     done.clear();
     view.said.clear();
@@ -67,7 +65,7 @@ class RenewK3sCertificatesTest {
     hosts.get(0).exits.put("is_ready", 3);
 
     assertThat(renew()).isEqualTo(ExitCode.FAILED);
-    assertThat(done).containsExactly("x-k3s-m-1 runs 'rc-service k3s restart'");
+    assertThat(done).containsExactly("x-k3s-m-1 runs restart k3s");
     assertThat(view.said).contains("x-k3s-m-2: skipped, because another host failed");
   }
 
@@ -90,7 +88,7 @@ class RenewK3sCertificatesTest {
     hosts.get(1).look.replaceAll(l -> l.startsWith("clock ") ? "clock 1600000000" : l);
 
     assertThat(renew()).isEqualTo(ExitCode.FAILED);
-    assertThat(done).containsExactly("x-k3s-m-1 runs 'rc-service k3s restart'");
+    assertThat(done).containsExactly("x-k3s-m-1 runs restart k3s");
     assertThat(view.said).anyMatch(line -> line.contains("x-k3s-m-2: its clock is not set"));
   }
 
@@ -122,7 +120,7 @@ class RenewK3sCertificatesTest {
         .singleElement()
         .asString()
         .startsWith("x-k3s-m-3 runs ")
-        .contains("rc-service k3s-agent restart", "/mnt/k3s/agent/client-kubelet.crt")
+        .contains("renew k3s-agent /mnt/k3s")
         .endsWith(" '' k3s-agent /mnt/k3s");
   }
 }

@@ -18,6 +18,7 @@ import io.github.etcdbootstrap.member.plan.FakeClock;
 import io.github.etcdbootstrap.owner.up.FailingQuestions;
 import io.github.etcdbootstrap.owner.up.FakeRemote;
 import io.github.etcdbootstrap.owner.up.RecordedProgress;
+import io.github.etcdbootstrap.owner.up.TestContext;
 import io.github.etcdbootstrap.owner.up.gate.MemberGate;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
@@ -90,7 +91,7 @@ class RemovalTest {
     UpSeed whole = new UpSeed(seed, null, "k3s", Optional.empty());
     TypedCommand typed =
         new TypedCommand(List.of(), List.of(named), Duration.ZERO, new SuggestedCommand(""));
-    return new UpContext(whole, typed, null, null, view, true);
+    return TestContext.of(whole, typed, null, null, view, true);
   }
 
   private static Destination login(int host) {

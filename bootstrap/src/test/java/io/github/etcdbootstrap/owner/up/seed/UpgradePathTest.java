@@ -12,6 +12,7 @@ import io.github.etcdbootstrap.owner.seed.NewClusterFile;
 import io.github.etcdbootstrap.owner.seed.SeedMaker;
 import io.github.etcdbootstrap.owner.up.FakeRemote;
 import io.github.etcdbootstrap.owner.up.RecordedProgress;
+import io.github.etcdbootstrap.owner.up.TestContext;
 import io.github.etcdbootstrap.owner.up.host.HostFiles;
 import io.github.etcdbootstrap.owner.up.host.HostFilesTest;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
@@ -84,12 +85,8 @@ class UpgradePathTest {
                       .formatted(version)));
 
       HostFiles files =
-          seed.filesOf(
-              host.reached(),
-              spec.members().get(0),
-              spec,
-              HostFilesTest.PROGRAM,
-              new RecordedProgress());
+          TestContext.of(seed, null, null, HostFilesTest.PROGRAM, new RecordedProgress(), false)
+              .files(host.reached(), spec);
 
       assertThat(files.tarballs()).singleElement().asString().endsWith(tarball);
     }

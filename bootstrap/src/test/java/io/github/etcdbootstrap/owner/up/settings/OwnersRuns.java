@@ -8,6 +8,7 @@ import io.github.etcdbootstrap.core.program.SystemClock;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.owner.seed.SeedMaker;
 import io.github.etcdbootstrap.owner.up.RecordedProgress;
+import io.github.etcdbootstrap.owner.up.TestContext;
 import io.github.etcdbootstrap.owner.up.host.HostResult;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
@@ -84,7 +85,7 @@ final class OwnersRuns {
 
   private UpContext context() {
     Content none = Content.of("");
-    return new UpContext(
+    return TestContext.of(
         new UpSeed(
             seed(), SeedMaker.quiet(seed(), seed(), new SystemClock()), "k3s", Optional.empty()),
         new TypedCommand(List.of(), List.of(), Duration.ZERO, new SuggestedCommand("")),

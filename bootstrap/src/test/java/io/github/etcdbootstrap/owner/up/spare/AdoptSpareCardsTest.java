@@ -22,6 +22,7 @@ import io.github.etcdbootstrap.owner.bake.TestMedium;
 import io.github.etcdbootstrap.owner.seed.SeedMaker;
 import io.github.etcdbootstrap.owner.up.FakeRemote;
 import io.github.etcdbootstrap.owner.up.RecordedProgress;
+import io.github.etcdbootstrap.owner.up.TestContext;
 import io.github.etcdbootstrap.owner.up.fleet.LookAtHosts;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
@@ -130,7 +131,7 @@ class AdoptSpareCardsTest {
     SeedMaker maker =
         SeedMaker.quiet(seed(), seed().related(top.resolve("ca").toString()), new SystemClock());
     Content none = Content.of("");
-    return new UpContext(
+    return TestContext.of(
         new UpSeed(seed(), maker, "k3s", Optional.empty()),
         new TypedCommand(List.of(), typed, Duration.ZERO, new SuggestedCommand("")),
         network,

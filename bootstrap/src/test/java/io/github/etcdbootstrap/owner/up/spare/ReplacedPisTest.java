@@ -41,9 +41,7 @@ class ReplacedPisTest {
       host.healthy();
     }
     HostSurvey found = FakeRemote.survey(List.of(host), 1);
-    host.onQuestion =
-        (line, any) ->
-            FakeRemote.framed(line, asked -> new Commands.Outcome(asked, 0, otherMachine, ""));
+    host.onQuestion = (line, any) -> new Commands.Outcome("fake", 0, otherMachine, "");
 
     HostSurvey left =
         new ReplacedPis(ExampleCluster.spec(), new MacAddresses(seed)).leaveOut(found);

@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.host.CommandInput;
+import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.host.OutputListener;
+import io.github.etcdbootstrap.core.model.Content;
+import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.owner.up.RecordedProgress;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -69,9 +71,7 @@ class SshTest {
     Path socket;
     try (Ssh ssh = Ssh.create(environment)) {
       RemoteHost host = ssh.connect(Destination.of("root@pi"), false);
-      String line =
-          HostScript.RUN.line(List.of("sh", "-c", "echo \"it's $1\"; exit 3", "x", "a  b"));
-      var outcome = host.run(Duration.ofSeconds(20), CommandInput.OPEN, OutputListener.NONE, line);
+      var outcome = host.run(script("echo \"it's $1\"; exit 3", "a  b"));
       assertThat(outcome.out()).isEqualTo("it's a  b");
       assertThat(outcome.exit()).isEqualTo(3);
       String calls = Files.readString(folder.resolve("calls"));
@@ -88,7 +88,8 @@ class SshTest {
     List<String> heard = new ArrayList<>();
     try (Ssh ssh = Ssh.create(environment)) {
       ssh.reportingTo((to, timeout) -> heard.add(to.login() + " " + timeout.toSeconds()));
-      ssh.connect(Destination.of("root@pi"), false).run(Duration.ofSeconds(20), "true");
+      ssh.connect(Destination.of("root@pi"), false)
+          .run(script("true").within(Duration.ofSeconds(20)));
     }
     assertThat(heard).containsExactly("root@pi 120", "root@pi 20");
   }
@@ -113,11 +114,11 @@ class SshTest {
     Path here = folder.resolve("here");
     try (Ssh ssh = Ssh.create(environment)) {
       RemoteHost host = ssh.connect(Destination.of("root@greets"), false);
-      String line = HostScript.PRINT_FILE.line(List.of(RemoteHost.MARK, there.toString()));
-      assertThat(host.runInto(Duration.ofSeconds(20), here.toString(), line).exit()).isZero();
+      HostCall call = HostScript.FILE.call("print", there.toString()).into(here.toString());
+      assertThat(host.run(call).exit()).isZero();
       assertThat(here).hasBinaryContent(bytes);
       Files.delete(there);
-      var outcome = host.runInto(Duration.ofSeconds(20), here.toString(), line);
+      var outcome = host.run(call);
       assertThat(outcome.exit()).isEqualTo(1);
       assertThat(outcome.err()).contains("there: No such file");
     }
@@ -130,9 +131,7 @@ class SshTest {
     program("doas", "[ \"$1\" = -n ] && shift; AS=root exec \"$@\"");
     try (Ssh ssh = Ssh.create(environment)) {
       RemoteHost host = ssh.connect(Destination.of("pi@pi"), false);
-      var outcome =
-          host.run(
-              Duration.ofSeconds(20), CommandInput.NONE, OutputListener.NONE, "sh -c 'echo $AS'");
+      var outcome = host.run(script("echo $AS"));
       assertThat(outcome.out()).isEqualTo("root");
     }
   }
@@ -154,10 +153,9 @@ class SshTest {
 
       RemoteHost host = ssh.connect(all.get(0), true);
       assertThat(host.needsPassword()).isFalse();
-      CommandInput input = stdin -> stdin.write("it's\n".getBytes(StandardCharsets.UTF_8));
-      String line = "sh -c 'echo \"$AS $1\"; cat; echo no >&2; exit 3' x \"a  b's\"";
+      HostCall call = script("echo \"$AS $1\"; echo \"it's\"; echo no >&2; exit 3", "a  b's");
       for (int time = 0; time < 2; time++) {
-        var outcome = host.run(Duration.ofSeconds(20), input, OutputListener.NONE, line);
+        var outcome = host.run(call);
         assertThat(outcome.out()).isEqualTo("root a  b's\nit's");
         assertThat(outcome.err()).isEqualTo("no");
         assertThat(outcome.exit()).isEqualTo(3);
@@ -173,7 +171,7 @@ class SshTest {
     String file = folder.resolve("my seed/known_hosts").toString();
     try (Ssh ssh = Ssh.create(environment).withKnownHosts(file)) {
       RemoteHost host = ssh.connect(Destination.of("root@pi"), false);
-      host.run(Duration.ofSeconds(20), CommandInput.NONE, OutputListener.NONE, "true");
+      host.run(script("true"));
     }
     assertThat(Files.readAllLines(folder.resolve("calls")))
         .filteredOn(line -> line.contains("-oBatchMode="))
@@ -189,14 +187,42 @@ class SshTest {
   /** The command would otherwise continue while the laptop sleeps or its cable is unplugged. */
   @Test
   @Timeout(60)
-  void endsACommandAfterItsTimeLimit() {
+  void endsTheProgramWhenItsInputEnds() {
+    String line = HostScript.PROGRAM.line(List.of("300")).replace(Layout.LAUNCHER.value(), "sleep");
+    CommandInput cut = stdin -> Thread.sleep(500);
+    var outcome =
+        new Commands(Commands.PATH)
+            .run(Duration.ofSeconds(50), cut, OutputListener.NONE, "sh", "-c", line);
+    assertThat(outcome.exit()).isEqualTo(143);
+  }
+
+  @Test
+  @Timeout(60)
+  void passesOnOnlyTheScriptsOwnLines() {
+    List<String> heard = new ArrayList<>();
+    try (Ssh ssh = Ssh.create(environment)) {
+      HostCall call =
+          script("echo one; printf two").withListener(new OutputListener(heard::add, heard::add));
+      assertThat(ssh.connect(Destination.of("root@greets"), false).run(call).out())
+          .isEqualTo("one\ntwo");
+    }
+    assertThat(heard).containsExactly("one", "two");
+  }
+
+  @Test
+  @Timeout(60)
+  void givesNoPartOfAnAnswerThatWasCutOff() {
     try (Ssh ssh = Ssh.create(environment)) {
       RemoteHost host = ssh.connect(Destination.of("root@pi"), false);
-      String line = HostScript.RUN.line(List.of("sleep", "300"));
-      CommandInput cut = stdin -> Thread.sleep(500);
-      assertThat(host.run(Duration.ofSeconds(50), cut, OutputListener.NONE, line).exit())
-          .isEqualTo(143);
+      HostCall cut = script("echo half; kill $PPID");
+      assertThat(List.of(host.run(cut), host.run(cut.into(folder + "/file"))))
+          .allMatch(outcome -> outcome.exit() == RemoteHost.INCOMPLETE && outcome.out().isEmpty());
     }
+  }
+
+  /** Returns a call of the script that runs its input. */
+  private static HostCall script(String text, String... arguments) {
+    return HostScript.STATUS.call(arguments).withInput(Content.of(text));
   }
 
   @Test

@@ -126,7 +126,7 @@ class RolloutTest {
     hosts.get(1).look.replaceAll(line -> line.replaceFirst("^clock .*", "clock 1000"));
     run(SOMETHING);
     assertThat(done).containsSubsequence("x-k3s-m-1 java", "x-k3s-m-1 take", "founding");
-    assertThat(done).containsSubsequence("x-k3s-m-2 date", "x-k3s-m-2 take", "founding");
+    assertThat(done).containsSubsequence("x-k3s-m-2 set-clock", "x-k3s-m-2 take", "founding");
     assertThat(done).hasSize(12);
     assertThat(progress.said)
         .contains("x-k3s-m-1: installing Java (0:00 of 15:00 min)", "x-k3s-m-1: Java installed")

@@ -21,6 +21,7 @@ import io.github.etcdbootstrap.owner.seed.SeedMaker;
 import io.github.etcdbootstrap.owner.up.FailingQuestions;
 import io.github.etcdbootstrap.owner.up.FakeRemote;
 import io.github.etcdbootstrap.owner.up.RecordedProgress;
+import io.github.etcdbootstrap.owner.up.TestContext;
 import io.github.etcdbootstrap.owner.up.host.HostResult;
 import io.github.etcdbootstrap.owner.up.host.Job.LockoutJob;
 import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
@@ -108,7 +109,7 @@ class LockoutTest {
   private UpContext hosts() {
     Content none = Content.of("");
     SuggestedCommand next = new SuggestedCommand("");
-    return new UpContext(
+    return TestContext.of(
         seed,
         new TypedCommand(List.of(), List.of(), Duration.ZERO, next),
         null,
@@ -179,7 +180,7 @@ class LockoutTest {
             "set up agents");
     assertThat(done.stream().map(what -> what.replaceFirst("^\\S+ ", "")))
         .as("no server starts while another one still has the API's old certificate")
-        .map(what -> what.contains("k3s start") ? "start" : what.replaceFirst("^rotate ", ""))
+        .map(what -> what.contains("runs start") ? "start" : what.replaceFirst("^rotate ", ""))
         .filteredOn(what -> what.matches("authorities|certificates|start"))
         .containsSequence("authorities", "certificates", "certificates", "start", "start");
     assertThat(done).containsSubsequence("x-k3s-m-2 k3s stop", "x-k3s-m-2 rotate certificates");
@@ -214,7 +215,7 @@ class LockoutTest {
 
     assertThat(done)
         .containsSubsequence(
-            "x-k3s-m-1 runs 'rm -f /var/lib/rancher/k3s/server/cred/passwd; rc-service k3s restart'",
+            "x-k3s-m-1 runs reload /var/lib/rancher/k3s/server/cred/passwd k3s",
             "x-k3s-m-1 rotate token");
   }
 

@@ -25,7 +25,7 @@ class ReplaceCardTest extends SystemsFixture {
 
     assertThat(done)
         .containsSubsequence(
-            "x-k3s-m-2 put /etcd-bootstrap/system/x-k3s-m-3 \"unknown awaiting-card\"",
+            "x-k3s-m-2 put /etcd-bootstrap/system/x-k3s-m-3 unknown awaiting-card",
             "x-k3s-m-3 poweroff",
             "x-k3s-m-2 del /etcd-bootstrap/disk/x-k3s-m-3");
     assertThat(restarted()).hasSize(1);
@@ -55,7 +55,7 @@ class ReplaceCardTest extends SystemsFixture {
     assertThat(restarted()).isEmpty();
     assertThat(done)
         .anyMatch(what -> what.endsWith(" node open x-k3s-m-3"))
-        .anyMatch(what -> what.endsWith("/x-k3s-m-3 \"2026-11-01 current\""));
+        .anyMatch(what -> what.endsWith("/x-k3s-m-3 2026-11-01 current"));
   }
 
   @Test

@@ -139,6 +139,6 @@ class RestartSystemsTest extends SystemsFixture {
                     line.replace("boot first", "boot second")
                         .replaceFirst("^clock .*", "clock 60"));
     run(restart("x-k3s-m-2"));
-    assertThat(done).containsSubsequence("x-k3s-m-2 reboot", "x-k3s-m-2 date");
+    assertThat(done).containsSubsequence("x-k3s-m-2 reboot", "x-k3s-m-2 set-clock");
   }
 }

@@ -13,12 +13,13 @@ import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.member.plan.FakeClock;
 import io.github.etcdbootstrap.owner.up.FakeRemote;
 import io.github.etcdbootstrap.owner.up.RecordedProgress;
+import io.github.etcdbootstrap.owner.up.TestContext;
 import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import io.github.etcdbootstrap.owner.up.seed.AgentList;
 import io.github.etcdbootstrap.owner.up.seed.TypedCommand;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
-import io.github.etcdbootstrap.owner.up.ssh.HostScript;
+import io.github.etcdbootstrap.owner.up.ssh.HostCall;
 import io.github.etcdbootstrap.owner.up.ssh.HostTasks;
 import io.github.etcdbootstrap.owner.up.ssh.RemoteHost;
 import io.github.etcdbootstrap.owner.up.ssh.SshException;
@@ -44,7 +45,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ShutDownClusterTest {
-  private static final String SCRIPT = HostScript.SHUTDOWN.line(List.of("20"));
+
   private static final List<String> STEPS = List.of("pods", "system-pods", "k3s", "etcd");
 
   @TempDir private Path seed;
@@ -74,8 +75,10 @@ class ShutDownClusterTest {
       }
       InvocationHandler calls =
           (proxy, method, words) ->
-              method.getName().equals("run") && SCRIPT.equals(words[words.length - 1])
-                  ? shutDown((CommandInput) words[1], (OutputListener) words[2])
+              method.getName().equals("run")
+                      && words[0] instanceof HostCall call
+                      && call.toString().equals("shutdown 20")
+                  ? shutDown(call.input(), call.listener())
                   : method.invoke(remote, words);
       return (RemoteHost)
           Proxy.newProxyInstance(
@@ -129,7 +132,7 @@ class ShutDownClusterTest {
 
   private ShutDownCluster step(boolean yes, boolean terminal) {
     UpContext context =
-        new UpContext(
+        TestContext.of(
             new UpSeed(OwnersFolder.at(seed.toString()), null, "k3s", Optional.empty()),
             new TypedCommand(List.of(), List.of(), Duration.ZERO, new SuggestedCommand("")),
             (to, mayAsk) ->

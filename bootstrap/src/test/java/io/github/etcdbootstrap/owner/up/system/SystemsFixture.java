@@ -10,6 +10,7 @@ import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.member.plan.FakeClock;
 import io.github.etcdbootstrap.owner.up.FakeRemote;
 import io.github.etcdbootstrap.owner.up.RecordedProgress;
+import io.github.etcdbootstrap.owner.up.TestContext;
 import io.github.etcdbootstrap.owner.up.host.HostResult;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
@@ -87,7 +88,7 @@ abstract class SystemsFixture {
     TypedCommand line =
         new TypedCommand(
             List.of(), List.of(), Duration.ofMinutes(5), new SuggestedCommand("", "--up"));
-    return new UpContext(
+    return TestContext.of(
         whole,
         line,
         (to, mayAsk) ->

@@ -32,7 +32,7 @@ class UpdateSystemsTest extends SystemsFixture {
         .containsSubsequence(
             "x-k3s-m-3 keeps",
             "x-k3s-m-2 update fetch",
-            "x-k3s-m-3 put /etcd-bootstrap/system/x-k3s-m-2 \"unknown updating\"",
+            "x-k3s-m-3 put /etcd-bootstrap/system/x-k3s-m-2 unknown updating",
             "x-k3s-m-2 update run",
             "x-k3s-m-2 reboot",
             "x-k3s-m-3 update fetch");
@@ -183,7 +183,7 @@ class UpdateSystemsTest extends SystemsFixture {
             .withExit(ExitCode.FAILED));
     assertThat(done)
         .contains("x-k3s-m-3 node open x-k3s-m-3")
-        .anyMatch(what -> what.endsWith("/x-k3s-m-3 \"unknown current\""));
+        .anyMatch(what -> what.endsWith("/x-k3s-m-3 unknown current"));
   }
 
   @ParameterizedTest

@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.host.CommandInput;
 import io.github.etcdbootstrap.core.host.Commands;
-import io.github.etcdbootstrap.core.host.OutputListener;
 import io.github.etcdbootstrap.core.k3s.K3sNode;
 import io.github.etcdbootstrap.core.k3s.LocalVolume;
 import io.github.etcdbootstrap.core.k3s.VolumeReport;
@@ -15,11 +14,11 @@ import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.owner.up.FakeRemote;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
+import io.github.etcdbootstrap.owner.up.ssh.HostCall;
 import io.github.etcdbootstrap.owner.up.ssh.RemoteHost;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -100,43 +99,33 @@ final class FakeStores implements RemoteHost {
   }
 
   @Override
-  public Commands.Outcome run(
-      Duration limit, CommandInput input, OutputListener heard, String line) {
-    if (line.endsWith("list --for-up")) {
-      String list = "Welcome!\n" + lists.getOrDefault(setting(input, "name"), "") + "end .";
-      return remote.onQuestion.apply(line, () -> outcome(0, list));
-    } else if (line.contains("restore --for-up")) {
-      return restore(
-          setting(input, "folder"), line.replace("'", "").replaceFirst(".*--for-up \\S+ ", ""));
-    } else if (line.contains("mkdir -p -m 777")) {
-      Stream.of(folders(line)).forEach(folder -> done.add("create " + folder));
-      return outcome(0, "");
-    } else if (line.contains("state=files")) {
-      return FakeRemote.framed(line, any -> outcome(0, places));
-    } else if (line.contains("ls -A")) {
-      return FakeRemote.framed(line, this::look);
-    }
-    return remote.run(limit, input, heard, line);
+  public Commands.Outcome run(HostCall call) {
+    List<String> rest = call.arguments().stream().skip(1).toList();
+    return switch (call.script() + " " + call.arguments().stream().findFirst().orElse("")) {
+      case "k3s-volumes list" ->
+          remote.onQuestion.apply(
+              call, () -> outcome(0, lists.getOrDefault(setting(call.input(), "name"), "")));
+      case "k3s-volumes restore" ->
+          restore(setting(call.input(), "folder"), String.join(" ", rest.subList(2, rest.size())));
+      case "volume-folders create" -> {
+        rest.forEach(folder -> done.add("create " + folder));
+        yield outcome(0, "");
+      }
+      case "volume-folders places" -> remote.onQuestion.apply(call, () -> outcome(0, places));
+      case "volume-folders gaps" -> remote.onQuestion.apply(call, () -> look(rest));
+      default -> remote.run(call);
+    };
   }
 
-  @Override
-  public Commands.Outcome ask(Duration limit, CommandInput input, String line) {
-    return remote.onQuestion.apply(line, () -> run(limit, input, OutputListener.NONE, line));
-  }
-
-  private Commands.Outcome look(String line) {
+  private Commands.Outcome look(List<String> folders) {
     return outcome(
         0,
         Stream.concat(
-                Stream.of(folders(line))
+                folders.stream()
                     .filter(gaps::containsKey)
                     .map(folder -> gaps.get(folder) + " " + folder),
                 mountPoints.stream().map("mounted "::concat))
             .collect(Collectors.joining("\n")));
-  }
-
-  private static String[] folders(String line) {
-    return line.replaceFirst("(?s).* up ", "").split(" ");
   }
 
   private Commands.Outcome restore(String folder, String sources) {
@@ -187,10 +176,5 @@ final class FakeStores implements RemoteHost {
   @Override
   public List<String> identities() {
     return remote.identities();
-  }
-
-  @Override
-  public Commands.Outcome runInto(Duration limit, String to, String line) {
-    return remote.runInto(limit, to, line);
   }
 }

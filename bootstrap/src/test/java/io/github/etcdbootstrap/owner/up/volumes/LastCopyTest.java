@@ -40,7 +40,6 @@ class LastCopyTest {
     host.says.put(
         COPY,
         """
-        Welcome!
         {"written":null,"trouble":"","volumes":[{"claim":"home/photos","good":"2027-01-02T02:10:00Z",%s}]}
         """
             .formatted(fields));

@@ -153,8 +153,9 @@ class LostVolumesTest {
     host.switchOff(FakeStores.SECOND);
     FakeRemote member = new FakeRemote(2);
     reached = List.of(member.reached());
+    member.says.put("/var/lib/volume-store/copies/x-k3s-m-3", "a folder");
     refuses("it may have a copy", PHOTOS);
-    member.exits.put("test", 1);
+    member.says.clear();
     restore(PHOTOS);
     assertThat(host.changes()).containsExactly("create " + PHOTOS.folder());
   }
