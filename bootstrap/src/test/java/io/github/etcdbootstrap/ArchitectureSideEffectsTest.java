@@ -8,6 +8,7 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.type;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.methods;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.GeneralCodingRules.ACCESS_STANDARD_STREAMS;
 import static io.github.etcdbootstrap.Packages.BAKE;
@@ -33,7 +34,16 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import io.github.etcdbootstrap.core.host.Commands;
+import io.github.etcdbootstrap.core.program.SystemClock;
+import io.github.etcdbootstrap.core.release.ReleaseDownload;
 import io.github.etcdbootstrap.core.text.RandomBytes;
+import io.github.etcdbootstrap.owner.up.gate.MemberGate;
+import io.github.etcdbootstrap.owner.up.host.SeedTarballs;
+import io.github.etcdbootstrap.owner.up.report.ClusterReport;
+import io.github.etcdbootstrap.owner.up.ssh.HostCall;
+import io.github.etcdbootstrap.owner.up.ssh.HostScript;
+import io.github.etcdbootstrap.owner.up.ssh.RemoteHost;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -46,6 +56,7 @@ import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.List;
 import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.concurrent.ThreadLocalRandom;
@@ -210,4 +221,58 @@ class ArchitectureSideEffectsTest {
           .should()
           .dependOnClassesThat(belongToAnyOf(RandomBytes.class))
           .because("what is drawn must be drawable in a simulated world too");
+
+  /** `bake` and `lab` put the member's code together for this machine, as `wiring` does on a Pi. */
+  @ArchTest
+  static final ArchRule theOwnersCodeIsGivenItsClock =
+      noClasses()
+          .that()
+          .resideInAPackage("..owner..")
+          .and()
+          .resideOutsideOfPackages("..owner.bake", "..owner.lab")
+          .should()
+          .dependOnClassesThat()
+          .areAssignableTo(SystemClock.class);
+
+  @ArchTest
+  static final ArchRule stepsAreGivenWaitingDownloadsAndTheTerminal =
+      noClasses()
+          .that()
+          .resideInAPackage("..owner.up..")
+          .and()
+          .resideOutsideOfPackage("..owner.up.ssh")
+          .and()
+          .doNotBelongToAnyOf(SeedTarballs.class)
+          .should()
+          .callMethod(Thread.class, "sleep", long.class)
+          .orShould()
+          .callMethod(System.class, "console")
+          .orShould()
+          .accessField(System.class, "in")
+          .orShould()
+          .dependOnClassesThat()
+          .belongToAnyOf(ReleaseDownload.class, SeedTarballs.class);
+
+  /**
+   * The gate's script is also the input of an update, and a report can be made on the Pi itself.
+   */
+  @ArchTest
+  static final ArchRule onlySshMakesALineOfShell =
+      noClasses()
+          .that()
+          .resideOutsideOfPackage("..owner.up.ssh")
+          .and()
+          .doNotBelongToAnyOf(MemberGate.class, ClusterReport.class)
+          .should()
+          .callMethod(HostScript.class, "line", List.class);
+
+  @ArchTest
+  static final ArchRule aHostRunsNothingButCalls =
+      methods()
+          .that()
+          .areDeclaredIn(RemoteHost.class)
+          .and()
+          .haveRawReturnType(Commands.Outcome.class)
+          .should()
+          .haveRawParameterTypes(HostCall.class);
 }

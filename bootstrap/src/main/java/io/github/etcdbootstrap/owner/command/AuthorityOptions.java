@@ -2,7 +2,7 @@ package io.github.etcdbootstrap.owner.command;
 
 import io.github.etcdbootstrap.core.model.CertificateFiles;
 import io.github.etcdbootstrap.core.pki.AuthorityFolder;
-import io.github.etcdbootstrap.core.program.SystemClock;
+import io.github.etcdbootstrap.core.port.Clock;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Shell;
@@ -54,8 +54,8 @@ final class AuthorityOptions {
   /**
    * @param said receives a line for each thing that was done
    */
-  SeedMaker maker(OwnersFolder seed, Consumer<String> said) {
-    return new SeedMaker(seed, folder(seed), passphrase, validity, new SystemClock(), said);
+  SeedMaker maker(OwnersFolder seed, Clock clock, Consumer<String> said) {
+    return new SeedMaker(seed, folder(seed), passphrase, validity, clock, said);
   }
 
   /**

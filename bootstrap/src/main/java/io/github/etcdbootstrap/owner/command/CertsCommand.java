@@ -11,13 +11,11 @@ import io.github.etcdbootstrap.core.model.HostPlacement;
 import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.pki.CertificateList;
 import io.github.etcdbootstrap.core.pki.HostCertificates;
-import io.github.etcdbootstrap.core.port.Clock;
 import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.MessageText;
 import io.github.etcdbootstrap.core.port.Seed;
-import io.github.etcdbootstrap.core.program.SystemClock;
 import io.github.etcdbootstrap.core.seed.ExposedSecrets;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.seed.SeedCertificates;
@@ -51,7 +49,6 @@ import picocli.CommandLine.Parameters;
     description =
         "Check and renew certificates, or replace their CA: certs check, renew, rotate, refused.")
 public final class CertsCommand extends MemberCommand {
-  private final Clock clock = new SystemClock();
 
   @Command(
       description = {
@@ -119,7 +116,7 @@ public final class CertsCommand extends MemberCommand {
     try (Console console = new Console(options.colors())) {
       OwnersFolder folder = options.ownersSeed();
       boolean authorityToo =
-          authority.maker(folder, line -> console.result(line + "\n")).renew(newKeys);
+          authority.maker(folder, clock, line -> console.result(line + "\n")).renew(newKeys);
       authority.warnings(folder).forEach(console::warning);
       String restart =
           authorityToo
@@ -158,7 +155,7 @@ public final class CertsCommand extends MemberCommand {
       OwnersFolder folder = options.ownersSeed();
       OwnersFolder keys = authority.folder(folder);
       authority.requireEncryptionToo(keys);
-      authority.maker(folder, line -> console.result(line + "\n")).makeNext();
+      authority.maker(folder, clock, line -> console.result(line + "\n")).makeNext();
       authority.exposed(folder, keys).ifPresent(console::warning);
       console.result(
           """
@@ -180,7 +177,8 @@ public final class CertsCommand extends MemberCommand {
       @Parameters(paramLabel = "FOLDER", description = "A copy of the seed with these keys.")
           String folder) {
     try (Console console = new Console(options.colors())) {
-      Optional<OwnersCluster> remote = OwnersCluster.of(options.ownersSeed(), sessions.machine());
+      Optional<OwnersCluster> remote =
+          OwnersCluster.of(options.ownersSeed(), sessions.machine(), clock);
       if (remote.isPresent()) {
         return refusedOverSsh(remote.get(), OwnersFolder.at(folder), console);
       }

@@ -1,14 +1,10 @@
 package io.github.etcdbootstrap.owner.command;
 
-import io.github.etcdbootstrap.core.command.MessageStream;
 import io.github.etcdbootstrap.core.command.Subcommand;
 import io.github.etcdbootstrap.core.command.WaitOption;
 import io.github.etcdbootstrap.core.conf.TemplateLint;
 import io.github.etcdbootstrap.core.host.LiveHost;
-import io.github.etcdbootstrap.core.model.BootFiles;
 import io.github.etcdbootstrap.core.model.Member;
-import io.github.etcdbootstrap.core.program.Program;
-import io.github.etcdbootstrap.core.program.SystemClock;
 import io.github.etcdbootstrap.core.seed.ExposedSecrets;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.seed.PreparedCards;
@@ -27,17 +23,15 @@ import io.github.etcdbootstrap.owner.up.host.Job.DestroyJob;
 import io.github.etcdbootstrap.owner.up.host.Job.LockoutJob;
 import io.github.etcdbootstrap.owner.up.host.Job.RemovalJob;
 import io.github.etcdbootstrap.owner.up.host.Job.ShutdownJob;
-import io.github.etcdbootstrap.owner.up.host.SeedTarballs;
+import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import io.github.etcdbootstrap.owner.up.seed.AgentList;
 import io.github.etcdbootstrap.owner.up.seed.PreparedHosts;
 import io.github.etcdbootstrap.owner.up.seed.SshLogins;
-import io.github.etcdbootstrap.owner.up.seed.SshProbe;
 import io.github.etcdbootstrap.owner.up.seed.TypedCommand;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import io.github.etcdbootstrap.owner.up.ssh.RemoteHosts;
-import io.github.etcdbootstrap.owner.up.ssh.Ssh;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 import io.github.etcdbootstrap.owner.up.stolen.Lockout;
 import io.github.etcdbootstrap.owner.up.volumes.OwnStore;
@@ -113,9 +107,16 @@ public abstract class FleetCommand extends Subcommand implements Callable<Intege
 
   @Override
   public Integer call() {
+    try (LiveWorkstation here = new LiveWorkstation(clock, status)) {
+      return runOn(here);
+    }
+  }
+
+  /** Runs the command, and returns its exit code. */
+  public int runOn(Workstation here) {
     OwnersFolder writable = options.ownersSeed();
     OwnersFolder folder = planAndWait.planOnly ? writable.readOnly() : writable;
-    SeedMaker maker = authority.maker(folder, line -> {});
+    SeedMaker maker = authority.maker(folder, here.clock(), line -> {});
     check();
     UpSeed seed = new UpSeed(folder, maker, cluster(), etcd.wanted());
     List<Destination> named = namedHosts(seed);
@@ -132,12 +133,12 @@ public abstract class FleetCommand extends Subcommand implements Callable<Intege
     if (work.job(ShutdownJob.class).isEmpty()) {
       new SaveVolumeSettings(folder, work.edits().volumeCopies()).requireValidFiles();
     }
-    UpView view = new UpView(new MessageStream(System.out), System.console() != null);
+    Progress view = here.view();
     warn(seed, view);
     if (named.isEmpty()) {
       showPreparedHosts(prepared, seed, view);
     }
-    return run(seed, destinations, work, view);
+    return run(seed, destinations, work, here);
   }
 
   /** Returns the typed hosts, after checking that the jobs can be done with them and this seed. */
@@ -182,14 +183,14 @@ public abstract class FleetCommand extends Subcommand implements Callable<Intege
   }
 
   /** Names what is wrong in the seed but stops nothing. */
-  private void warn(UpSeed seed, UpView view) {
+  private void warn(UpSeed seed, Progress view) {
     authority.warnings(seed.folder()).forEach(warning -> view.say("warning: " + warning));
     TemplateLint.unread(seed.folder()).ifPresent(warning -> view.say("warning: " + warning));
     protectKeys(seed.maker(), view);
   }
 
   /** Names hosts with a prepared card that do not belong to the cluster yet. */
-  private void showPreparedHosts(PreparedHosts prepared, UpSeed seed, UpView view) {
+  private void showPreparedHosts(PreparedHosts prepared, UpSeed seed, Progress view) {
     AgentList list = new AgentList(seed.folder());
     seed.spec()
         .map(spec -> prepared.toAdd(spec, host -> list.find(host).isPresent(), next()))
@@ -197,36 +198,31 @@ public abstract class FleetCommand extends Subcommand implements Callable<Intege
         .ifPresent(view::say);
   }
 
-  private int run(UpSeed seed, List<Destination> destinations, UpOptions work, UpView view) {
+  private int run(UpSeed seed, List<Destination> destinations, UpOptions work, Workstation here) {
     boolean planOnly = planAndWait.planOnly;
     Duration timeout = planOnly ? Duration.ZERO : planAndWait.wait;
     TypedCommand line =
         new TypedCommand(TypedOptions.commandWithout(hosts(), spec), destinations, timeout, next());
-    SignalHandler onSignal = new SignalHandler(view::stopped);
-    try (Ssh ssh = Ssh.forSeed(seed.folder()).reportingTo(view::commandStarted)) {
-      BootFiles program = Program.bootFiles(Program.runningJar());
-      RemoteHosts remotes = planOnly ? ssh.readOnly() : ssh;
-      UpContext all =
-          new UpContext(
-              seed,
-              line,
-              remotes,
-              program,
-              view,
-              view.isTerminal(),
-              new SystemClock(),
-              new EtcdDownloads(new SeedTarballs(seed.folder(), view)));
-      UpRun run =
-          new UpRun(
-              all,
-              AlpineInstallation.of(all, erasesCards()),
-              () ->
-                  new OverviewScreen(
-                      status.apply(SshProbe.during(seed.folder(), ssh)), options.colors()));
+    Progress view = here.view();
+    RemoteHosts hosts = here.hosts(seed.folder());
+    UpContext all =
+        new UpContext(
+            seed,
+            line,
+            planOnly ? hosts.readOnly() : hosts,
+            here.program(),
+            view,
+            view.isTerminal(),
+            here.clock(),
+            new EtcdDownloads(here.releases(seed.folder())));
+    UpRun run =
+        new UpRun(
+            all,
+            AlpineInstallation.of(all, erasesCards()),
+            () -> new OverviewScreen(here.status(seed.folder()), options.colors()));
+    try {
       return planOnly ? run.plan(work) : run.run(work);
     } finally {
-      onSignal.disarm();
-      view.leaveScreen();
       // A run that ends with an error has not shown its summary.
       view.summary().show(view::say);
     }
@@ -236,7 +232,7 @@ public abstract class FleetCommand extends Subcommand implements Callable<Intege
    * Makes keys private that others can read: a copy of the seed or a stick may have lost the modes
    * of its files.
    */
-  private void protectKeys(SeedMaker maker, UpView view) {
+  private void protectKeys(SeedMaker maker, Progress view) {
     List<String> named = OwnStore.secretFiles(maker.folder());
     ExposedSecrets.in(
             LiveHost.readOnly(), named, maker.folder().asSeed(), maker.authority().asSeed())

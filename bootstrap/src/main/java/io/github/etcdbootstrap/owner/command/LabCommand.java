@@ -6,7 +6,6 @@ import io.github.etcdbootstrap.core.command.Subcommand;
 import io.github.etcdbootstrap.core.command.WaitOption;
 import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.port.ExitCode;
-import io.github.etcdbootstrap.core.program.SystemClock;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.owner.lab.Lab;
 import io.github.etcdbootstrap.owner.lab.LabFolder;
@@ -69,7 +68,7 @@ public final class LabCommand extends Subcommand implements Callable<Integer> {
     }
     try (LabFolder folder = LabFolder.open(dir, System.getenv())) {
       LabView view = new LabView(new MessageStream(System.out), System.console() != null);
-      ClusterSpec spec = folder.makeSeed(members, tarball, new SystemClock(), view::say);
+      ClusterSpec spec = folder.makeSeed(members, tarball, clock, view::say);
       view.say("lab of %d in %s".formatted(spec.members().size(), folder.place()));
       Lab lab = new Lab(folder, spec, view, options.verbose);
       // Ctrl-C is the normal end of a lab, so it exits with success.

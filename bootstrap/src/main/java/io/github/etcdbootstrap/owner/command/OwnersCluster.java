@@ -1,10 +1,9 @@
 package io.github.etcdbootstrap.owner.command;
 
-import io.github.etcdbootstrap.core.command.MessageStream;
 import io.github.etcdbootstrap.core.model.ClusterSpec;
+import io.github.etcdbootstrap.core.port.Clock;
 import io.github.etcdbootstrap.core.port.Host;
 import io.github.etcdbootstrap.core.port.HostFailure;
-import io.github.etcdbootstrap.core.program.SystemClock;
 import io.github.etcdbootstrap.core.seed.MemberIdentity;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.seed.SeedNotHere;
@@ -24,14 +23,14 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 
 /** The cluster of a seed as the owner's machine reaches it, for commands that also work on a Pi. */
-record OwnersCluster(UpSeed seed, ClusterSpec spec) {
+record OwnersCluster(UpSeed seed, ClusterSpec spec, Clock clock) {
   /**
    * Returns nothing on a member's host, and if there is no seed in this folder.
    *
    * @throws BadInput if there is no seed, and this user could not work on a host either
    */
-  static Optional<OwnersCluster> of(OwnersFolder folder, Host.Identity machine) {
-    SeedMaker maker = SeedMaker.quiet(folder, folder, new SystemClock());
+  static Optional<OwnersCluster> of(OwnersFolder folder, Host.Identity machine, Clock clock) {
+    SeedMaker maker = SeedMaker.quiet(folder, folder, clock);
     UpSeed seed = new UpSeed(folder, maker, "", Optional.empty());
     if (seed.spec().isEmpty() && !machine.root()) {
       throw new BadInput(
@@ -40,14 +39,14 @@ record OwnersCluster(UpSeed seed, ClusterSpec spec) {
     }
     return seed.spec()
         .filter(spec -> MemberIdentity.likeliest(spec, machine).isEmpty())
-        .map(spec -> new OwnersCluster(seed, spec));
+        .map(spec -> new OwnersCluster(seed, spec, clock));
   }
 
   /** Connects to all members for the time of this work. Its progress goes to standard error. */
   <T> T withMembers(BiFunction<HostSurvey, Progress, T> work) {
     List<Destination> members =
         spec.members().stream().map(new SshLogins(seed.folder())::destinationOf).toList();
-    UpView view = new UpView(new MessageStream(System.err), System.console() != null);
+    UpView view = UpView.on(System.err, clock);
     try (Ssh ssh = Ssh.forSeed(seed.folder()).reportingTo(view::commandStarted)) {
       view.begin(members);
       return work.apply(HostSurvey.of(ssh, members, view.isTerminal(), view), view);

@@ -5,9 +5,9 @@ import io.github.etcdbootstrap.core.command.Console;
 import io.github.etcdbootstrap.core.conf.TemplateLint;
 import io.github.etcdbootstrap.core.message.MembersTable;
 import io.github.etcdbootstrap.core.model.DatabaseState;
+import io.github.etcdbootstrap.core.port.Clock;
 import io.github.etcdbootstrap.core.port.Host;
 import io.github.etcdbootstrap.core.port.HostFailure;
-import io.github.etcdbootstrap.core.program.SystemClock;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.core.text.TimeFormat;
@@ -32,18 +32,20 @@ public final class OwnersSnapshots implements SnapshotCommand.OverSsh {
   private final OwnersCluster cluster;
   private final UpSeed seed;
   private final SuggestedCommand next;
-  private final Instant now = new SystemClock().now();
+  private final Instant now;
 
   private OwnersSnapshots(OwnersCluster cluster, SuggestedCommand next) {
     this.cluster = cluster;
+    this.now = cluster.clock().now();
     this.seed = cluster.seed();
     this.next = next;
   }
 
   /** Returns nothing on a member's host, which has its own snapshots. */
-  public static Optional<SnapshotCommand.OverSsh> of(CommonOptions options, Host.Identity machine) {
+  public static Optional<SnapshotCommand.OverSsh> of(
+      CommonOptions options, Host.Identity machine, Clock clock) {
     SuggestedCommand next = new SuggestedCommand(options.seedArgument());
-    return OwnersCluster.of(options.ownersSeed(), machine)
+    return OwnersCluster.of(options.ownersSeed(), machine, clock)
         .map(cluster -> new OwnersSnapshots(cluster, next));
   }
 

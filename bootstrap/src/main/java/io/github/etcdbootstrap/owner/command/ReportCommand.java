@@ -1,7 +1,6 @@
 package io.github.etcdbootstrap.owner.command;
 
 import io.github.etcdbootstrap.core.command.Console;
-import io.github.etcdbootstrap.core.command.MessageStream;
 import io.github.etcdbootstrap.core.command.Subcommand;
 import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.model.Content;
@@ -9,7 +8,6 @@ import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.Folder;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.program.Program;
-import io.github.etcdbootstrap.core.program.SystemClock;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.seed.SeedNotHere;
 import io.github.etcdbootstrap.core.text.BadInput;
@@ -65,7 +63,7 @@ public final class ReportCommand extends Subcommand implements Callable<Integer>
 
   @Override
   public Integer call() {
-    Instant now = new SystemClock().now().truncatedTo(ChronoUnit.SECONDS);
+    Instant now = clock.now().truncatedTo(ChronoUnit.SECONDS);
     OwnersFolder seed = options.ownersSeed();
     ClusterReport report =
         new ClusterReport(seed, HostTasks.start(this::verdict)::join, heading(now));
@@ -104,10 +102,8 @@ public final class ReportCommand extends Subcommand implements Callable<Integer>
   }
 
   /** Returns the members and agents in the seed, or the hosts whose cards are prepared. */
-  private static List<Destination> known(OwnersFolder folder) {
-    UpSeed seed =
-        new UpSeed(
-            folder, SeedMaker.quiet(folder, folder, new SystemClock()), "", Optional.empty());
+  private List<Destination> known(OwnersFolder folder) {
+    UpSeed seed = new UpSeed(folder, SeedMaker.quiet(folder, folder, clock), "", Optional.empty());
     List<Destination> members =
         seed.spec().stream()
             .flatMap(spec -> spec.members().stream())
@@ -118,13 +114,13 @@ public final class ReportCommand extends Subcommand implements Callable<Integer>
         : Stream.concat(members.stream(), new AgentList(folder).all().values().stream()).toList();
   }
 
-  private static String overSsh(ClusterReport report, List<Destination> wanted, OwnersFolder seed) {
+  private String overSsh(ClusterReport report, List<Destination> wanted, OwnersFolder seed) {
     if (wanted.isEmpty()) {
       throw new BadInput(
           "there is no seed in " + seed.place() + ", and no host was named",
           SeedNotHere.remedy() + "; or name the Pis: etcd-bootstrap report root@192.168.7.11");
     }
-    UpView view = new UpView(new MessageStream(System.err), System.console() != null);
+    UpView view = UpView.on(System.err, clock);
     try (Ssh ssh = Ssh.forSeed(seed)) {
       view.begin(wanted);
       return report.of(HostSurvey.of(ssh, wanted, view.isTerminal(), view));

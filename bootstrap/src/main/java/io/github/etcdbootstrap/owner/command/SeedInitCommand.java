@@ -98,6 +98,7 @@ public final class SeedInitCommand extends Subcommand implements Callable<Intege
     SeedMaker maker =
         authority.maker(
             folder,
+            clock,
             line -> {
               made.add(line);
               console.result(line + "\n");

@@ -1,7 +1,6 @@
 package io.github.etcdbootstrap.owner.command;
 
-import io.github.etcdbootstrap.core.program.SystemClock;
-import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 
 /** Runs an action when a signal such as Ctrl-C ends this program, until it is disarmed. */
 public final class SignalHandler {
@@ -20,7 +19,7 @@ public final class SignalHandler {
     try {
       Runtime.getRuntime().removeShutdownHook(hook);
     } catch (IllegalStateException e) {
-      new SystemClock().sleep(Duration.ofDays(1));
+      new CompletableFuture<Void>().join();
     }
   }
 }

@@ -1,10 +1,10 @@
 package io.github.etcdbootstrap.owner.command;
 
+import io.github.etcdbootstrap.core.command.MessageStream;
 import io.github.etcdbootstrap.core.message.StatusLine;
 import io.github.etcdbootstrap.core.port.Clock;
 import io.github.etcdbootstrap.core.port.Daemon;
 import io.github.etcdbootstrap.core.program.Prompt;
-import io.github.etcdbootstrap.core.program.SystemClock;
 import io.github.etcdbootstrap.owner.up.host.OngoingChange;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
@@ -34,11 +34,15 @@ public final class UpView extends StatusLine implements Progress {
   private boolean isDownloading;
   private boolean isOver;
 
-  public UpView(PrintStream out, boolean terminal) {
-    this(out, terminal, new SystemClock(), Prompt.of(out::println, System.in));
-    if (terminal) {
-      Daemon.start("screen", this::countSeconds);
+  /** Returns the view on a standard stream of this program. */
+  static UpView on(PrintStream stream, Clock clock) {
+    PrintStream out = new MessageStream(stream);
+    UpView view =
+        new UpView(out, System.console() != null, clock, Prompt.of(out::println, System.in));
+    if (view.isTerminal()) {
+      Daemon.start("screen", () -> view.countSeconds(clock));
     }
+    return view;
   }
 
   /**
@@ -51,10 +55,10 @@ public final class UpView extends StatusLine implements Progress {
   }
 
   /** Updates the times until this program ends. */
-  private void countSeconds() {
+  private void countSeconds(Clock clock) {
     while (true) {
       redraw();
-      new SystemClock().sleep(BETWEEN_UPDATES);
+      clock.sleep(BETWEEN_UPDATES);
     }
   }
 

@@ -346,9 +346,10 @@ public final class FakeRemote implements RemoteHost {
 
   private Commands.Outcome runScript(String words, OutputListener heard) {
     record(words);
-    String said = says.getOrDefault(words, "");
+    String key = words.replaceFirst("(?<=copy-now) .*", "");
+    String said = says.getOrDefault(key, "");
     said.lines().forEach(heard.out());
-    return result(words, said);
+    return result(key, said);
   }
 
   private Commands.Outcome changeLogins(String step, CommandInput input) {

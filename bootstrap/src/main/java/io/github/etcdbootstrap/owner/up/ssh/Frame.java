@@ -3,9 +3,7 @@ package io.github.etcdbootstrap.owner.up.ssh;
 import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.host.OutputListener;
 import io.github.etcdbootstrap.core.text.Shell;
-import java.io.IOException;
-import java.io.RandomAccessFile;
-import java.nio.charset.StandardCharsets;
+import io.github.etcdbootstrap.owner.files.FileTail;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.MatchResult;
@@ -86,20 +84,10 @@ final class Frame {
   }
 
   /** Removes the trailer from a file, and returns its exit code. */
-  private static Optional<Integer> cutTrailer(String name) {
-    try (RandomAccessFile file = new RandomAccessFile(name, "rw")) {
-      byte[] tail = new byte[(int) Math.min(TAIL_BYTES, file.length())];
-      long from = file.length() - tail.length;
-      file.seek(from);
-      file.readFully(tail);
-      Optional<MatchResult> end = trailer(new String(tail, StandardCharsets.ISO_8859_1));
-      if (end.isPresent()) {
-        file.setLength(from + end.get().start());
-      }
-      return end.map(found -> Integer.valueOf(found.group(1)));
-    } catch (IOException e) {
-      // The shell could not write the file either, and has printed the reason.
-      return Optional.empty();
-    }
+  private static Optional<Integer> cutTrailer(String file) {
+    String tail = FileTail.read(file, TAIL_BYTES);
+    Optional<MatchResult> end = trailer(tail);
+    end.ifPresent(found -> FileTail.cut(file, tail.length() - found.start()));
+    return end.map(found -> Integer.valueOf(found.group(1)));
   }
 }

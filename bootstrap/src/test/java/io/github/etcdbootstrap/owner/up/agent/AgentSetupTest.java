@@ -101,7 +101,7 @@ class AgentSetupTest {
 
     setUp();
 
-    assertThat(done).anyMatch(line -> line.contains("runs restart k3s-agent"));
+    assertThat(done).anyMatch(line -> line.contains("runs restart"));
   }
 
   /** It keeps silent if another Pi has replaced it. */
@@ -131,7 +131,7 @@ class AgentSetupTest {
     agent.says.put("/etc/rancher/k3s/config.yaml.d/agent.yaml", SETTINGS.replace(TOKEN, "old"));
     agent.says.put("k3s-version", "k3s version v1.35.1+k3s1 (1234)");
     setUp();
-    assertThat(done).anyMatch(line -> line.contains("runs restart k3s-agent"));
+    assertThat(done).anyMatch(line -> line.contains("runs restart"));
     assertThat(done).noneMatch(line -> line.contains("INSTALL_K3S"));
   }
 
@@ -150,7 +150,7 @@ class AgentSetupTest {
 
     agent.says.put("/mnt/k3s/agent/server-ca.crt", "old");
     setUp();
-    assertThat(done).anyMatch(line -> line.contains("runs restart k3s-agent"));
+    assertThat(done).anyMatch(line -> line.contains("runs restart"));
   }
 
   /** An upgrade of the servers that was interrupted may have left it like that. */

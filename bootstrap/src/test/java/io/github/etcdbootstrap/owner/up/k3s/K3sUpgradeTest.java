@@ -106,7 +106,7 @@ class K3sUpgradeTest {
     assertThat(installed()).hasSize(2).allMatch(what -> what.startsWith("x-k3s-m-3"));
     assertThat(installed().get(0))
         .contains("INSTALL_K3S_VERSION=v1.34.3+k3s1 sh -s - server --disable traefik")
-        .endsWith(" v1.34.3+k3s1");
+        .endsWith(" v1.34.3+k3s1 k3s");
     assertThat(installed().get(1)).contains("INSTALL_K3S_VERSION=v1.35.1+k3s1 ");
     assertThat(done.indexOf("x-k3s-m-1 keeps")).isLessThan(done.indexOf(installed().get(0)));
     assertThat(view.said).endsWith("K3s runs v1.35.1+k3s1 on all Pis now");

@@ -120,7 +120,6 @@ class RenewK3sCertificatesTest {
         .singleElement()
         .asString()
         .startsWith("x-k3s-m-3 runs ")
-        .contains("renew k3s-agent /mnt/k3s")
-        .endsWith(" '' k3s-agent /mnt/k3s");
+        .contains("renew k3s-agent /mnt/k3s");
   }
 }

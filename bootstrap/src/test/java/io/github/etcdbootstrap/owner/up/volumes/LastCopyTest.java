@@ -21,7 +21,7 @@ class LastCopyTest {
       List.of(new LocalVolume("x-k3s-m-3", "home/photos", "/storage/pvc-1_home_photos", false));
 
   /** The fake host knows a command by its last word. */
-  private static final String COPY = "photos";
+  private static final String COPY = "k3s-volumes copy-now";
 
   private final RecordedProgress view = new RecordedProgress();
   private final List<String> done = new ArrayList<>();
@@ -49,7 +49,8 @@ class LastCopyTest {
   void aNewCopyThatWasReadIsEnough() {
     report("\"made\":true,\"read\":true");
     make(PHOTOS);
-    assertThat(done).containsExactly("x-k3s-m-3 " + COPY);
+    assertThat(done)
+        .containsExactly("x-k3s-m-3 " + COPY + " --read /storage/pvc-1_home_photos home/photos");
   }
 
   @Test
