@@ -146,7 +146,7 @@ as_builder() { # COMMAND...
 
 how_to_get_maven() {
   if [ "$(uname)" = Darwin ]; then
-    echo " (brew install maven)"
+    echo " (brew install maven openjdk@25; export JAVA_HOME=\$(brew --prefix openjdk@25)/libexec/openjdk.jdk/Contents/Home)"
   elif [ -e /etc/debian_version ]; then
     echo " (sudo apt install maven default-jdk-headless)"
   fi

@@ -47,7 +47,7 @@ on_a_mac() {
     printf '#!/bin/sh\necho Darwin\n' >"$bare/bin/uname"
     printf '#!/bin/sh\necho "Unable to locate a Java Runtime" >&2; exit 1\n' | tee "$bare/usr/bin/java" >"$bare/usr/libexec/java_home"
     chmod +x "$bare"/{bin/uname,usr/bin/java,usr/libexec/java_home}
-    names_the_package 'brew install openjdk'
+    names_the_package 'brew install openjdk@25'
     java_in openjdk 25
     mv "$bare/usr/lib/jvm/openjdk" "$bare/opt/homebrew/opt/"
     uses openjdk
