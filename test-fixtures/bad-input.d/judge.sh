@@ -3,7 +3,7 @@
 
 faults=() begins=bare
 # Matches the lines that a run prints while it tries one source after the other, and while it waits.
-progress_lines='^(fetching |waiting |etcd-v[^ ]* [0-9.]+ of |(file|https?)://.*; trying the next source$)'
+progress_lines='^(fetching |waiting |etcd-v[^ ]* [0-9.]+ of |(file|https?)://.*; another source was used$)'
 
 # bad NAME EXIT WORDS DAMAGE ARGS...: a case in which the program must change nothing
 #

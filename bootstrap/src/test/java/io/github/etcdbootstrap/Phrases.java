@@ -182,7 +182,7 @@ public final class Phrases {
   public static final String K3S_SERVERS_NO_LONGER_SHARE_ADDRESS =
       "K3s' servers no longer share an address";
   public static final String K3S_STILL_RUNS_ON_HOST = "K3s still runs on a host";
-  public static final String K3S_STILL_WORKS = "K3s still works";
+  public static final String CLUSTER_STILL_WORKS = "The cluster still works";
   public static final String K3S_WAS_NOT_STARTED = "K3s was not started";
   public static final String K3S_WAS_REMOVED_WITH_OLD_KEYS =
       "K3s was removed with its old keys. To install it there again";
@@ -199,7 +199,7 @@ public final class Phrases {
   public static final String LESS_THAN_HOUR_AGO = "less than an hour ago";
   public static final String LOCKED_OUT = "Locked out";
   public static final String LOCKING_OUT = "locking out";
-  public static final String MAKE_ROOM = "make room there (it has bytes";
+  public static final String CHECK_ITS_INODES = "the disk still has space, so check its inodes";
   public static final String MAX_OPEN_FILES = "Max open files";
   public static final String MAY_BE_TOO_OLD_TO_DECIDE = "may be too old to decide";
   public static final String MAY_HAVE_NEWER_DATA = "and may have newer data";

@@ -370,7 +370,7 @@ class BakeJarTest {
         Result result = Bake.inSandbox(small.folder, seed, "--name", ME);
         assertChangesNothingElse(result, FAILED);
         assertThat(result.err())
-            .contains("error: " + Phrases.NO_ROOM + " left", "  do: " + Phrases.MAKE_ROOM);
+            .contains("error: " + Phrases.NO_ROOM + " left", "  do: " + Phrases.CHECK_ITS_INODES);
         assertThat(wholeFiles(small)).isSubsetOf(either);
         AlpineRoot.shell("mount -o remount,nr_inodes=100000 '%s'".formatted(small.folder));
         Bake.run(small.folder, seed, "--name", ME).expect(0);

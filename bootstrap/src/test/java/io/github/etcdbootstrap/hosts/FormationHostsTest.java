@@ -74,7 +74,8 @@ class FormationHostsTest {
     Result whole = cluster.run(third).expect(0);
     assertThat(whole.lastLine())
         .startsWith(isHealthyMember(third))
-        .endsWith(" All 3 members are up. Next, for K3s, on each: etcd-bootstrap k3s");
+        .contains(" All 3 members are up. ")
+        .endsWith(" status");
     System.out.printf(
         "in the order %d %d %d: %.1f s, %.1f s, %.1f s%n",
         first, second, third, alone.seconds(), quorum.seconds(), whole.seconds());

@@ -186,7 +186,7 @@ class K3sCardHostsTest extends K3sCardFixture {
                   + " "
                   + Phrases.DOES_NOT_ANSWER
                   + ". "
-                  + Phrases.K3S_STILL_WORKS
+                  + Phrases.CLUSTER_STILL_WORKS
                   + ": 2 of 3 "
                   + Phrases.MEMBERS_ARE_UP)
           .contains("card " + TestHosts.name(off));

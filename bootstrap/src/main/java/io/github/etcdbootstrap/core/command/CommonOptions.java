@@ -64,7 +64,7 @@ public final class CommonOptions {
     if (seed.isEmpty() && !Program.isOnHost()) {
       SeedNotHere.requireOutsideOfSeed();
     }
-    return OwnersFolder.ofSeed(seed.orElse(OWNERS_FOLDER));
+    return OwnersFolder.ofSeed(OwnersFolder.typedFor(SEED, seed.orElse(OWNERS_FOLDER)));
   }
 
   /**

@@ -76,8 +76,7 @@ public final class FileErrors {
     return new HostFailure(
         "no room left on the disk of " + folder + ": free " + free + ", " + need + path,
         (bytes > needed + MEBIBYTE
-                ? "make room there (it has bytes left: are there too many files, see df -i, or a"
-                    + " quota?)"
+                ? "the disk still has space, so check its inodes (df -i) and your quota"
                 : "make room there")
             + ", then run again: it continues where it stopped",
         e);

@@ -27,7 +27,7 @@ public record K3sNeeds(List<String> missing, List<String> deferred, List<String>
         .map(
             reason ->
                 new Problem(
-                    "K3s does not start without the disk of its folder: "
+                    "K3s cannot start, because the disk with its data is missing: "
                         + SafeText.text(reason, 200),
                     "mount that disk there while K3s is stopped, then run the same command again."
                         + " If the disk is gone for good, remove that line or link"));

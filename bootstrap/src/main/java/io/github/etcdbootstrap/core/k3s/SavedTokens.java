@@ -30,14 +30,6 @@ public final class SavedTokens {
           mv /var/lib/rancher/k3s/server/tls /var/lib/rancher/k3s/server/tls.aside
       """;
 
-  /** The same, and the advice for a new card on which `up` does not install K3s. */
-  public static final String K3S_MAY_ASK =
-      IF_CERTIFICATES_ARE_NEWER
-          + """
-            if it rejects a new card under an old node's name:
-              kubectl -n kube-system delete secret NAME.node-password.k3s
-          """;
-
   private static final String END = ".k3s-token";
 
   private SavedTokens() {}

@@ -4,7 +4,7 @@ import io.github.etcdbootstrap.core.text.Enumeration;
 import java.util.List;
 
 /**
- * Says what it means for K3s that some members do not answer, and what their owner can do.
+ * Says what it means that some members do not answer, and what their owner can do.
  *
  * @param names the members that do not answer; at least one
  * @param members the number of all members
@@ -32,14 +32,14 @@ public record SilentMembers(List<String> names, int members) {
     return silence() + ". " + consequence();
   }
 
-  /** Says whether K3s still works, and how many more members may fail. */
+  /** Says whether the cluster still works, and how many more members may fail. */
   public String consequence() {
     if (!hasMajority()) {
-      return "K3s cannot work now: %d of %d members %s up, and %d are needed."
+      return "The cluster cannot work now: %d of %d members %s up, and %d are needed."
           .formatted(up(), members, up() == 1 ? "is" : "are", majority());
     }
     int spare = up() - majority();
-    return "K3s still works: %d of %d members are up, and %s may fail."
+    return "The cluster still works: %d of %d members are up, and %s may fail."
         .formatted(up(), members, spare == 0 ? "no other" : spare + " more");
   }
 

@@ -57,7 +57,7 @@ public record VersionNotes(List<String> warnings, Optional<String> summary) {
 
   private static final List<Bug> MISTAKES =
       List.of(
-          bug("3.5.13", 1, MOST, "K3s answers the watches of some programs with an error"),
+          bug("3.5.13", 1, MOST, "the progress of a watch is not reported reliably"),
           bug("3.5.13", 2, MOST, "keys with a lease can vanish while the leader's disk hangs"),
           bug("3.5.18", 1, MOST, "a deletion can be missed around a compaction"),
           bug("3.5.22 3.6.2", 1, MOST, "a watch for future changes can report old ones"),
@@ -94,7 +94,8 @@ public record VersionNotes(List<String> warnings, Optional<String> summary) {
     Map<String, Optional<String>> notes = new LinkedHashMap<>();
     notes.put("fixes bugs that can lose data", bugs("lose data", LOSSES, version, newest, members));
     notes.put(
-        "fixes bugs that mislead K3s", bugs("mislead K3s", MISTAKES, version, newest, members));
+        "fixes bugs that mislead its clients",
+        bugs("mislead its clients", MISTAKES, version, newest, members));
     notes.put("is needed before 3.6", promotions(version, newest, members));
     notes.values().removeIf(Optional::isEmpty);
     return new VersionNotes(
@@ -133,9 +134,8 @@ public record VersionNotes(List<String> warnings, Optional<String> summary) {
   public static Optional<String> beforeK3s(EtcdVersion version, EtcdVersion newest) {
     return Optional.of(
             ("etcd %s is too old for K3s: some programs will fail with `RequestWatchProgress is"
-                    + " disabled`. Before you install K3s, upgrade: `up --etcd %s`, or"
-                    + " `%s` in %s")
-                .formatted(version, newest, line(newest), ClusterSpec.FILE))
+                    + " disabled`. Upgrade it before you install K3s: write `%s` into %s")
+                .formatted(version, line(newest), ClusterSpec.FILE))
         .filter(any -> version.compareTo(FIRST_FOR_K3S) < 0);
   }
 

@@ -23,7 +23,8 @@ public record AlertState(boolean on, Optional<String> trouble, String summary) {
    */
   public static AlertState read(Host host, boolean isOn) {
     if (!isOn) {
-      return new AlertState(false, Optional.empty(), "none are set up; `up --alert` sets them up");
+      return new AlertState(
+          false, Optional.empty(), "none are set up: the seed has no file `alert`");
     }
     Optional<String> trouble = line(host, Layout.ALERT_UNSENT);
     String summary =

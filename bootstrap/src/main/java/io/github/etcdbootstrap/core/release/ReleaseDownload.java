@@ -73,23 +73,30 @@ public final class ReleaseDownload implements Releases {
    */
   public void fetch(Release release, Staging staging, String remedy) {
     ChecksumMismatch mismatch = mismatch(release);
-    List<String> failures = new ArrayList<>();
+    List<Map.Entry<URI, String>> failures = new ArrayList<>();
     for (URI uri : release.sources()) {
-      URI source = NetworkErrors.withoutLogin(uri);
       try {
         fetch(uri, release.tarball(), release.sum(), staging);
-        return;
       } catch (IOException e) {
-        if (e instanceof WrongChecksum wrong && mismatch.acceptAsPublished(wrong.found())) {
-          return;
+        if (!(e instanceof WrongChecksum wrong && mismatch.acceptAsPublished(wrong.found()))) {
+          staging.remove(release.tarball());
+          URI source = NetworkErrors.withoutLogin(uri);
+          failures.add(Map.entry(source, source + ": " + NetworkErrors.describe(e)));
+          continue;
         }
-        staging.remove(release.tarball());
-        String why = source + ": " + NetworkErrors.describe(e);
-        report.sourceFailed(source, new Problem(why, "trying the next source"));
-        failures.add(why);
       }
+      // If all sources fail, the error has these reasons instead.
+      failures.forEach(
+          why ->
+              report.sourceFailed(
+                  why.getKey(), new Problem(why.getValue(), "another source was used")));
+      return;
     }
-    String cause = release.name() + " could not be downloaded: " + String.join("; ", failures);
+    String cause =
+        "no source has a good %s: %s"
+            .formatted(
+                release.name(),
+                String.join("; ", failures.stream().map(Map.Entry::getValue).toList()));
     throw new HostFailure(mismatch.explain(new Problem(cause, remedy)));
   }
 

@@ -68,12 +68,8 @@ public final class OwnersFolder implements Folder {
    */
   public static OwnersFolder at(String path) {
     try {
-      Path folder = Path.of(path).toAbsolutePath().normalize();
-      if (path.isBlank()) {
-        throw new BadInput(
-            "an option that takes a folder got an empty name",
-            "name the folder, or leave the option out");
-      } else if (Files.exists(folder) && !Files.isDirectory(folder)) {
+      Path folder = Path.of(typedFor("this command", path)).toAbsolutePath().normalize();
+      if (Files.exists(folder) && !Files.isDirectory(folder)) {
         throw new BadInput(
             SafeText.text(path) + " is not a folder",
             "name the folder that it is in, or another one");
@@ -82,6 +78,18 @@ public final class OwnersFolder implements Folder {
     } catch (InvalidPathException e) {
       throw new BadInput(SafeText.text(path) + " is not a path", "name a folder");
     }
+  }
+
+  /**
+   * Returns the path that was typed for an option.
+   *
+   * @throws BadInput if it is empty, as from a script with an unset variable
+   */
+  public static String typedFor(String option, String path) {
+    if (path.isBlank()) {
+      throw new BadInput(option + " needs a folder, but got an empty name", "name the folder");
+    }
+    return path;
   }
 
   /** Returns the seed that this path means, by the same rule as on hosts. It need not exist yet. */

@@ -58,7 +58,10 @@ public record Overview(
                     .formatted(
                         title(worst),
                         worst.headline(),
-                        others == 0 ? "" : " (and %d more)".formatted(others)))
+                        others == 0
+                            ? ""
+                            : " (and %d other problem%s)"
+                                .formatted(others, others == 1 ? "" : "s")))
         .orElse("All is well: " + summary + ".");
   }
 

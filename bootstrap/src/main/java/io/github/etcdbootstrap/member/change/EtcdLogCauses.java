@@ -73,7 +73,7 @@ public final class EtcdLogCauses {
               "certificate signed by unknown authority|unknown certificate authority",
               "one side's certificate is from a CA that the other side does not trust",
               "if only this host has the problem, it was locked out as stolen, or has missed a new"
-                  + " CA: run `up` from your own machine, or give it a new card. Otherwise put"
+                  + " CA: repair it with the current seed, or give it a new card. Otherwise put"
                   + " certificates of one CA into the seed, then run again on every host"),
           rule(
               "incompatible key usage",

@@ -160,7 +160,7 @@ public final class ApplyReport extends MemberConsole {
   private static String next(String hosts, boolean first) {
     return !hosts.isEmpty()
         ? " Next: run the same command on " + hosts + "."
-        : first ? " Next, for K3s, on each: etcd-bootstrap k3s" : "";
+        : first ? " To check: etcd-bootstrap status" : "";
   }
 
   /**

@@ -106,11 +106,16 @@ public final class K3sCommand extends MemberCommand implements Callable<Integer>
     MemberName self = session.config().self().name();
     Optional<String> aside = own.flatMap(any -> setup.aside());
     if (!setup.isInstalled()) {
-      VersionNotes.beforeK3s(etcd(session), PinnedReleases.load().recommended())
-          .ifPresent(console::warning);
+      Optional<String> tooOld =
+          VersionNotes.beforeK3s(etcd(session), PinnedReleases.load().recommended());
+      tooOld.ifPresent(console::warning);
       setup.warnings().forEach(console::warning);
       String line = aside.map(command -> command + "; ").orElse("") + install;
-      console.result(self + " is ready for K3s. ");
+      console.result(
+          self
+              + (tooOld.isEmpty()
+                  ? " is ready for K3s. "
+                  : " has K3s' settings, but upgrade etcd first. "));
       next(console, line);
     } else if (aside.isPresent()) {
       next(console, "rc-service k3s stop; %s; rc-service k3s start".formatted(aside.get()));

@@ -1,13 +1,13 @@
 package io.github.etcdbootstrap.member.command;
 
 import io.github.etcdbootstrap.core.command.WaitOption;
-import io.github.etcdbootstrap.core.k3s.SavedTokens;
 import io.github.etcdbootstrap.core.model.EtcdVersion;
 import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.model.MemberName;
 import io.github.etcdbootstrap.core.model.NodeConfig;
 import io.github.etcdbootstrap.core.port.ExitCode;
+import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.RefusedChange;
 import io.github.etcdbootstrap.core.port.RunOptions;
 import io.github.etcdbootstrap.core.program.Program;
@@ -48,8 +48,7 @@ public final class RestoreCommand extends MemberCommand implements Callable<Inte
       """
       Then, on every K3s server, one after the other: rc-service k3s restart
         (agents, and what runs in K3s, reconnect by themselves)
-      """
-          + SavedTokens.K3S_MAY_ASK;
+      """;
 
   @Parameters(
       arity = "0..1",
@@ -92,12 +91,16 @@ public final class RestoreCommand extends MemberCommand implements Callable<Inte
       }
       restoration.begin(source.get());
     }
-    boolean ofK3s = source.map(s -> s.content().ofK3s()).orElse(true);
+    boolean ofK3s = source.map(s -> s.content().ofK3s()).orElseGet(() -> hasK3s(session));
     int exit = finish(console, session, ofK3s);
     if (source.isEmpty() && !console.isForUp()) {
       console.result("To restore other data: rc-service etcd stop; etcd-bootstrap restore FILE\n");
     }
     return exit;
+  }
+
+  private static boolean hasK3s(Session session) {
+    return session.world().host().list(Layout.SERVICES).contains("k3s");
   }
 
   private Set<MemberName> lost(NodeConfig config) {
@@ -146,7 +149,9 @@ public final class RestoreCommand extends MemberCommand implements Callable<Inte
               .formatted(MemberConsole.names(silent)));
     }
     lines.add("The data that is here now is kept in %s/aside.".formatted(config.dataDir()));
-    lines.add("K3s is stopped here. First stop it on every other server: rc-service k3s stop");
+    if (source.content().ofK3s() || hasK3s(session)) {
+      lines.add("K3s is stopped here. First stop it on every other server: rc-service k3s stop");
+    }
     return String.join("\n", lines) + "\n";
   }
 

@@ -129,7 +129,7 @@ record MemberKeys(GrpcChannels channels, URI url) implements Keys {
     } catch (StatusRuntimeException e) {
       channels.requirePermission(e);
       throw new HostFailure(
-          "etcd does not answer at " + url + ": " + MemberCalls.words(e),
+          "a request to etcd at " + url + " failed: " + MemberCalls.words(e),
           "run `etcd-bootstrap verify` on this host",
           e);
     }

@@ -282,7 +282,7 @@ record MinorStepRule(Facts facts, NodeConfig config, Direction direction, EtcdVe
   }
 
   private String withUp() {
-    return "or let `up` do all steps, on the machine that has the seed: java -jar"
+    return "or, if you have ssh, let `up` do all steps, on the machine that has the seed: java -jar"
         + " etcd-bootstrap.jar"
         + " up --etcd %s".formatted(wanted());
   }

@@ -118,7 +118,7 @@ public final class NodeConfigs {
                 () ->
                     new BadInput(
                         "etcd is not released for " + host.identity().machine(),
-                        "run etcd-bootstrap on a machine with arm64 or amd64"));
+                        "it needs arm64 or amd64: on a Pi 3, 4 or 5, install Alpine's aarch64 image"));
     String tarball = Release.nameOf(spec.version(), architecture) + ".tar.gz";
     PinnedReleases pinned = PinnedReleases.load();
     Optional<URI> tarballInSeed = seed.uriOf(tarball);

@@ -116,7 +116,7 @@ public final class AlpineTarball {
           file
               + " is damaged, or is not a tarball: "
               + SafeText.text(Objects.toString(e.getMessage(), "it ends too early")),
-          NAME_IT);
+          "delete it and download it again, or " + NAME_IT);
     }
     if (!Stream.of(BootMedium.RELEASE, BootMedium.COMMAND_LINE, BootMedium.PACKAGES)
         .allMatch(

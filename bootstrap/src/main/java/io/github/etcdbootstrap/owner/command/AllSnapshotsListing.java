@@ -5,26 +5,24 @@ import io.github.etcdbootstrap.core.message.MembersTable;
 import io.github.etcdbootstrap.core.message.Table;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.text.Json;
+import io.github.etcdbootstrap.core.text.TimeFormat;
 import io.github.etcdbootstrap.member.command.SnapshotCommand;
-import io.github.etcdbootstrap.member.facts.SnapshotAge;
 import io.github.etcdbootstrap.owner.up.etcd.AllSnapshots;
 import io.github.etcdbootstrap.owner.up.etcd.AllSnapshots.StoredSnapshot;
 import io.github.etcdbootstrap.owner.up.host.HostSnapshot;
-import java.time.Instant;
 import java.util.List;
 
 /** The snapshots of all hosts and of this machine, as `snapshot list` shows them to the owner. */
-public record AllSnapshotsListing(AllSnapshots all, Instant now)
-    implements SnapshotCommand.Listing {
-  private static final List<String> HEAD = List.of("FILE", "AGE", "SIZE", "TOKEN", "WHERE");
+public record AllSnapshotsListing(AllSnapshots all) implements SnapshotCommand.Listing {
+  private static final List<String> HEAD = List.of("FILE", "TAKEN", "SIZE", "TOKEN", "WHERE");
 
   public String text() {
-    String places = "here is %s, on a host %s\n".formatted(all.localFolder(), Layout.SNAPSHOTS);
+    String places = "Folders: %s here, %s on a Pi\n".formatted(all.localFolder(), Layout.SNAPSHOTS);
     if (!isKnown()) {
-      return "no snapshot was found, but not all hosts could be asked; " + places;
+      return "no snapshot was found, but not all hosts could be asked\n" + places;
     }
     return all.newestFirst().isEmpty()
-        ? "there is no snapshot; " + places
+        ? "there is no snapshot\n" + places
         : Table.of(HEAD, all.newestFirst().stream().map(this::row).toList()) + places;
   }
 
@@ -32,7 +30,7 @@ public record AllSnapshotsListing(AllSnapshots all, Instant now)
     HostSnapshot snapshot = kept.snapshot();
     return List.of(
         snapshot.file(),
-        snapshot.taken().isAfter(now) ? "" : SnapshotAge.age(snapshot.taken(), now),
+        TimeFormat.date(snapshot.taken()),
         MembersTable.size(snapshot.bytes()),
         snapshot.hasToken() ? "yes" : "",
         String.join(", ", kept.places()) + (kept.givenUp() ? " (given-up cluster)" : ""));

@@ -43,7 +43,8 @@ final class AuthorityOptions {
   @Mixin private final PassphraseOptions passphrase = new PassphraseOptions();
 
   OwnersFolder folder(OwnersFolder seed) {
-    return seed.related(caDir == null ? seed.place() + "-ca" : caDir);
+    return seed.related(
+        caDir == null ? seed.place() + "-ca" : OwnersFolder.typedFor("--ca-dir", caDir));
   }
 
   /** The option that a later command needs to find the same folder, or empty for the default. */

@@ -91,7 +91,9 @@ final class K3sOptions {
         files.isEmpty() ? line : line.withoutInternet(),
         version.isPresent() || channel.isPresent(),
         arguments.isPresent(),
-        files.map(OwnersFolder::at).map(K3sFiles::new),
+        files
+            .map(path -> OwnersFolder.at(OwnersFolder.typedFor("--k3s-airgap", path)))
+            .map(K3sFiles::new),
         isWanted && yes);
   }
 }

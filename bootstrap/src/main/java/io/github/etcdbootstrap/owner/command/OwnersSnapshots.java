@@ -72,7 +72,7 @@ public final class OwnersSnapshots implements SnapshotCommand.OverSsh {
   @Override
   public SnapshotCommand.Listing list() {
     return new AllSnapshotsListing(
-        cluster.withMembers((members, view) -> AllSnapshots.of(seed, members, now)), now);
+        cluster.withMembers((members, view) -> AllSnapshots.of(seed, members, now)));
   }
 
   /** Reads a snapshot as `cluster restore` would, from this machine or else from a Pi. */
@@ -108,7 +108,7 @@ public final class OwnersSnapshots implements SnapshotCommand.OverSsh {
     return cluster.withMembers(
         (members, view) -> {
           AllSnapshots all = AllSnapshots.of(seed, members, now);
-          new AllSnapshotsListing(all, now).warnings().forEach(view::warning);
+          new AllSnapshotsListing(all).warnings().forEach(view::warning);
           return reader.anywhere(file.orElseGet(() -> newest(all)), members.hosts());
         });
   }

@@ -92,7 +92,7 @@ public final class SeedInitCommand extends Subcommand implements Callable<Intege
     if (place.equals(CommonOptions.OWNERS_FOLDER)) {
       SeedNotHere.requireOutsideOfSeed();
     }
-    OwnersFolder folder = OwnersFolder.ofSeed(place);
+    OwnersFolder folder = OwnersFolder.ofSeed(OwnersFolder.typedFor(CommonOptions.SEED, place));
     OwnersFolder keys = authority.folder(folder);
     List<String> made = new ArrayList<>();
     SeedMaker maker =

@@ -15,12 +15,12 @@ class SilentMembersTest {
   void saysWhetherK3sStillWorks() {
     assertThat(new SilentMembers(List.of("a"), 3).state())
         .isEqualTo(
-            "a does not answer. K3s still works: 2 of 3 members are up, and no other may fail.");
+            "a does not answer. The cluster still works: 2 of 3 members are up, and no other may fail.");
     assertThat(new SilentMembers(List.of("a"), 5).state())
-        .endsWith(Phrases.K3S_STILL_WORKS + ": 4 of 5 members are up, and 1 more may fail.");
+        .endsWith(Phrases.CLUSTER_STILL_WORKS + ": 4 of 5 members are up, and 1 more may fail.");
     assertThat(new SilentMembers(List.of("a", "b"), 3).state())
         .isEqualTo(
-            "a and b do not answer. K3s cannot work now: 1 of 3 members is up, and 2 are needed.");
+            "a and b do not answer. The cluster cannot work now: 1 of 3 members is up, and 2 are needed.");
   }
 
   @Test

@@ -19,7 +19,7 @@ class VersionNotesTest {
                 + " member (fixed in 3.5.14); a failed write can be partly applied (fixed in"
                 + " 3.5.17); `etcdctl defrag` can damage a member that is catching up (fixed in"
                 + " 3.5.23); to upgrade, write `etcd: {version: 3.5.33}` into cluster.yml",
-            "etcd 3.5.13 can mislead K3s: a deletion can be missed around a compaction (fixed in"
+            "etcd 3.5.13 can mislead its clients: a deletion can be missed around a compaction (fixed in"
                 + " 3.5.18); a watch for future changes can report old ones (fixed in 3.5.22); a"
                 + " read can be outdated after a change of leader (fixed in 3.5.28); to upgrade,"
                 + " write `etcd: {version: 3.5.33}` into cluster.yml",
@@ -37,7 +37,7 @@ class VersionNotesTest {
             "etcd 3.6.8 can lose data: a member may not start after a power cut while it catches up"
                 + " (fixed in 3.6.15); to upgrade, write `etcd: {version: 3.6.15}` into"
                 + " cluster.yml",
-            "etcd 3.6.8 can mislead K3s: a read can be outdated after a change of leader (fixed in"
+            "etcd 3.6.8 can mislead its clients: a read can be outdated after a change of leader (fixed in"
                 + " 3.6.9); to upgrade, write `etcd: {version: 3.6.15}` into cluster.yml");
   }
 
@@ -70,7 +70,7 @@ class VersionNotesTest {
   @CsvSource({
     "3.5.2, 3.5.33 fixes bugs that can lose data; set it in cluster.yml",
     "3.5.22, 3.5.33 fixes bugs that can lose data; set it in cluster.yml",
-    "3.5.23, 3.5.33 fixes bugs that mislead K3s; set it in cluster.yml",
+    "3.5.23, 3.5.33 fixes bugs that mislead its clients; set it in cluster.yml",
     "3.5.28, ''"
   })
   void theShortFormNamesTheFixAndHowToUpgrade(String version, String brief) {
@@ -97,8 +97,7 @@ class VersionNotesTest {
   @CsvSource({"3.5.2, true", "3.5.12, true", "3.5.13, false", "3.6.0, false"})
   void reportsAnEtcdThatIsTooOldForK3s(String version, boolean named) {
     Optional<String> warning = VersionNotes.beforeK3s(EtcdVersion.parse(version), NEWEST);
-    assertThat(warning.filter(w -> w.contains(": `up --etcd 3.5.33`, or")).isPresent())
-        .isEqualTo(named);
+    assertThat(warning.filter(w -> w.contains("{version: 3.5.33}")).isPresent()).isEqualTo(named);
   }
 
   @Test

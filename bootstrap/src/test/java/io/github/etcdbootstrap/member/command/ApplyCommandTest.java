@@ -52,8 +52,7 @@ class ApplyCommandTest {
               settings      7 certificates and keys, conf.yml, service etcd
             """
                 + DISK
-                + "x-k3s-m-1 is a healthy member (1 s). Next, for K3s, on each: etcd-bootstrap"
-                + " k3s\n");
+                + "x-k3s-m-1 is a healthy member (1 s). To check: etcd-bootstrap status\n");
     assertThat(ran.err()).isEmpty();
   }
 

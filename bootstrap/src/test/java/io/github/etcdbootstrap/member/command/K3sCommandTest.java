@@ -58,7 +58,7 @@ class K3sCommandTest {
             write /etc/rancher/k3s/config.yaml.d/etcd.yaml: K3s stores its data in https://127.0.0.1:2379
             save K3s' token in /media/usb/k3s-token, for the other hosts
             prepare Alpine for K3s
-            x-k3s-m-1 is ready for K3s. Next, on one Pi after the other:
+            x-k3s-m-1 has K3s' settings, but upgrade etcd first. Next, on one Pi after the other:
               apk add curl && curl -sfL https://get.k3s.io | INSTALL_K3S_CHANNEL=stable sh -s - server
             """);
     assertThat(sessions.logged).anyMatch(line -> line.endsWith(ran.out().lines().toList().get(0)));
@@ -66,7 +66,8 @@ class K3sCommandTest {
     assertThat(token).hasSize(32);
     assertThat(ran.out() + ran.err() + sessions.logged).doesNotContain(token);
     Ran again = sessions.run("k3s");
-    assertThat(again.out()).startsWith("x-k3s-m-1 is ready for K3s. Next, ");
+    assertThat(again.out())
+        .startsWith("x-k3s-m-1 has K3s' settings, but upgrade etcd first. Next, ");
     assertThat(again.err()).startsWith("warning: etcd 3.5.2 is too old for K3s: ");
   }
 

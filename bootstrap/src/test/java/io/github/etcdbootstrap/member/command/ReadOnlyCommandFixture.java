@@ -27,7 +27,7 @@ abstract class ReadOnlyCommandFixture {
   /** The lines of `verify` about the host itself, before its first snapshot. */
   static final String HOST_REPORT =
       "snapshots: none yet, the first is taken within an hour\n"
-          + "alerts: none are set up; `up --alert` sets them up\n"
+          + "alerts: none are set up: the seed has no file `alert`\n"
           + "disk of /var/lib/etcd: fast enough: 99 % of flushes within 5.0 ms\n";
 
   FakeSessions sessions;

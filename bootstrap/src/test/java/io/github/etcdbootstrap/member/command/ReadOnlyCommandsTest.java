@@ -184,7 +184,7 @@ class ReadOnlyCommandsTest extends ReadOnlyCommandFixture {
     assertThat(ran.out())
         .startsWith("Outage: etcd has no quorum. Not looked at: ")
         .contains(
-            "x-k3s-m-2 does not answer. K3s cannot work now",
+            "x-k3s-m-2 does not answer. The cluster cannot work now",
             "note: etcd 3.5.2 has bugs that can lose data\n  do: on your own machine: etcd-bootstrap up --etcd "
                 + PinnedReleases.load().recommended(),
             "snapshot     none yet, the first is taken within an hour\n")

@@ -212,7 +212,8 @@ class RealClusterKeysTest extends TwoRunningMembers {
     assertThat(keys.names("/k/")).containsExactly("/k/a");
     assertThatThrownBy(() -> cluster.keys(etcd.clientUrl(3)).names("/k/"))
         .isInstanceOf(HostFailure.class)
-        .hasMessageStartingWith("etcd does not answer at " + etcd.clientUrl(3) + ": Connection");
+        .hasMessageStartingWith(
+            "a request to etcd at " + etcd.clientUrl(3) + " failed: Connection");
   }
 
   /** A key that was deleted between the two looks was not set. */

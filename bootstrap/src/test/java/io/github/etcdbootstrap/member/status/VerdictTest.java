@@ -81,7 +81,8 @@ class VerdictTest {
     cluster.heard.put("x-k3s-m-2", cluster.world.clock.now().minusSeconds(600));
     assertThat(verdict()).isEqualTo("Unknown: K3s has not heard of x-k3s-m-2 for minutes.");
     cluster.readings.put("x-k3s-a-1", PiReading.SILENT);
-    assertThat(verdict()).isEqualTo("Failure: no answer from the agent x-k3s-a-1 (and 1 more).");
+    assertThat(verdict())
+        .isEqualTo("Failure: no answer from the agent x-k3s-a-1 (and 1 other problem).");
     cluster.answer("x-k3s-a-1", "stopped k3s-agent");
     assertThat(verdict()).startsWith("Failure: K3s is down on x-k3s-a-1");
   }

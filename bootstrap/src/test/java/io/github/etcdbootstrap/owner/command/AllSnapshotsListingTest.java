@@ -4,17 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonParser;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.TimeFormat;
 import io.github.etcdbootstrap.owner.up.etcd.AllSnapshots;
 import io.github.etcdbootstrap.owner.up.etcd.AllSnapshots.StoredSnapshot;
 import io.github.etcdbootstrap.owner.up.host.HostSnapshot;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
-import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class AllSnapshotsListingTest {
-  private static final Instant NOW = Instant.parse("2027-02-01T00:00:00Z");
 
   private static final StoredSnapshot NEWEST =
       new StoredSnapshot(
@@ -33,7 +32,7 @@ class AllSnapshotsListingTest {
       new HostSurvey.Missing(Destination.of("root@192.168.7.13"), new Problem("is off", "look"));
 
   private static AllSnapshotsListing of(StoredSnapshot... kept) {
-    return new AllSnapshotsListing(new AllSnapshots(List.of(kept), "/seed", List.of(OFF)), NOW);
+    return new AllSnapshotsListing(new AllSnapshots(List.of(kept), "/seed", List.of(OFF)));
   }
 
   @Test
@@ -41,18 +40,18 @@ class AllSnapshotsListingTest {
     assertThat(of(NEWEST, OF_ANOTHER).text())
         .isEqualTo(
             """
-            +-------------------------------+---------+--------+-------+------------------------------+
-            | FILE                          | AGE     | SIZE   | TOKEN | WHERE                        |
-            +-------------------------------+---------+--------+-------+------------------------------+
-            | scheduled-20270131T210000Z.db | 3 h ago | 20 MB  | yes   | x-k3s-m-1, here              |
-            | saved-20360131T210000Z.db     |         | 1.0 kB |       | x-k3s-m-2 (given-up cluster) |
-            +-------------------------------+---------+--------+-------+------------------------------+
-            here is /seed, on a host /var/lib/etcd-bootstrap/snapshots
-            """);
-    assertThat(of().text())
-        .isEqualTo(
-            "no snapshot was found, but not all hosts could be asked; here is /seed, on a host"
-                + " /var/lib/etcd-bootstrap/snapshots\n");
+            +-------------------------------+------------------+--------+-------+------------------------------+
+            | FILE                          | TAKEN            | SIZE   | TOKEN | WHERE                        |
+            +-------------------------------+------------------+--------+-------+------------------------------+
+            | scheduled-20270131T210000Z.db | %s | 20 MB  | yes   | x-k3s-m-1, here              |
+            | saved-20360131T210000Z.db     | %s | 1.0 kB |       | x-k3s-m-2 (given-up cluster) |
+            +-------------------------------+------------------+--------+-------+------------------------------+
+            Folders: /seed here, /var/lib/etcd-bootstrap/snapshots on a Pi
+            """
+                .formatted(
+                    TimeFormat.date(NEWEST.snapshot().taken()),
+                    TimeFormat.date(OF_ANOTHER.snapshot().taken())));
+    assertThat(of().text()).startsWith("no snapshot was found, but not all hosts could be asked\n");
   }
 
   @Test
