@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -29,9 +30,18 @@ public record DifferingOptions(List<Group> groups) {
    *
    * @param address the address that they share. It is left out, since K3s is not restarted for it
    *     where its certificate has it already
+   * @param inServices returns the options that any server's service has; only asked if the nodes
+   *     differ. The others are from a Pi's own files, which no change touches
    */
   public static Optional<DifferingOptions> of(
-      List<K3sNode> nodes, Optional<SharedAddress> address) {
+      List<K3sNode> nodes, Optional<SharedAddress> address, Supplier<List<K3sOption>> inServices) {
+    Predicate<K3sOption> isOwners = option -> !option.names(address);
+    return compare(nodes, isOwners)
+        .flatMap(any -> compare(nodes, isOwners.and(inServices.get()::contains)));
+  }
+
+  private static Optional<DifferingOptions> compare(
+      List<K3sNode> nodes, Predicate<K3sOption> counts) {
     List<K3sNode> servers =
         nodes.stream()
             .filter(K3sNode::isServer)
@@ -39,8 +49,7 @@ public record DifferingOptions(List<Group> groups) {
             .toList();
     Map<Set<K3sOption>, Group> groups = new LinkedHashMap<>();
     for (K3sNode server : servers) {
-      List<K3sOption> options =
-          compared(server, servers).filter(option -> !option.names(address)).toList();
+      List<K3sOption> options = compared(server, servers).filter(counts).toList();
       groups
           .computeIfAbsent(Set.copyOf(options), any -> new Group(new ArrayList<>(), options))
           .names()
@@ -55,8 +64,9 @@ public record DifferingOptions(List<Group> groups) {
   private static Stream<K3sOption> compared(K3sNode server, List<K3sNode> servers) {
     Predicate<K3sOption> isOnAll =
         option -> servers.stream().allMatch(any -> K3sOption.parse(any.options()).contains(option));
-    return K3sOption.parse(server.options()).stream()
-        .filter(option -> !option.isIndividual())
+    List<K3sOption> own = K3sOption.parse(server.options());
+    return own.stream()
+        .filter(option -> !option.isIndividual() && !option.isDefault(own))
         .filter(
             option ->
                 !option.isLabel() && !option.name().equals("data-dir") || isOnAll.test(option));

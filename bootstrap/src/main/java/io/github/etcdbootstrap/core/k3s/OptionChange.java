@@ -23,7 +23,16 @@ public record OptionChange(List<K3sOption> before, List<K3sOption> kept, List<K3
    */
   public static OptionChange of(
       List<K3sOption> before, List<K3sOption> typed, List<K3sOption> common) {
-    List<K3sOption> all = Stream.concat(before.stream(), typed.stream()).toList();
+    return of(before, typed, common, List.of());
+  }
+
+  /** Does the same for a server with these options in its files, which a default may override. */
+  public static OptionChange of(
+      List<K3sOption> before,
+      List<K3sOption> typed,
+      List<K3sOption> common,
+      List<K3sOption> configured) {
+    List<K3sOption> all = Stream.of(before, typed, configured).flatMap(List::stream).toList();
     List<K3sOption> wanted =
         typed.stream().filter(option -> before.contains(option) || !option.isDefault(all)).toList();
     Predicate<K3sOption> isReplaced =

@@ -2,6 +2,8 @@ package io.github.etcdbootstrap.member.status;
 
 import io.github.etcdbootstrap.core.k3s.DifferingOptions;
 import io.github.etcdbootstrap.core.k3s.K3sNode;
+import io.github.etcdbootstrap.core.k3s.K3sOption;
+import io.github.etcdbootstrap.core.k3s.OwnEtcdOptions;
 import io.github.etcdbootstrap.core.model.SharedAddress;
 import io.github.etcdbootstrap.core.status.Finding;
 import io.github.etcdbootstrap.core.status.Finding.Severity;
@@ -12,7 +14,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Notes K3s' servers whose options differ, and settings that K3s has not read yet. */
+/**
+ * Notes K3s' servers whose options differ or have no effect, and settings that K3s has not read
+ * yet.
+ */
 record K3sOptionNotes(List<KnownPi> pis, List<K3sNode> nodes, OwnersCommands commands) {
   /**
    * Returns the notes.
@@ -21,14 +26,25 @@ record K3sOptionNotes(List<KnownPi> pis, List<K3sNode> nodes, OwnersCommands com
    */
   List<Finding> all(Optional<SharedAddress> address) {
     Stream<Finding> differing =
-        DifferingOptions.of(nodes, address).stream()
+        DifferingOptions.of(nodes, address, this::inServices).stream()
             .map(
                 found ->
                     new Finding(
                         Severity.NOTE, found.difference(), found.remedy(commands.of("up"))));
     Stream<Finding> unread =
         pis.stream().flatMap(pi -> pi.vitals().flatMap(vitals -> unread(pi, vitals)).stream());
-    return Stream.concat(differing, unread).toList();
+    List<String> listed = nodes.stream().flatMap(node -> node.options().stream()).toList();
+    Stream<Finding> idle =
+        OwnEtcdOptions.among(K3sOption.parse(listed)).stream()
+            .map(found -> new Finding(Severity.NOTE, found.cause(), found.remedy()));
+    return Stream.of(differing, idle, unread).flatMap(notes -> notes).toList();
+  }
+
+  private List<K3sOption> inServices() {
+    return pis.stream()
+        .flatMap(pi -> pi.vitals().stream())
+        .flatMap(vitals -> K3sOption.parse(vitals.texts("k3s-argument").toList()).stream())
+        .toList();
   }
 
   private static Optional<Finding> unread(KnownPi pi, Vitals vitals) {

@@ -44,9 +44,10 @@ import io.github.etcdbootstrap.owner.up.k3s.AskAboutExistingK3s;
 import io.github.etcdbootstrap.owner.up.k3s.AskAboutK3s;
 import io.github.etcdbootstrap.owner.up.k3s.CheckFilesForK3s;
 import io.github.etcdbootstrap.owner.up.k3s.CheckK3sAddress;
-import io.github.etcdbootstrap.owner.up.k3s.CheckRegistries;
+import io.github.etcdbootstrap.owner.up.k3s.CheckK3sInput;
 import io.github.etcdbootstrap.owner.up.k3s.FinishK3sTrials;
 import io.github.etcdbootstrap.owner.up.k3s.MeetK3sNeeds;
+import io.github.etcdbootstrap.owner.up.k3s.NameWrongRegistries;
 import io.github.etcdbootstrap.owner.up.k3s.ReportK3sNeeds;
 import io.github.etcdbootstrap.owner.up.k3s.RestartExpiringK3s;
 import io.github.etcdbootstrap.owner.up.k3s.SaveK3sAddress;
@@ -129,6 +130,7 @@ record UpSteps(
         new LockHosts(view()),
         new CheckFilesForK3s(options.k3s().files()),
         new TakeNewerSeed(seed().sync(), view()),
+        new CheckK3sInput(seed().folder(), options.k3s().line(), !options.jobs().isEmpty(), view()),
         new ReadOwnStore(seed().folder(), view()));
   }
 
@@ -157,7 +159,6 @@ record UpSteps(
     return List.of(
         new CheckHosts(context),
         new CheckK3sAddress(context, options.edits().k3sAddress()),
-        new CheckRegistries(seed().folder()),
         new AskAboutExistingK3s(options.k3s(), view()),
         new AskAboutK3s(context, options.k3s(), /* isBeforeAlpine= */ false),
         new CopyNewestSnapshot(seed().snapshots(), options.isBackupCopied(), clock, view()),
@@ -227,6 +228,7 @@ record UpSteps(
     return List.of(
         new TellOfOldAuthority(seed().maker(), view()),
         new FinishLockout(context, clock, members -> agents.run(options.agents(), members)),
+        new NameWrongRegistries(seed().folder(), !options.jobs().isEmpty(), view()),
         new ShowSummary(context, status, clock));
   }
 

@@ -7,6 +7,7 @@ import io.github.etcdbootstrap.core.model.SharedAddress;
 import io.github.etcdbootstrap.core.text.Shell;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class DifferingOptionsTest {
@@ -16,7 +17,9 @@ class DifferingOptionsTest {
 
   private static Optional<DifferingOptions> of(K3sNode... nodes) {
     return DifferingOptions.of(
-        List.of(nodes), Optional.of(SharedAddress.read("", Content.of("192.168.7.50"))));
+        List.of(nodes),
+        Optional.of(SharedAddress.read("", Content.of("192.168.7.50"))),
+        () -> Stream.of(nodes).flatMap(node -> K3sOption.parse(node.options()).stream()).toList());
   }
 
   @Test
@@ -38,9 +41,21 @@ class DifferingOptionsTest {
   void ignoresAgentsTheSharedAddressAndWhatBelongsToOnePi() {
     assertThat(
             of(
-                node("a", "server --disable a,b --tls-san 192.168.7.50 --node-label x=y"),
+                node(
+                    "a",
+                    "server --disable a,b --tls-san 192.168.7.50 --node-label x=y --flannel-backend vxlan"),
                 node("b", "server --disable b --disable a --data-dir /mnt/k3s --node-name b"),
                 node("c", "agent --debug")))
+        .isEmpty();
+  }
+
+  @Test
+  void anOptionThatNoServiceHasIsFromOnePisOwnFile() {
+    List<K3sNode> nodes =
+        List.of(node("a", "server --kubelet-arg max-pods=30 --debug"), node("b", "server --debug"));
+
+    assertThat(
+            DifferingOptions.of(nodes, Optional.empty(), () -> K3sOption.parse(List.of("--debug"))))
         .isEmpty();
   }
 }

@@ -27,6 +27,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -252,8 +253,9 @@ public final class FakeRemote implements RemoteHost {
       case PRINT_SEED -> success(FakeReports.seedCopy(seed));
       case K3S_SETTINGS ->
           success(
-              "file /etc/rancher/k3s/config.yaml\n"
-                  + says.getOrDefault("config.yaml", "").replaceAll("(?m)^", "line "));
+              "/etc/rancher/k3s/config.yaml:"
+                  + Base64.getEncoder()
+                      .encodeToString(Content.of(says.getOrDefault("config.yaml", "")).bytes()));
       case FILE ->
           switch (action) {
             case "read", "list" -> answer(last(call));

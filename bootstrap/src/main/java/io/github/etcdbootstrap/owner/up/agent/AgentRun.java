@@ -18,6 +18,7 @@ import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.host.UpOutcome;
 import io.github.etcdbootstrap.owner.up.k3s.AgentToken;
 import io.github.etcdbootstrap.owner.up.k3s.K3sRequest;
+import io.github.etcdbootstrap.owner.up.k3s.K3sSettings;
 import io.github.etcdbootstrap.owner.up.k3s.K3sTrial;
 import io.github.etcdbootstrap.owner.up.k3s.NetworkCheck;
 import io.github.etcdbootstrap.owner.up.k3s.RegistriesRollout;
@@ -184,6 +185,9 @@ public final class AgentRun {
                 HostResult.of(
                     host,
                     () -> {
+                      if (!host.report().hasK3s()) {
+                        K3sSettings.requireReadable(host);
+                      }
                       registries.beforeInstallation(host);
                       return setup.run(host);
                     }));

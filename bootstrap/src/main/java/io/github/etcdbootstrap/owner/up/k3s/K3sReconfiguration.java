@@ -71,7 +71,7 @@ public record K3sReconfiguration(UpContext context, K3sRequest request, K3sNodes
     }
     K3sNodes current = request.isWanted() ? K3sNodes.ofAny(members) : nodes;
     if (!request.areOptionsNamed() || current.servers().count() > nodes.servers().count()) {
-      tellOfDifferences(current);
+      tellOfDifferences(current, members);
       return ExitCode.OK;
     }
     List<ReachedHost> hosts = HostTasks.map(members, ReachedHost::again);
@@ -137,9 +137,10 @@ public record K3sReconfiguration(UpContext context, K3sRequest request, K3sNodes
         .forEach(view()::warning);
   }
 
-  private void tellOfDifferences(K3sNodes listed) {
+  private void tellOfDifferences(K3sNodes listed, List<ReachedHost> members) {
     String up = context.line().next().toString();
-    DifferingOptions.of(listed.all(), context.seed().k3sAddress())
+    DifferingOptions.of(
+            listed.all(), context.seed().k3sAddress(), () -> K3sSettings.inServices(members))
         .map(
             found ->
                 "note: %s\n%s".formatted(found.difference(), MessageText.toDo(found.remedy(up))))

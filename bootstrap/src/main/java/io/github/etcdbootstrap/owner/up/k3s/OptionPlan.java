@@ -85,7 +85,10 @@ record OptionPlan(List<Server> servers) {
             .filter(option -> server.script.isPresent() || !option.isSecret())
             .toList();
     return new Server(
-        server.host, server.script, server.configured, OptionChange.of(before, wanted, common));
+        server.host,
+        server.script,
+        server.configured,
+        OptionChange.of(before, wanted, common, server.configured));
   }
 
   /** Returns the servers whose options change. */
@@ -97,6 +100,8 @@ record OptionPlan(List<Server> servers) {
   List<Refusal> refusals() {
     List<Refusal> refusals = new ArrayList<>();
     for (Server server : changing()) {
+      K3sSettings.problem(server.host)
+          .ifPresent(wrong -> refusals.add(Refusal.stands(wrong.cause(), wrong.remedy())));
       refusals.addAll(server.change.refusals());
       server.change.added().stream()
           .filter(option -> option.isIndividual() && option.whyFixed().isEmpty())

@@ -6,6 +6,8 @@ import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.MessageText;
 import io.github.etcdbootstrap.core.port.SmallFiles;
+import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.owner.up.host.HostFiles;
 import io.github.etcdbootstrap.owner.up.host.K3sService;
 import io.github.etcdbootstrap.owner.up.host.Progress;
@@ -18,8 +20,9 @@ import java.util.Optional;
  * Keeps the nodes' registries.yaml like the one in the seed. K3s reads it only when it starts.
  *
  * @param wanted the file in the seed; without one, the nodes lose what they have got from it
+ * @param isWrong true if K3s could not use the file in the seed, so that the nodes keep theirs
  */
-public record RegistriesRollout(Optional<Registries> wanted, Progress view) {
+public record RegistriesRollout(Optional<Registries> wanted, boolean isWrong, Progress view) {
   private static final HostPath SAVED = HostPath.of(Registries.FILE + ".before");
 
   /** The change that a node's file needs. */
@@ -38,13 +41,13 @@ public record RegistriesRollout(Optional<Registries> wanted, Progress view) {
     }
   }
 
-  /**
-   * Reads the file in the seed.
-   *
-   * @throws io.github.etcdbootstrap.core.text.BadInput if K3s could not use it
-   */
+  /** Reads the file in the seed. {@link NameWrongRegistries} reports a wrong one. */
   public static RegistriesRollout of(SmallFiles seed, Progress view) {
-    return new RegistriesRollout(Registries.in(seed), view);
+    try {
+      return new RegistriesRollout(Registries.in(seed), false, view);
+    } catch (BadInput e) {
+      return new RegistriesRollout(Optional.empty(), true, view);
+    }
   }
 
   /** Says what {@link #run} would do on a host; empty if nothing. */
@@ -64,7 +67,7 @@ public record RegistriesRollout(Optional<Registries> wanted, Progress view) {
     String there = host.read(Registries.FILE);
     boolean isFromSeed = Registries.isFromSeed(there);
     if (wanted.isEmpty()) {
-      return isFromSeed ? Need.DELETE : Need.NOTHING;
+      return isFromSeed && !isWrong ? Need.DELETE : Need.NOTHING;
     } else if (!there.isEmpty() && wanted.get().areIn(there)) {
       return isFromSeed ? Need.NOTHING : Need.ADOPT;
     }
@@ -78,7 +81,21 @@ public record RegistriesRollout(Optional<Registries> wanted, Progress view) {
   public void beforeInstallation(ReachedHost host) {
     Need need = host.report().hasK3s() ? Need.NOTHING : need(host);
     if (need != Need.NOTHING && need != Need.ASK) {
+      warnOfMissingFiles(host);
       updateWithoutRestart(host);
+    }
+  }
+
+  private void warnOfMissingFiles(ReachedHost host) {
+    for (String file : wanted.map(Registries::tlsFiles).orElse(List.of())) {
+      if (HostPath.read(file).filter(host::has).isEmpty()) {
+        view.warning(
+            "%s lacks %s, which registries.yaml names, and cannot pull from that registry\n%s"
+                .formatted(
+                    host.name(),
+                    SafeText.text(file, 200),
+                    MessageText.toDo("copy that file to each Pi, and name it by its full path")));
+      }
     }
   }
 
@@ -116,10 +133,12 @@ public record RegistriesRollout(Optional<Registries> wanted, Progress view) {
     if (!host.report().hasK3s() || need == Need.ASK && !mayReplace(host)) {
       return true;
     }
+    warnOfMissingFiles(host);
     if (need == Need.ADOPT || !host.report().runsK3s() && K3sService.on(host).isEmpty()) {
       updateWithoutRestart(host);
       return true;
     }
+    K3sSettings.requireReadable(host);
     K3sTrial trial = new K3sTrial(view);
     return wanted.isPresent()
         ? trial.write(host, wanted.get().file())

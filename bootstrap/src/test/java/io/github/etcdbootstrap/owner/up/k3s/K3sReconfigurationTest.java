@@ -1,6 +1,7 @@
 package io.github.etcdbootstrap.owner.up.k3s;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.etcdbootstrap.core.host.TestDatabase;
 import io.github.etcdbootstrap.core.k3s.InstallLine;
@@ -221,7 +222,8 @@ class K3sReconfigurationTest {
     hosts.get(1).exits.put("is_ready", 3);
     view.yes = false;
 
-    int exit = new RegistriesRollout(Optional.of(wanted), view).run(FakeRemote.reached(hosts));
+    int exit =
+        new RegistriesRollout(Optional.of(wanted), false, view).run(FakeRemote.reached(hosts));
 
     assertThat(exit).isEqualTo(ExitCode.FAILED);
     assertThat(done)
@@ -236,9 +238,45 @@ class K3sReconfigurationTest {
     hosts.get(0).says.put(Registries.FILE.value(), "mirrors: {}");
     Registries wanted = new Registries(Content.of("mirrors: {}\n"));
 
-    new RegistriesRollout(Optional.of(wanted), view).run(List.of(hosts.get(0).reached()));
+    new RegistriesRollout(Optional.of(wanted), false, view).run(List.of(hosts.get(0).reached()));
 
     assertThat(done).isEqualTo(on(1, "take"));
     assertThat(view.said).isEmpty();
+  }
+
+  @Test
+  void aWrongFileRestartsNothingAndFailsNoJob() throws IOException {
+    OwnersFolder folder = OwnersFolder.at(seed.toString());
+    Files.writeString(seed.resolve("registries.yaml"), "configs: {a: {tls: {ca_file: ca.pem}}}");
+    hosts.get(0).says.put("config.yaml", "\tdebug: true");
+
+    assertThat(change("--debug", hosts)).isEqualTo(ExitCode.REFUSED);
+    assertThat(RegistriesRollout.of(folder, view).run(FakeRemote.reached(hosts)))
+        .isEqualTo(ExitCode.FAILED);
+    assertThat(said()).contains("config.yaml:1: a tab is used", "x-k3s-m-1 lacks ca.pem");
+
+    FakeRemote newCard = new FakeRemote(1, done);
+    newCard.says.put(
+        Registries.FILE.value(), Registries.in(folder).orElseThrow().file().content().text());
+    Files.writeString(seed.resolve("registries.yaml"), "mirror: {}");
+    RegistriesRollout.of(folder, view).beforeInstallation(newCard.reached());
+
+    assertThat(done).isEmpty();
+    assertThat(new NameWrongRegistries(folder, true, view).run(Fleet.unknown()).exit()).isZero();
+    assertThat(new NameWrongRegistries(folder, false, view).run(Fleet.unknown()).exit())
+        .isEqualTo(ExitCode.WRONG_INPUT);
+  }
+
+  @Test
+  void refusesOptionsForTheBuiltInEtcdOnlyWhenTheyAreAdded() {
+    Fleet fleet = Fleet.unknown().with(FakeRemote.survey(hosts, 3));
+    InstallLine typed = InstallLine.of(Optional.empty(), "stable", "--etcd-s3 --debug");
+    CheckK3sInput check = new CheckK3sInput(OwnersFolder.at(seed.toString()), typed, false, view);
+    assertThatThrownBy(() -> check.run(fleet))
+        .hasMessageContainingAll("--etcd-s3 only", "`snapshots`");
+
+    hosts.get(0).says.put(SERVICE, service("--etcd-s3"));
+    check.run(fleet);
+    assertThat(said()).startsWith("warning: K3s applies --etcd-s3 only");
   }
 }
