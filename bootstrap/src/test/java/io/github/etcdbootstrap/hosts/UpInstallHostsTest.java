@@ -44,6 +44,7 @@ import org.junit.jupiter.params.provider.ValueSource;
   "owner/up/alpine/",
   "sh/lib/community-repository",
   "sh/ssh/install",
+  "sh/ssh/keep-config",
   "sh/ssh/java",
   "test-fixtures/hosts.d/diskless*",
   "test-fixtures/hosts.d/own-kernel.sh"
@@ -224,6 +225,9 @@ class UpInstallHostsTest {
     byte[] overlay = Files.readAllBytes(image.resolve("x-k3s-m-1.apkovl.tar.gz"));
     write(image.resolve("usercfg.txt"), "dtoverlay=disable-wifi");
     write(
+        image.resolve("config.txt"),
+        "kernel=boot/vmlinuz-rpi\ninclude usercfg.txt\n[pi5]\ndtoverlay=pcie-32bit-dma-pi5\n");
+    write(
         image.resolve("cmdline.txt"),
         "usb-storage.quirks=152d:0578:u modules=loop,squashfs quiet\r\nunread=1\r\n");
     write(host(1).resolve("card/ubdb1/me.jpg"), "me");
@@ -238,7 +242,8 @@ class UpInstallHostsTest {
     installed(laptop.up(ALL[0]));
 
     assertThat(photo("ubdb")).isEqualTo("me");
-    assertThat(boot(1, "usercfg.txt")).hasContent("dtoverlay=disable-wifi");
+    assertThat(boot(1, "usercfg.txt"))
+        .hasContent("dtoverlay=disable-wifi\n[pi5]\ndtoverlay=pcie-32bit-dma-pi5");
     assertThat(Files.readAllLines(boot(1, "cmdline.txt")).get(0))
         .contains(" usb-storage.quirks=152d:0578:u ")
         .doesNotContain("squashfs", "unread");

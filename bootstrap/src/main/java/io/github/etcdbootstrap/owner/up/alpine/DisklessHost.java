@@ -3,7 +3,9 @@ package io.github.etcdbootstrap.owner.up.alpine;
 import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.host.OutputListener;
 import io.github.etcdbootstrap.core.port.HostFailure;
+import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.owner.up.host.HostReport;
 import io.github.etcdbootstrap.owner.up.host.KnownReasons;
 import io.github.etcdbootstrap.owner.up.host.Progress;
@@ -86,6 +88,9 @@ record DisklessHost(ReachedHost host, HostReport disks) {
    */
   void install(Optional<String> cardNumber, Progress progress) {
     progress.step(host.destination(), "installing Alpine", INSTALL_TIMEOUT);
+    if (!hasBegun()) {
+      disks.value("medium").ifPresent(medium -> keepConfig(medium, progress));
+    }
     OutputListener output =
         new OutputListener(
             line -> {
@@ -112,6 +117,19 @@ record DisklessHost(ReachedHost host, HostReport disks) {
               .map(line -> problem(line.substring(LACKS.length())))
               .orElseGet(() -> failed(outcome));
       throw new HostFailure(why);
+    }
+  }
+
+  /** Saves the owner's lines of config.txt for the new system, and names those that cannot stay. */
+  private void keepConfig(String medium, Progress progress) {
+    String dropped =
+        host.ask(
+            "its config.txt",
+            HostScript.KEEP_CONFIG.call(medium, Layout.RUN.child("usercfg.txt").value()));
+    if (!dropped.isEmpty()) {
+      progress.warning(
+          "%s: Alpine boots its own files, so these lines of config.txt are not kept: %s"
+              .formatted(host.label(), SafeText.text(dropped.replace("\n", "; "), 300)));
     }
   }
 

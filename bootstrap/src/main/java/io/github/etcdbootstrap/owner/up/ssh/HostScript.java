@@ -44,6 +44,7 @@ public enum HostScript {
   K3S_TRIAL(Reads.NEVER),
   K3S_VERSION("agent|file"),
   K3S_VOLUMES(Layout.RUNNER.parent().child("k3s-volumes"), "list"),
+  KEEP_CONFIG(Reads.NEVER),
   KEYS("show"),
   KUBECTL("nodes|users"),
   LIST_TRUSTED_CAS(Reads.ALWAYS),
