@@ -37,6 +37,8 @@ import org.junit.jupiter.api.Test;
 class ReadmeHostsTest {
   private static final Path TOP = Path.of("..").toAbsolutePath().normalize();
 
+  private static final String PASSPHRASE = "Enter passphrase";
+
   /** Asks the server that the kubeconfig names by ssh, because the stand-in for K3s has no API. */
   private static final String KUBECTL =
       """
@@ -44,7 +46,7 @@ class ReadmeHostsTest {
       test "$1" = --kubeconfig
       server=$(sed -n 's|.*server: "*https://\\([0-9.]*\\):6443.*|\\1|p' "$2")
       shift 2
-      exec ssh "root@$server" /usr/local/bin/k3s kubectl "$@"
+      exec ssh -oGlobalKnownHostsFile=seed/known_hosts "root@$server" /usr/local/bin/k3s kubectl "$@"
       """;
 
   @AutoClose private final Laptop laptop = Laptop.withHosts(getClass(), 3);
@@ -67,11 +69,19 @@ class ReadmeHostsTest {
     prepareOwnersMachine();
 
     owner.install(copyOfCheckout());
-    for (int host = 1; host <= 3; host++) {
-      prepareCard(host, steps.get(1).get(host - 1));
-    }
+    // No agent runs. Two cards get only a key with a passphrase, the third one with a name of its
+    // own.
+    owner.type("ssh-keygen -qt ed25519 -N secret -f ~/.ssh/id_ed25519").expect(0);
+    prepareCard(1, steps.get(1).get(0));
+    prepareCard(2, steps.get(1).get(1));
+    owner.type("mv ~/.ssh/id_* ~ && ssh-keygen -qt ed25519 -N '' -f ~/.ssh/github").expect(0);
+    prepareCard(3, steps.get(1).get(2));
+    owner.type("mv ~/id_* ~/.ssh").expect(0);
     laptop.hosts.boot(1, 2, 3);
-    Result up = owner.type(String.join(" && ", steps.get(2)) + " --k3s-airgap " + k3s).expect(0);
+    Map<String, String> answers = Map.of(PASSPHRASE, "secret", "no:", "Y");
+    Result up =
+        owner.type(String.join(" && ", steps.get(2)) + " --k3s-airgap " + k3s, answers).expect(0);
+    assertThat(up.out()).containsOnlyOnce(PASSPHRASE);
     // The mirror here has no restic, so the verdict differs from that in the manual.
     List<String> screen = FinalScreen.of(up).lines().toList();
     assertThat(screen).filteredOn(line -> line.contains(" ready v1.")).hasSize(3);
@@ -79,7 +89,7 @@ class ReadmeHostsTest {
         .content()
         .containsSubsequence(screen.subList(0, 2))
         .containsSubsequence(screen.subList(screen.indexOf("Next:"), screen.size()));
-    Result nodes = owner.type(String.join(" && ", steps.get(3))).expect(0);
+    Result nodes = owner.type(String.join(" && ", steps.get(3)), answers).expect(0);
 
     assertThat(nodes.lines()).filteredOn(line -> line.contains(" Ready ")).hasSize(3);
     owner.type("git -C ~/etcd-bootstrap clean -xdfq && test -s seed-ca/ca-key.pem").expect(0);
@@ -96,16 +106,22 @@ class ReadmeHostsTest {
     places.start(laptop.hosts);
   }
 
-  /** Gives the owner what README asks for: an ssh key and kubectl. */
+  /** Gives the owner what README asks for: ssh and kubectl. */
   private void prepareOwnersMachine() throws IOException {
     owner = new OwnersShell(laptop.hosts, places);
     Path keys = Files.createDirectory(owner.home.resolve(".ssh"));
-    Files.copy(laptop.key(), keys.resolve("id_ed25519.pub"));
-    Files.copy(laptop.key().resolveSibling("key"), keys.resolve("id_ed25519"));
-    Files.createSymbolicLink(owner.bin.resolve("ssh"), laptop.key().resolveSibling("bin/ssh"));
-    Path kubectl = owner.bin.resolve("kubectl");
-    Files.writeString(kubectl, KUBECTL);
-    Files.setPosixFilePermissions(kubectl, PosixFilePermissions.fromString("rwxr-xr-x"));
+    // ssh takes its home folder from /etc/passwd, so it has to be told its defaults in this one.
+    Files.writeString(
+        keys.resolve("config"),
+        "IdentityFile %1$s/id_ed25519\nUserKnownHostsFile %1$s/known_hosts\n".formatted(keys));
+    install("ssh", "#!/bin/sh\nexec /usr/bin/ssh -F %s/config \"$@\"\n".formatted(keys));
+    install("kubectl", KUBECTL);
+  }
+
+  private void install(String name, String script) throws IOException {
+    Files.setPosixFilePermissions(
+        Files.writeString(owner.bin.resolve(name), script),
+        PosixFilePermissions.fromString("rwxr-xr-x"));
   }
 
   private Path copyOfCheckout() throws IOException {

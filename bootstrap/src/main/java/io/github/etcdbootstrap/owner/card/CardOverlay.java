@@ -55,6 +55,13 @@ public record CardOverlay(
   private static final HostPath SSH = HostPath.of("/etc/ssh");
   private static final HostPath HOST_KEY = SSH.child("ssh_host_ed25519_key");
 
+  /**
+   * sshd presents only the host key that the seed knows. It offers no login by password, or ssh
+   * would ask for one that root does not have.
+   */
+  private static final String SSHD =
+      "HostKey " + HOST_KEY + "\nPasswordAuthentication no\nKbdInteractiveAuthentication no\n";
+
   /** The services that setup-alpine enables. Alpine's boot enables the others. */
   private static final List<String> SERVICES =
       List.of(
@@ -156,9 +163,7 @@ public record CardOverlay(
         text("/etc/apk/repositories", repository("main") + repository("community")),
         // The files outside /etc that setup-disk copies to the new system.
         text("/etc/apk/protected_paths.d/lbu.list", "+root/.ssh\n"),
-        // Without this, sshd might present another key that the host has made itself, and that
-        // nobody knows.
-        text(SSH.child("sshd_config.d") + "/etcd-bootstrap.conf", "HostKey " + HOST_KEY + "\n"),
+        text(SSH.child("sshd_config.d") + "/etcd-bootstrap.conf", SSHD),
         text(HOST_KEY + ".pub", hostKey.publicKey() + " root@" + host + "\n"),
         secret(HOST_KEY, hostKey.privateKey().text()),
         secret(HOME.child(".ssh/authorized_keys"), String.join("\n", logins.lines()) + "\n"),

@@ -168,7 +168,8 @@ public record LoginKeys(List<LoginKey> keys, List<Problem> leftOut) {
                         + word));
   }
 
-  private static List<Path> pairs(Path folder) {
+  /** Returns the public keys in a folder that have their private key beside them. */
+  static List<Path> pairs(Path folder) {
     try {
       return HostFolders.names(folder).stream()
           .filter(name -> name.endsWith(PUBLIC))

@@ -25,6 +25,7 @@ import io.github.etcdbootstrap.owner.card.LocalNetworks;
 import io.github.etcdbootstrap.owner.card.LoginKeys;
 import io.github.etcdbootstrap.owner.card.MountedCard;
 import io.github.etcdbootstrap.owner.card.NewCard;
+import io.github.etcdbootstrap.owner.card.PrivateKeySearch;
 import io.github.etcdbootstrap.owner.card.TypedHost;
 import java.util.List;
 import java.util.Optional;
@@ -123,6 +124,7 @@ public final class CardCommand extends Subcommand implements Callable<Integer> {
     NewCard card = NewCard.of(member, network, logins, key == null ? earlierKeys : logins.lines());
     String before = write(card.overlay(medium.release()), medium, seed);
     card.recordIn(seed);
+    privateKey(logins).noteIn(seed, member.address().value()).ifPresent(console::warning);
     local.warning(member.address()).ifPresent(console::warning);
     List<String> words = TypedOptions.without(host, command);
     Optional<Member> without =
@@ -173,6 +175,7 @@ public final class CardCommand extends Subcommand implements Callable<Integer> {
             medium,
             seed);
     spareCards.add(new SpareCards.Card(name, hostKey.publicKey(), number));
+    privateKey(logins).noteIn(seed, name.value()).ifPresent(console::warning);
     console.result(
         """
         %s: fits any Pi, and gets its address from your router
@@ -197,6 +200,10 @@ public final class CardCommand extends Subcommand implements Callable<Integer> {
     replaced.forEach(new PreparedCards(seed)::markUsed);
     replaced.forEach(new SpareCards(seed)::remove);
     return before.map("This card was for %s before.\n"::formatted).orElse("");
+  }
+
+  private PrivateKeySearch privateKey(LoginKeys logins) {
+    return new PrivateKeySearch(logins, Optional.ofNullable(key), System.getenv());
   }
 
   private LoginKeys logins(List<String> earlier, Console console) {

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 
 /**
  * A terminal on the owner's machine, with a new home folder, on the network of the test hosts. Its
@@ -29,19 +30,41 @@ public final class OwnersShell implements AutoCloseable {
 
   /** Types a line, and answers yes to each question. */
   public Result type(String line) {
-    return hosts.fromOutside(TIMEOUT, "unshare", "--mount", "bash", "-ec", script(line));
+    return run(script(line));
+  }
+
+  /** Types a line, and each answer once its question is on the screen. ssh drops earlier input. */
+  public Result type(String line, Map<String, String> answers) {
+    Path screen = home.resolve(".screen");
+    TestFolder.remove(screen);
+    StringBuilder typing = new StringBuilder();
+    answers.forEach(
+        (question, answer) ->
+            typing.append(
+                "{ until grep -qs -e %s -e '^Script done' %s; do sleep 0.3; done; echo %s; } & "
+                    .formatted(Shell.quote(question), screen, Shell.quote(answer))));
+    return run(script(line, "{ " + typing + "wait; }"));
+  }
+
+  private Result run(String script) {
+    return hosts.fromOutside(TIMEOUT, "unshare", "--mount", "bash", "-ec", script);
   }
 
   /** Returns the lines that type a command, for a mount namespace of their own. */
   public String script(String line) {
+    return script(line, "echo yes");
+  }
+
+  private String script(String line, String typing) {
     String session =
         """
         cd; [ ! -e .session ] || . ./.session
         trap '{ export -p; printf "cd %q\\n" "$PWD"; } >~/.session' EXIT
         """;
     return places.clientLines()
-        + "echo yes | env -i HOME=%s SHELL=/bin/bash TERM=dumb PATH=%s:%s/bin:/usr/bin:/bin script -qec %s /dev/null\n"
-            .formatted(home, bin, System.getProperty("java.home"), Shell.quote(session + line));
+        + "%s | env -i HOME=%s SHELL=/bin/bash TERM=dumb PATH=%s:%s/bin:/usr/bin:/bin script -qefc %s %2$s/.screen\n"
+            .formatted(
+                typing, home, bin, System.getProperty("java.home"), Shell.quote(session + line));
   }
 
   /** Types README's first two steps, with a repository on this machine for its URL. */

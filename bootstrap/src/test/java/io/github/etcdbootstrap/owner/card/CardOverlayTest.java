@@ -44,7 +44,8 @@ class CardOverlayTest {
         .containsEntry("root/.ssh/authorized_keys", TestMedium.LOGIN + "\n")
         .containsEntry("etc/ssh/ssh_host_ed25519_key", TestMedium.HOST_KEY.privateKey().text())
         .containsEntry(
-            "etc/ssh/sshd_config.d/etcd-bootstrap.conf", "HostKey /etc/ssh/ssh_host_ed25519_key\n")
+            "etc/ssh/sshd_config.d/etcd-bootstrap.conf",
+            "HostKey /etc/ssh/ssh_host_ed25519_key\nPasswordAuthentication no\nKbdInteractiveAuthentication no\n")
         .containsEntry(
             "etc/network/interfaces",
             """

@@ -17,7 +17,6 @@ import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.seed.ErasedCards;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import io.github.etcdbootstrap.owner.up.ssh.HostTasks;
-import io.github.etcdbootstrap.owner.up.ssh.RemoteHost;
 import io.github.etcdbootstrap.owner.up.ssh.SshException;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.time.Duration;
@@ -34,7 +33,7 @@ import java.util.stream.Stream;
  * The number of a prepared card permits that once; for any other card the owner has to type the
  * host's name.
  *
- * @param connect connects to a host without asking for a password; throws {@link SshException}
+ * @param polling connects to a host that is waited for
  * @param looking connects to hosts and reads their state, and may ask for passwords
  * @param wrongs finds other problems that would stop the cluster of these hosts
  * @param terminal true if the owner can be asked
@@ -42,7 +41,7 @@ import java.util.stream.Stream;
  */
 public record AlpineInstallation(
     Folder seed,
-    Function<Destination, RemoteHost> connect,
+    Function<List<Destination>, HostSurvey> polling,
     Function<List<Destination>, HostSurvey> looking,
     Function<HostSurvey, List<Problem>> wrongs,
     Clock clock,
@@ -58,7 +57,7 @@ public record AlpineInstallation(
   public static AlpineInstallation of(UpContext hosts, boolean onWord) {
     return new AlpineInstallation(
         hosts.seed().folder(),
-        to -> hosts.ssh().connect(to, false),
+        to -> HostSurvey.poll(hosts.ssh(), to, hosts.terminal()),
         to -> HostSurvey.of(hosts.ssh(), to, hosts.terminal(), hosts.view()),
         survey -> wrongs(hosts, survey),
         hosts.clock(),
@@ -269,9 +268,12 @@ public record AlpineInstallation(
     Problem why = before.host().problem("it has not restarted", "switch it off and on");
     for (Deadline end = Deadline.in(clock, START_TIMEOUT); !end.isOver(); clock.sleep(PAUSE)) {
 
+      HostSurvey found = polling.apply(List.of(to));
+      Optional<ReachedHost> back = found.awaited().filter(host -> expected.test(host.report()));
+      why = found.missing().stream().map(HostSurvey.Missing::problem).findFirst().orElse(why);
       try {
-        ReachedHost host = ReachedHost.of(to, connect.apply(to));
-        if (expected.test(host.report())) {
+        if (back.isPresent()) {
+          ReachedHost host = back.get();
           return host.report().isInMemory()
               ? DisklessHost.of(host)
               : new DisklessHost(host, host.report());

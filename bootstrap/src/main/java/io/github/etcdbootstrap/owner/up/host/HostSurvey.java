@@ -7,6 +7,7 @@ import io.github.etcdbootstrap.core.port.Clock;
 import io.github.etcdbootstrap.core.port.Deadline;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.core.text.NetworkErrors;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.core.text.WaitTime;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
@@ -45,11 +46,16 @@ public record HostSurvey(List<ReachedHost> hosts, List<Missing> missing) {
    * @param problem the reason
    * @param mayBeStarting true if nothing answers there, as while a machine starts
    * @param isUnreachable true in that case too, and if this machine has no network
+   * @param isRejected true if it has rejected the login
    */
   public record Missing(
-      Destination destination, Problem problem, boolean mayBeStarting, boolean isUnreachable) {
+      Destination destination,
+      Problem problem,
+      boolean mayBeStarting,
+      boolean isUnreachable,
+      boolean isRejected) {
     public Missing(Destination to, Problem problem, boolean mayBeStarting) {
-      this(to, problem, mayBeStarting, mayBeStarting);
+      this(to, problem, mayBeStarting, mayBeStarting, false);
     }
 
     public Missing(Destination to, Problem problem) {
@@ -85,6 +91,21 @@ public record HostSurvey(List<ReachedHost> hosts, List<Missing> missing) {
     return survey(destinations, terminal, (to, mayAsk) -> attempt(ssh, to, mayAsk));
   }
 
+  /**
+   * Returns the one host that is waited for, if it has answered.
+   *
+   * @throws HostFailure if it has rejected the login: after more tries sshd would lock this machine
+   *     out
+   */
+  public Optional<ReachedHost> awaited() {
+    for (Missing host : missing) {
+      if (host.isRejected) {
+        throw new HostFailure(host.problem);
+      }
+    }
+    return hosts.stream().findFirst();
+  }
+
   private static HostSurvey survey(
       List<Destination> destinations,
       boolean terminal,
@@ -94,7 +115,10 @@ public record HostSurvey(List<ReachedHost> hosts, List<Missing> missing) {
     for (Attempt first : HostTasks.map(destinations, to -> connect.apply(to, false))) {
       Attempt last = first;
       if (first.asks && terminal) {
-        last = LiveLines.whileAsking(() -> connect.apply(first.to, true));
+        // Hosts that are waited for side by side share one terminal.
+        synchronized (HostSurvey.class) {
+          last = LiveLines.whileAsking(() -> connect.apply(first.to, true));
+        }
       }
       last.host.ifPresent(hosts::add);
       last.missing.ifPresent(missing::add);
@@ -111,7 +135,9 @@ public record HostSurvey(List<ReachedHost> hosts, List<Missing> missing) {
       boolean asks = e instanceof SshException notReached && notReached.mayNeedTerminal();
       boolean mayBeStarting = e instanceof SshException notReached && notReached.mayBeStarting();
       boolean isSilent = e instanceof SshException notReached && notReached.isSilent();
-      Missing missing = new Missing(to, e.problem(), mayBeStarting, mayBeStarting || isSilent);
+      boolean isRejected = e instanceof SshException notReached && notReached.isRejected();
+      Missing missing =
+          new Missing(to, e.problem(), mayBeStarting, mayBeStarting || isSilent, isRejected);
       return new Attempt(to, Optional.empty(), Optional.of(missing), asks);
     }
   }
@@ -128,8 +154,8 @@ public record HostSurvey(List<ReachedHost> hosts, List<Missing> missing) {
       Missing first = missing.get(0);
       throw new HostFailure(
           "no Pi answers from this machine: " + first.problem().cause(),
-          "check that this machine is on the network of the Pis. If it is, check their power and"
-              + " their switch, and that this works: ssh "
+          NetworkErrors.checkThisMachine()
+              + ". If so, check their power and their switch, and that this works: ssh "
               + first.destination().login());
     }
   }

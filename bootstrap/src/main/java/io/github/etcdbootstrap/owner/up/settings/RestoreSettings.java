@@ -260,7 +260,10 @@ public record RestoreSettings(UpContext context, Clock clock) implements FleetSt
     context.view().step(host.destination(), "restarting with your boot files", START_TIMEOUT);
     for (Deadline end = Deadline.in(clock, START_TIMEOUT); !end.isOver(); clock.sleep(PAUSE)) {
       for (ReachedHost again :
-          HostSurvey.poll(context.ssh(), List.of(host.destination()), context.terminal()).hosts()) {
+          HostSurvey.poll(context.ssh(), List.of(host.destination()), context.terminal())
+              .awaited()
+              .stream()
+              .toList()) {
         if (!again.report().value("boot").equals(host.report().value("boot"))) {
           HostSurvey.lockAgain(again);
           context.view().idle(host.destination(), "restarted");

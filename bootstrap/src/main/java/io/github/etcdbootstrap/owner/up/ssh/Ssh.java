@@ -4,14 +4,18 @@ import io.github.etcdbootstrap.core.host.CommandInput;
 import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.host.OutputListener;
 import io.github.etcdbootstrap.core.port.HostFailure;
+import io.github.etcdbootstrap.core.seed.IdentityFiles;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.seed.PreparedCards;
 import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.owner.files.SshSettings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
@@ -65,6 +69,12 @@ public final class Ssh implements RemoteHosts, AutoCloseable {
   private final List<SshConnection> connections = new CopyOnWriteArrayList<>();
   private final List<String> options = new ArrayList<>(OPTIONS);
   private final AtomicBoolean hasFolder = new AtomicBoolean(true);
+  private final OwnAgent agent;
+
+  /** The logins for which the owner's agent has no key, and no key file is open. */
+  private final Set<String> needingPassphrase = ConcurrentHashMap.newKeySet();
+
+  private List<String> keyFiles = List.of();
   private BiConsumer<Destination, Duration> onCommand = (to, timeout) -> {};
 
   private Ssh(Commands commands, String folder, String terminal, Duration patience) {
@@ -72,6 +82,7 @@ public final class Ssh implements RemoteHosts, AutoCloseable {
     this.terminal = terminal;
     this.patience = patience;
     this.folder = folder;
+    this.agent = new OwnAgent(commands, folder + "/agent");
   }
 
   /**
@@ -81,7 +92,9 @@ public final class Ssh implements RemoteHosts, AutoCloseable {
    * @throws BadInput if this machine has no ssh program
    */
   public static Ssh forSeed(OwnersFolder seed) {
-    return create(System.getenv()).withKnownHosts(new PreparedCards(seed).knownHosts());
+    return create(System.getenv())
+        .withKnownHosts(new PreparedCards(seed).knownHosts())
+        .withKeyFiles(new IdentityFiles(seed).all());
   }
 
   static Ssh create(Map<String, String> environment) {
@@ -128,6 +141,12 @@ public final class Ssh implements RemoteHosts, AutoCloseable {
     return this;
   }
 
+  /** Also offers these private keys. */
+  Ssh withKeyFiles(List<String> files) {
+    keyFiles = files;
+    return this;
+  }
+
   /** Passes the timeout of each login and command to a listener when it starts. */
   public Ssh reportingTo(BiConsumer<Destination, Duration> listener) {
     onCommand = listener;
@@ -136,16 +155,47 @@ public final class Ssh implements RemoteHosts, AutoCloseable {
 
   @Override
   public RemoteHost connect(Destination to, boolean mayAsk) {
-    SshConnection connection = begin(to, List.of());
-    connection.open(mayAsk);
-    return connection;
+    return open(to, List.of(), mayAsk);
   }
 
   @Override
   public RemoteHost connect(Destination to, KnownHost known) {
-    SshConnection connection = begin(to, known.options());
-    connection.open(false);
-    return connection;
+    return open(to, known.options(), false);
+  }
+
+  private RemoteHost open(Destination to, List<String> first, boolean mayAsk) {
+    List<String> own = new ArrayList<>(first);
+    own.addAll(identityOptions(to));
+    if (needingPassphrase.contains(to.login()) && (mayAsk || agent.isStarted())) {
+      own.addAll(agent.start());
+    }
+    SshConnection connection = begin(to, own);
+    try {
+      connection.open(mayAsk);
+      return connection;
+    } catch (SshException e) {
+      // The passphrase may have been typed for another host. This happens once for each login.
+      if (e.mayNeedPassphrase() && needingPassphrase.add(to.login()) && agent.isStarted()) {
+        return open(to, first, mayAsk);
+      }
+      throw e;
+    }
+  }
+
+  /** Names ssh's own keys too, since it drops its defaults once any key is named. */
+  private List<String> identityOptions(Destination to) {
+    if (keyFiles.isEmpty()) {
+      return List.of();
+    }
+    return Stream.concat(
+            keyFiles.stream(), SshSettings.of(commands, to.login()).identities().stream())
+        .filter(IdentityFiles::exists)
+        .distinct()
+        .map(
+            file ->
+                "-oIdentityFile=\"%s\""
+                    .formatted(file.replace("%", "%%").replaceAll("[\"\\\\]", "\\\\$0")))
+        .toList();
   }
 
   /** Returns the newest connection to a host that is still open. */
@@ -190,6 +240,7 @@ public final class Ssh implements RemoteHosts, AutoCloseable {
           connection.close();
           return connection;
         });
+    agent.close();
     removeFolder();
   }
 

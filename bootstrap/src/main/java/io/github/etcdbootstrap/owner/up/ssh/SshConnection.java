@@ -5,6 +5,7 @@ import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.host.OutputListener;
 import io.github.etcdbootstrap.core.message.LiveLines;
 import io.github.etcdbootstrap.core.port.HostFailure;
+import io.github.etcdbootstrap.owner.files.SshSettings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,9 +40,6 @@ final class SshConnection implements RemoteHost {
 
   private static final Pattern LOGIN_BY_KEY =
       Pattern.compile("Authentication succeeded \\(publickey\\)|using \"publickey\"");
-
-  /** Precedes the name of a file in the settings that `ssh -G` prints. */
-  private static final String IDENTITY = "identityfile ";
 
   /** The exit code of ssh if the connection fails. Commands on a host hardly ever use it. */
   private static final int CONNECTION_FAILED = 255;
@@ -209,14 +207,7 @@ final class SshConnection implements RemoteHost {
 
   @Override
   public List<String> identities() {
-    return commands
-        .run(SHORT, "ssh", "-G", to.login())
-        .out()
-        .lines()
-        .filter(line -> line.startsWith(IDENTITY))
-        .map(line -> line.substring(IDENTITY.length()))
-        .map(file -> file.replaceFirst("^~/", System.getProperty("user.home") + "/"))
-        .toList();
+    return SshSettings.of(commands, to.login()).identities();
   }
 
   /**

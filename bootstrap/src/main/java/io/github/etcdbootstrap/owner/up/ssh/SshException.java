@@ -73,6 +73,10 @@ public final class SshException extends HostFailure {
     NO_NETWORK,
     NO_MACHINE,
     NO_SERVER,
+    /** The host takes keys, but none that ssh could use. */
+    KEYS_REJECTED,
+    /** The host has rejected the login for another reason. */
+    REJECTED,
     FURTHER;
 
     static Reach of(String cause) {
@@ -123,13 +127,15 @@ public final class SshException extends HostFailure {
                   () ->
                       loginRemedy(
                           to, Optional.ofNullable(failedLogin.group(1)).orElse("password"))),
-          true);
+          true,
+          failedLogin.group().contains("publickey") ? Reach.KEYS_REJECTED : Reach.REJECTED);
     } else if (errors.contains(TOO_MANY_KEYS)) {
       return new SshException(
           to,
           " ended the login because your ssh offered too many keys",
           "set the right key for it in ~/.ssh/config: IdentityFile FILE, IdentitiesOnly yes",
-          false);
+          false,
+          Reach.REJECTED);
     }
     List<String> messages = messages(errors);
     String cause = cause(messages);
@@ -226,13 +232,15 @@ public final class SshException extends HostFailure {
    */
   private static String loginRemedy(Destination to, String methods) {
     String otherUser = to.user().isPresent() ? "" : ", or name the user: root@" + to.host();
-    return methods.contains("password") || methods.contains("keyboard")
-        ? "copy your key there: ssh-copy-id %s (if ~/.ssh has no key at all, ssh-keygen generates one)%s"
-            .formatted(to.sshArguments(), otherUser)
-        : "it accepts only keys. If yours has a passphrase, run ssh-add and try again. Otherwise"
-            + " add your public key there, at its own keyboard, to .ssh/authorized_keys of "
-            + to.user().orElse("your user")
-            + otherUser;
+    String ownKey =
+        "if your key has a passphrase or a name of its own: eval \"$(ssh-agent)\"; ssh-add FILE. Otherwise ";
+    return ownKey
+        + (methods.contains("password") || methods.contains("keyboard")
+            ? "copy it there: ssh-copy-id %s (ssh-keygen generates one)"
+                .formatted(to.sshArguments())
+            : "add it at the Pi's own keyboard to .ssh/authorized_keys of "
+                + to.user().orElse("your user"))
+        + otherUser;
   }
 
   /** Returns true if nothing answers there, as while a machine starts. */
@@ -243,6 +251,16 @@ public final class SshException extends HostFailure {
   /** Returns true if there is no sign of a machine at that address. */
   public boolean isSilent() {
     return reach == Reach.NO_NETWORK || reach == Reach.NO_MACHINE;
+  }
+
+  /** Returns true if the host has rejected the login. sshd locks out a client that keeps trying. */
+  public boolean isRejected() {
+    return reach == Reach.KEYS_REJECTED || reach == Reach.REJECTED;
+  }
+
+  /** Returns true if the host may accept a key once its passphrase is typed. */
+  boolean mayNeedPassphrase() {
+    return reach == Reach.KEYS_REJECTED;
   }
 
   /** Returns true if the login may succeed once ssh can ask the owner on a terminal. */

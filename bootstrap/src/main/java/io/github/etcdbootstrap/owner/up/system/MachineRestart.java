@@ -180,9 +180,7 @@ record MachineRestart(
 
   private Optional<ReachedHost> reach() {
     return HostSurvey.poll(context.ssh(), List.of(machine.destination()), context.terminal())
-        .hosts()
-        .stream()
-        .findFirst();
+        .awaited();
   }
 
   private boolean hasRestarted(HostReport report) {

@@ -182,6 +182,10 @@ public record ShutDownCluster(UpContext context, Duration grace, boolean yes, Cl
       context.ssh().connect(machine.destination(), false);
       return false;
     } catch (SshException e) {
+      if (e.isRejected()) {
+        // It still runs, and wants a password. sshd locks out a machine that keeps trying.
+        clock.sleep(OFF_TIMEOUT.dividedBy(2));
+      }
       return e.mayBeStarting();
     }
   }

@@ -67,11 +67,22 @@ class AlpineInstallationTest {
     private boolean installed;
     private boolean starts = true;
     private boolean losesPower;
+    private boolean rejectsLogins;
 
     Pi(int host) {
       this.host = host;
-      disks.addAll(List.of("disk mmcblk0", "sectors 62333952", "holds photos/"));
+      disks.addAll(
+          List.of("disk mmcblk0", "sectors 62333952", "holds photos/", "medium /media/mmcblk0p1"));
       disks.add("number " + NUMBER.replace('0', (char) ('0' + host)));
+    }
+
+    private Pi login(Destination to) {
+      if (rejectsLogins) {
+        done.add("rejected");
+        throw SshException.of(
+            to, new Commands.Outcome("ssh", 255, "", "Permission denied (publickey)."));
+      }
+      return this;
     }
 
     private boolean isOnCard() {
@@ -85,6 +96,8 @@ class AlpineInstallationTest {
         boot++;
         done.add("reboot");
         throw SshException.of(Destination.of("root@pi"), new Commands.Outcome("ssh", 255, "", ""));
+      } else if (call.script() == HostScript.KEEP_CONFIG) {
+        return said(host == 2 ? List.of("kernel=mine") : List.of());
       } else if (call.script() == HostScript.GATE) {
         return said(List.of("permit yes"));
       } else if (call.script() == HostScript.LOCK) {
@@ -149,7 +162,14 @@ class AlpineInstallationTest {
           }
         };
     return new AlpineInstallation(
-        seed, pis::get, this::look, survey -> wrongs, clock, view, terminal, onWord);
+        seed,
+        to -> HostSurvey.poll((one, mayAsk) -> pis.get(one).login(one), to, terminal),
+        this::look,
+        survey -> wrongs,
+        clock,
+        view,
+        terminal,
+        onWord);
   }
 
   private HostSurvey install(boolean terminal, boolean onWord) {
@@ -236,5 +256,20 @@ class AlpineInstallationTest {
 
     assertThatThrownBy(() -> install(false, false))
         .hasMessage("pi1: it was restarted before Alpine was on its card");
+  }
+
+  @Test
+  void doesNotRepeatARejectedLogin() {
+    pi(1).rejectsLogins = true;
+
+    assertThatThrownBy(() -> install(false, false)).hasMessageContaining("was rejected");
+    assertThat(pi(1).done).containsOnlyOnce("rejected");
+  }
+
+  @Test
+  void namesTheLinesOfConfigTxtThatItCannotKeep() {
+    install(false, false);
+
+    assertThat(view.said).filteredOn(line -> line.contains("kernel=mine")).hasSize(1);
   }
 }

@@ -39,6 +39,8 @@ class SshTest {
           -M) master=yes ;;
           -S) socket=$2 && shift ;;
           -oBatchMode=no) ask=yes ;;
+          -oIdentityAgent=*) agent=${1#*=} ;;
+          -G) printf 'identityfile %s\\n' "$here/calls" "$here/none"; exit ;;
           -*) ;;
           *) break ;;
         esac
@@ -48,6 +50,8 @@ class SshTest {
         *new) [ "$ask" ] || [ -e "$socket" ] || { echo 'Host key verification failed.' >&2; exit 255; } ;;
         *changed) echo '@ WARNING: REMOTE HOST IDENTIFICATION HAS CHANGED! @' >&2; exit 255 ;;
         *waits) sleep 30 ;;
+        *locked) [ -S "$agent" ] && { [ "$ask" ] || [ -e "$agent.key" ]; } && : >"$agent.key" ||
+          { echo 'Permission denied (publickey).' >&2; exit 255; } ;;
         *greets) printf 'Welcome to this Pi' ;;
         *off) echo 'ssh: connect to host off port 22: No route to host' >&2; exit 255 ;;
       esac
@@ -269,5 +273,37 @@ class SshTest {
   void reportsAMissingSsh() {
     assertThatThrownBy(() -> Ssh.create(Map.of("PATH", folder.resolve("none").toString())))
         .isInstanceOf(BadInput.class);
+  }
+
+  @Test
+  @Timeout(60)
+  void aPassphraseThatWasTypedOnceOpensAllLaterLogins() {
+    Destination first = Destination.of("root@locked");
+    try (Ssh ssh = Ssh.create(environment)) {
+      assertThatThrownBy(() -> ssh.connect(first, false)).hasMessageContaining("was rejected");
+
+      ssh.connect(first, true);
+
+      assertThat(ssh.connect(first, false)).isNotNull();
+      assertThat(ssh.connect(Destination.of("root@also-locked"), false)).isNotNull();
+    }
+  }
+
+  @Test
+  @Timeout(60)
+  void offersTheKeyOfTheCardsBeforeThoseOfSsh() throws IOException {
+    Path key = Files.createFile(folder.resolve("my 1% key"));
+    try (Ssh ssh = Ssh.create(environment).withKeyFiles(List.of(key.toString()))) {
+      ssh.connect(Destination.of("root@pi"), false);
+    }
+
+    assertThat(folder.resolve("calls"))
+        .content()
+        .contains(
+            "-oIdentityFile=\""
+                + folder
+                + "/my 1%% key\" -oIdentityFile=\""
+                + folder
+                + "/calls\" -x");
   }
 }
