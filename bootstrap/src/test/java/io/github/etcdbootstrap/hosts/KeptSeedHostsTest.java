@@ -26,11 +26,6 @@ class KeptSeedHostsTest {
   private static final int HOST = 1;
   private static final int REFUSED = 4;
   private static final String COPY = "/var/lib/etcd-bootstrap/seed";
-  private static final String USES_THE_COPY =
-      "warning: no seed found \\(a folder with cluster.yml\\); looked at .*; the copy kept on this"
-          + " card, "
-          + COPY
-          + ", is used instead: .*\n";
 
   @AutoClose private final TestCluster cluster = TestCluster.formed(getClass(), 3, TestSeed.FIRST);
 
@@ -71,15 +66,14 @@ class KeptSeedHostsTest {
                 + " of x-k3s (3 warnings: `java -jar "
                 + TestCluster.JAR
                 + " plan` shows them)\n");
-    assertThat(apply.err()).matches(USES_THE_COPY);
+    assertThat(apply.err()).isEmpty();
     Result plan = cluster.run(HOST, "plan", "--json").expect(0);
     assertThat(plan.out()).contains("\"changes\": []");
-    assertThat(plan.err())
-        .containsPattern("^" + USES_THE_COPY)
-        .contains("warning: etcd 3.5.2 " + Phrases.CAN_LOSE_DATA);
+    assertThat(plan.err()).contains("warning: etcd 3.5.2 " + Phrases.CAN_LOSE_DATA);
+
     Result status = cluster.run(HOST, "status").expect(0);
     assertThat(status.out()).contains("| x-k3s-m-1 |", "| x-k3s-m-2 |", "| x-k3s-m-3 |");
-    assertThat(status.err()).matches(USES_THE_COPY);
+    assertThat(status.err()).isEmpty();
     Result verify = cluster.run(HOST, "verify", "--seed", "/media/usb").expect(0);
     assertThat(verify.out()).contains("x-k3s-m-1 " + Phrases.IS_A_HEALTHY_MEMBER + " of x-k3s\n");
     assertThat(verify.err())
@@ -99,14 +93,14 @@ class KeptSeedHostsTest {
 
     Result repaired = cluster.run(HOST).expect(0);
 
-    assertThat(repaired.err()).containsPattern(USES_THE_COPY);
+    assertThat(repaired.err()).doesNotContain(Phrases.NO_SEED_FOUND);
     assertThat(repaired.out())
         .contains("replace /etc/etcd/conf.yml", "write /etc/etcd/ca.pem")
         .contains("replace /etc/etcd/client.pem", "write /etc/init.d/etcd")
         .doesNotContain(COPY);
     assertThat(cluster.etcdctl(HOST, "member list").expect(0).out()).hasLineCount(3);
     String log = runLog();
-    assertThat(log).contains("Z warning: " + Phrases.NO_SEED_FOUND, "Z replace /etc/etcd/conf.yml");
+    assertThat(log).contains("Z replace /etc/etcd/conf.yml");
     assertThat(cluster.run(HOST).expect(0).out()).startsWith(Phrases.NOTHING_TO_CHANGE);
     assertThat(runLog()).isEqualTo(log);
   }
@@ -150,7 +144,6 @@ class KeptSeedHostsTest {
     Result refused = cluster.run(HOST).expect(REFUSED);
 
     assertThat(refused.err())
-        .containsPattern("^" + USES_THE_COPY)
         .contains(
             "refused: "
                 + Phrases.THERE_IS_NO_DATA_IN

@@ -108,8 +108,7 @@ class StartOverHostsTest {
 
     Result alone = cluster.run(sleeper).expect(REFUSED);
 
-    assertThat(alone.err())
-        .contains(Phrases.COPY_KEPT_ON_THIS_CARD, "refused: ", Phrases.MAY_BE_TOO_OLD_TO_DECIDE);
+    assertThat(alone.err()).contains("refused: ", Phrases.MAY_BE_TOO_OLD_TO_DECIDE);
     assertThat(cluster.etcdPid(sleeper)).isEqualTo(pid);
     assertThat(cluster.diskWithoutData(sleeper).changesSince(disk)).isEmpty();
     cluster.hosts.plug(sleeper, cluster.seed.stick());

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.core.command;
 
 import com.google.gson.JsonElement;
 import io.github.etcdbootstrap.core.message.Message;
+import io.github.etcdbootstrap.core.message.OngoingChange;
 import io.github.etcdbootstrap.core.message.StatusLine;
 import io.github.etcdbootstrap.core.port.Deadline;
 import io.github.etcdbootstrap.core.port.MessageText;
@@ -62,7 +63,12 @@ public class Console extends StatusLine implements Report, AutoCloseable {
 
   @Override
   public void applying(Step change) {
-    result(change.describe() + "\n");
+    result(words(change) + "\n");
+  }
+
+  /** Describes a change that is being made. A log has the words of the plan. */
+  protected final String words(Step change) {
+    return isTerminal() ? OngoingChange.of(change.describe()) : change.describe();
   }
 
   @Override

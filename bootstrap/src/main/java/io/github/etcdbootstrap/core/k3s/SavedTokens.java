@@ -20,16 +20,6 @@ public final class SavedTokens {
   /** The folder in the seed. */
   public static final String FOLDER = Seed.SNAPSHOTS;
 
-  /**
-   * The advice for an error that K3s may report after its data was set back to an earlier time. It
-   * is indented to fit below a line that names the host.
-   */
-  public static final String IF_CERTIFICATES_ARE_NEWER =
-      """
-        if K3s says that its server/tls is newer than the datastore:
-          mv /var/lib/rancher/k3s/server/tls /var/lib/rancher/k3s/server/tls.aside
-      """;
-
   private static final String END = ".k3s-token";
 
   private SavedTokens() {}

@@ -88,7 +88,7 @@ public record HostRoutes(List<Assigned> addresses, Map<IpAddress, IpAddress> sou
         .map(
             main ->
                 new Problem(
-                    "%s has %s (%s) only in addition to %s: such an address, as from kube-vip or keepalived, moves between machines"
+                    "%s has %s (%s) as a secondary address beside %s: kube-vip or keepalived may move it to another machine"
                         .formatted(self.name(), own.address, own.device, main.address),
                     "name the Pi by its own address, %s; if cluster.yml has %s, change it there"
                         .formatted(main.address, own.address)));

@@ -64,7 +64,7 @@ public final class ApplyReport extends MemberConsole {
   @Override
   public void applying(Step change) {
     printInstalled();
-    showOnTerminal(change.describe());
+    showOnTerminal(words(change));
     if (!verbose && change instanceof FileChange.InstallRelease install) {
       installing = Optional.of(install.release());
     } else if (!verbose && isSmall(change)) {
@@ -74,7 +74,7 @@ public final class ApplyReport extends MemberConsole {
       if (!(change instanceof FileChange.KeepReplaced)) {
         printSmallChanges();
       }
-      line(change.describe());
+      line(words(change));
     }
   }
 
@@ -206,7 +206,7 @@ public final class ApplyReport extends MemberConsole {
     if (visible.size() > MAX_SINGLE_CHANGES) {
       phase("settings", summary(visible));
     } else {
-      visible.forEach(change -> line(change.describe()));
+      visible.forEach(change -> line(words(change)));
     }
     smallChanges.clear();
   }

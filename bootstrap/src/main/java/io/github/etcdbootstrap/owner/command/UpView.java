@@ -1,11 +1,11 @@
 package io.github.etcdbootstrap.owner.command;
 
 import io.github.etcdbootstrap.core.command.MessageStream;
+import io.github.etcdbootstrap.core.message.OngoingChange;
 import io.github.etcdbootstrap.core.message.StatusLine;
 import io.github.etcdbootstrap.core.port.Clock;
 import io.github.etcdbootstrap.core.port.Daemon;
 import io.github.etcdbootstrap.core.program.Prompt;
-import io.github.etcdbootstrap.owner.up.host.OngoingChange;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.host.Summary;

@@ -29,7 +29,7 @@ class HostRoutesTest {
       })
   void findsAnAddressThatMoves(String line) {
     assertThat(problem("192.168.7.40", line, "192.168.7.11").orElseThrow().toString())
-        .contains("moves between machines", "by its own address, 192.168.7.11");
+        .contains("as a secondary address", "by its own address, 192.168.7.11");
     assertThat(problem("192.168.7.11", line, "")).isEmpty();
   }
 

@@ -160,7 +160,7 @@ class ReleaseDownloadTest {
   }
 
   private void assertRefused(byte[] tarball, String why) throws IOException {
-    assertThat(failure(GOOD, serve("/" + report.failures.size(), 200, tarball))).contains(why);
+    assertThat(failure(GOOD, serve("/" + Sha256.of(tarball), 200, tarball))).contains(why);
     assertThat(staging.written()).containsExactly("etcd-v3.5.2-linux-arm64.tar.gz");
     assertThat(staging.files()).isEmpty();
   }

@@ -33,7 +33,7 @@ public record LeaderCheck(List<Member> members, List<ReachedHost> healthy) {
             .toList();
     SilentMembers others = new SilentMembers(silent, members.size());
     return silent.isEmpty() || others.hasMajority()
-        ? "error: no member of etcd is the leader, so K3s cannot work now\n  do: run again in a"
+        ? "error: no member of etcd is the leader, so the cluster cannot work now\n  do: run again in a"
             + " minute, and check the network between the Pis if this stays: "
             + next
         : "error: etcd has no leader. %s\n%s"

@@ -1,6 +1,7 @@
 package io.github.etcdbootstrap.owner.up.host;
 
 import io.github.etcdbootstrap.core.host.OutputListener;
+import io.github.etcdbootstrap.core.message.OngoingChange;
 import io.github.etcdbootstrap.core.port.MessageText;
 import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.port.Report;

@@ -130,15 +130,13 @@ public record RestoreFinisher(UpSeed seed, ClusterSpec spec, Progress view, Sugg
 
   private void done(
       PendingRestore pending, List<ReachedHost> hosts, List<HostSurvey.Missing> missing) {
-    if (isOfK3s(hosts.get(0))) {
-      if (!hasToken(hosts)) {
-        view.say(
-            "K3s needs the token of this data, which was not found. Write it into %s, then run: "
-                    .formatted(seed.folder().nameOf(Seed.K3S_TOKEN))
-                + next.with("--k3s"));
-      }
-      view.say("On K3s' servers,\n" + SavedTokens.IF_CERTIFICATES_ARE_NEWER.stripTrailing());
+    if (isOfK3s(hosts.get(0)) && !hasToken(hosts)) {
+      view.say(
+          "K3s needs the token of this data, which was not found. Write it into %s, then run: "
+                  .formatted(seed.folder().nameOf(Seed.K3S_TOKEN))
+              + next.with("--k3s"));
     }
+
     if (!pending.kept().isEmpty()) {
       view.say(
           "The data from before the restore was kept. To go back to it:\n  "

@@ -168,7 +168,8 @@ record RestoreSteps(SeedSnapshots here, ClusterSpec spec, Progress view, Instant
             host, () -> host.program().run(view.output(host), command.toArray(String[]::new)));
     if (ended.failure().isPresent()) {
       throw new HostFailure(
-          ended.failure().get().cause(), "run the same command again: it continues from here");
+          ended.failure().get().cause(),
+          ended.failure().get().fix().then(". The same command then continues from here"));
     } else if (ended.succeeded()) {
       view.finish(host.destination(), "runs with the restored data; the others can join");
       view.summary().done("restored the cluster", host);

@@ -219,7 +219,7 @@ public record LockOutThief(
       String next = seed.folder().nameOf("next");
       throw new BadInput(
           next + " has a new CA from before the theft, which may be stolen too",
-          "delete that folder, and the folder next in %s; then run this again"
+          "delete that folder, and %s/next; then run this again"
               .formatted(seed.maker().authorityPlace()));
     }
   }

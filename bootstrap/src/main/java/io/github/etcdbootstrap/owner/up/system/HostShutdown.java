@@ -111,7 +111,7 @@ final class HostShutdown {
           Optional.of(
               new Problem(
                   "%s stopped answering while it was %s".formatted(machine.name(), step.words),
-                  "if it still runs, it goes on by itself: wait some minutes before you pull its plug"));
+                  "if it still runs, it finishes the shutdown by itself: wait a few minutes before you pull its plug"));
     }
   }
 

@@ -1,16 +1,16 @@
-package io.github.etcdbootstrap.owner.up.host;
+package io.github.etcdbootstrap.core.message;
 
 import java.util.regex.Pattern;
 
 /**
  * Rewords a change while a host makes it. A plan says "restart etcd", which the owner would take
- * for an instruction on the screen of `up`.
+ * for an instruction on the screen.
  */
 public final class OngoingChange {
   private static final Pattern VERB =
       Pattern.compile(
-          "(?<=^|, |, and )(add|allow|check|copy|create|forget|give|install|keep|link|make|move|note|prepare|promote"
-              + "|record|remember|remove|restart|restore|save|start|stop|take|tell|update|wait|write)(?= )");
+          "(?<=^|, |, and |here: )(add|allow|check|copy|create|forget|give|install|keep|link|make|move|note|prepare|promote"
+              + "|record|remember|remove|replace|restart|restore|save|set|start|stop|take|tell|update|wait|write)(?= )");
 
   private OngoingChange() {}
 
@@ -23,6 +23,7 @@ public final class OngoingChange {
         .replaceAll(
             verb ->
                 switch (verb.group()) {
+                  case "set" -> "setting";
                   case "stop" -> "stopping";
                   case "forget" -> "forgetting";
                   default -> verb.group().replaceFirst("e?$", "ing");
