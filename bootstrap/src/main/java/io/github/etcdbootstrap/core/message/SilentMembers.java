@@ -80,4 +80,18 @@ public record SilentMembers(List<String> names, int members) {
             cards.untilOn(names),
             onNewCards);
   }
+
+  /**
+   * Says what to check if no Pi answers. Without its permission, macOS reports no route to them.
+   */
+  public static String checkThisMachine() {
+    return checkThisMachine(System.getProperty("os.name"));
+  }
+
+  static String checkThisMachine(String system) {
+    return "check that this machine is on the network of the Pis"
+        + (system.startsWith("Mac")
+            ? ", and that your terminal has the Local Network permission in the system settings"
+            : "");
+  }
 }

@@ -35,14 +35,4 @@ public final class NetworkErrors {
     }
     return failure instanceof FileNotFoundException ? "cannot be read: " + message : message;
   }
-
-  /**
-   * Says what to check if no Pi answers. Without its permission, macOS reports no route to them.
-   */
-  public static String checkThisMachine() {
-    return "check that this machine is on the network of the Pis"
-        + (System.getProperty("os.name").startsWith("Mac")
-            ? ", and that your terminal has the Local Network permission in the system settings"
-            : "");
-  }
 }

@@ -57,4 +57,10 @@ class SilentMembersTest {
         .contains("put in spare-1 and spare-2, or plug blank cards into this machine and run:")
         .contains("  etcd-bootstrap card c\nThen put them in, switch the Pis on, and run:");
   }
+
+  @Test
+  void namesThePermissionOnlyOnAMac() {
+    assertThat(SilentMembers.checkThisMachine("Mac OS X")).contains("Local Network");
+    assertThat(SilentMembers.checkThisMachine("Linux")).doesNotContain("Local Network");
+  }
 }

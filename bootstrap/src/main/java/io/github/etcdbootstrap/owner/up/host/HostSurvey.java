@@ -3,11 +3,11 @@ package io.github.etcdbootstrap.owner.up.host;
 import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.host.OutputListener;
 import io.github.etcdbootstrap.core.message.LiveLines;
+import io.github.etcdbootstrap.core.message.SilentMembers;
 import io.github.etcdbootstrap.core.port.Clock;
 import io.github.etcdbootstrap.core.port.Deadline;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.text.BadInput;
-import io.github.etcdbootstrap.core.text.NetworkErrors;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.core.text.WaitTime;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
@@ -154,7 +154,7 @@ public record HostSurvey(List<ReachedHost> hosts, List<Missing> missing) {
       Missing first = missing.get(0);
       throw new HostFailure(
           "no Pi answers from this machine: " + first.problem().cause(),
-          NetworkErrors.checkThisMachine()
+          SilentMembers.checkThisMachine()
               + ". If so, check their power and their switch, and that this works: ssh "
               + first.destination().login());
     }

@@ -1,9 +1,9 @@
 package io.github.etcdbootstrap.owner.up.seed;
 
+import io.github.etcdbootstrap.core.message.SilentMembers;
 import io.github.etcdbootstrap.core.port.Clock;
 import io.github.etcdbootstrap.core.port.Deadline;
 import io.github.etcdbootstrap.core.seed.PreparedCards;
-import io.github.etcdbootstrap.core.text.NetworkErrors;
 import io.github.etcdbootstrap.core.text.WaitTime;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.Progress;
@@ -58,7 +58,7 @@ public record StartingHosts(UpSeed seed, Duration patience, Clock clock, Progres
     survey.hosts().forEach(host -> view.idle(host.destination(), "reached"));
     String check =
         survey.hosts().isEmpty()
-            ? NetworkErrors.checkThisMachine() + ", and that they have power"
+            ? SilentMembers.checkThisMachine() + ", and that they have power"
             : "check its power and its network cable";
     for (HostSurvey.Missing host : survey.missing()) {
       view.detail(host.destination(), WAITING + WaitTime.of(end.waited(), patience));
