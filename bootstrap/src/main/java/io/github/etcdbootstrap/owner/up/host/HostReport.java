@@ -36,9 +36,11 @@ import java.util.stream.Stream;
  * may have several lines.
  */
 public final class HostReport {
+  private static final Pattern SUM = Pattern.compile("([0-9a-f]{64})  (/.+)");
   private static final Pattern PEER_URL = Pattern.compile("\"?https?://\\[?([^]]+)]?:\\d+\"?");
 
   private final Map<String, List<String>> values = new HashMap<>();
+  private final Map<HostPath, Sha256> sums = new HashMap<>();
   private final Map<String, Content> files;
 
   public HostReport(String text) {
@@ -51,6 +53,13 @@ public final class HostReport {
             .add(line.substring(space + 1));
       }
     }
+    values("sum").stream()
+        .map(SUM::matcher)
+        .filter(Matcher::matches)
+        .forEach(
+            line ->
+                HostPath.read(line.group(2))
+                    .ifPresent(path -> sums.put(path, new Sha256(line.group(1)))));
   }
 
   /**
@@ -272,23 +281,12 @@ public final class HostReport {
 
   /** The checksums of the files that `up` or `bake` have written. */
   public Map<HostPath, Sha256> sums() {
-    Map<HostPath, Sha256> sums = new HashMap<>();
-    for (String line : values("sum")) {
-      if (line.matches("[0-9a-f]{64}  /.+")) {
-        sums.put(HostPath.of(line.substring(66)), new Sha256(line.substring(0, 64)));
-      }
-    }
-    return sums;
+    return Collections.unmodifiableMap(sums);
   }
 
   /** Returns true if the host has this file with the same contents. */
   public boolean has(NodeFile file) {
-    String start = file.content().sum() + "  /";
-    return values("sum").stream()
-        .anyMatch(
-            line ->
-                line.startsWith(start)
-                    && HostPath.of(line.substring(start.length() - 1)).equals(file.path()));
+    return file.content().sum().equals(sums.get(file.path()));
   }
 
   /** Returns true if there may be a K3s token. The command `k3s` decides which one is used. */

@@ -109,6 +109,11 @@ public enum HostScript {
         Optional.empty());
   }
 
+  /** Returns the file of a script that is installed on the host. */
+  public Optional<HostPath> installed() {
+    return installed;
+  }
+
   boolean onlyReads(List<String> arguments) {
     return String.join(" ", arguments).matches("(?s)(" + reading + ")( .*)?");
   }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -13,12 +14,30 @@ import java.util.function.Supplier;
 
 /** Runs the same task for several hosts at the same time. */
 public final class HostTasks {
+  private static final Executor THREADS = task -> Daemon.start("host", task);
+  private static final ThreadLocal<Executor> FOR_HOSTS = ThreadLocal.withInitial(() -> THREADS);
+
   private HostTasks() {}
+
+  /**
+   * Does some work in which {@link #map} takes the hosts in turn, so that it can be repeated
+   * exactly.
+   */
+  public static <R> R withoutThreads(Supplier<R> work) {
+    FOR_HOSTS.set(Runnable::run);
+    try {
+      return work.get();
+    } finally {
+      FOR_HOSTS.remove();
+    }
+  }
 
   /** Runs {@code work} for all hosts, waits for all of them, and returns the results in order. */
   public static <T, R> List<R> map(List<T> hosts, Function<T, R> work) {
     List<CompletableFuture<R>> tasks =
-        hosts.stream().map(host -> start(() -> work.apply(host))).toList();
+        hosts.stream()
+            .map(host -> CompletableFuture.supplyAsync(() -> work.apply(host), FOR_HOSTS.get()))
+            .toList();
     await(CompletableFuture.allOf(tasks.toArray(CompletableFuture[]::new)));
     return tasks.stream().map(CompletableFuture::join).toList();
   }
@@ -51,6 +70,6 @@ public final class HostTasks {
 
   /** Starts a task and returns without waiting for it. */
   public static <R> CompletableFuture<R> start(Supplier<R> work) {
-    return CompletableFuture.supplyAsync(work, task -> Daemon.start("host", task));
+    return CompletableFuture.supplyAsync(work, THREADS);
   }
 }

@@ -10,6 +10,7 @@ import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.ssh.HostCall;
 import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The programs for copies of K3s' volumes, which stay on the hosts. Their texts explain them. */
 enum VolumeScript {
@@ -32,7 +33,7 @@ enum VolumeScript {
   VOLUME_STORE(Layout.SERVICES, "volume-store", "volume-store.initd", "volume-functions");
 
   private final HostPath shows;
-  private final List<String> files;
+  private final List<NodeFile> files;
 
   /**
    * @param folder the folder that has a file with the script's name once it is set up
@@ -40,7 +41,10 @@ enum VolumeScript {
    */
   VolumeScript(HostPath folder, String... files) {
     this.shows = folder.child(files[0]);
-    this.files = List.of(files);
+    this.files =
+        Stream.of(files)
+            .map(file -> new NodeFile(path(file), content(file), Ownership.root(0755)))
+            .toList();
   }
 
   private static HostPath path(String file) {
@@ -54,9 +58,7 @@ enum VolumeScript {
   }
 
   List<NodeFile> files() {
-    return files.stream()
-        .map(file -> new NodeFile(path(file), content(file), Ownership.root(0755)))
-        .toList();
+    return files;
   }
 
   boolean isSetUpOn(ReachedHost host) {
