@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  */
 public final class JobCluster implements AutoCloseable {
   /** How far the owner has come before a job. */
-  enum Stage {
+  public enum Stage {
     BARE,
     ETCD,
     K3S

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /** A row of the table of jobs: a command, the state that it needs, and the state that it leaves. */
 public final class JobRow {
   /** What a job may cost, once it has said so. */
-  enum Cost {
+  public enum Cost {
     MAJORITY,
     WRITES,
     FILES
@@ -25,21 +25,21 @@ public final class JobRow {
   /** The words after `up`. */
   public final List<String> arguments;
 
-  JobCluster.Stage stage = JobCluster.Stage.K3S;
+  public JobCluster.Stage stage = JobCluster.Stage.K3S;
   Consumer<JobCluster> preparation = cluster -> {};
   Consumer<JobCluster> whileItRuns = cluster -> {};
   Consumer<JobCluster> afterwards = cluster -> {};
-  Optional<String> answer = Optional.empty();
+  public Optional<String> answer = Optional.empty();
   boolean changesCluster;
-  boolean endsK3s;
-  final List<Integer> leaving = new ArrayList<>();
+  public boolean endsK3s;
+  public final List<Integer> leaving = new ArrayList<>();
   public final Map<BadDay, String> senseless = new EnumMap<>(BadDay.class);
 
   private final Map<Cost, String> warnings = new EnumMap<>(Cost.class);
   private BiPredicate<JobCluster, String> middle;
   private BiPredicate<JobCluster, List<Integer>> done;
 
-  JobRow(String name, String arguments) {
+  public JobRow(String name, String arguments) {
     this.name = name;
     this.arguments = Stream.of(arguments.split(" ")).filter(word -> !word.isEmpty()).toList();
   }
@@ -126,7 +126,7 @@ public final class JobRow {
     return this;
   }
 
-  boolean hasWarnedOf(Cost cost, String output) {
+  public boolean hasWarnedOf(Cost cost, String output) {
     return warnings.containsKey(cost) && output.contains(warnings.get(cost));
   }
 

@@ -5,6 +5,9 @@ import java.util.stream.Stream;
 
 /** The rows of the table of jobs: everything that `up` can change. */
 public final class Jobs {
+  public static final String REGISTRIES =
+      "mirrors:\n  example.org:\n    endpoint: [\"https://mirror.example.org\"]\n";
+
   private Jobs() {}
 
   public static List<JobRow> all() {

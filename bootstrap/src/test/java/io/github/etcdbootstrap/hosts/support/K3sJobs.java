@@ -7,6 +7,8 @@ import static io.github.etcdbootstrap.hosts.support.JobCluster.NODES;
 import static io.github.etcdbootstrap.hosts.support.JobCluster.THIRD;
 
 import io.github.etcdbootstrap.Phrases;
+import io.github.etcdbootstrap.core.text.Unchecked;
+import java.nio.file.Files;
 import java.util.List;
 
 /** The jobs that change K3s, its agents or its volumes. */
@@ -31,6 +33,11 @@ final class K3sJobs {
             .changingCluster()
             .middle("x-k3s-m-2: changing")
             .doneOn(MEMBERS, "grep -e --disable=runtimes /etc/init.d/k3s"),
+        new JobRow("registries", "")
+            .after(K3sJobs::writeRegistries)
+            .changingCluster()
+            .middle("x-k3s-m-2: changing")
+            .doneOn(NODES, "grep mirror.example.org /etc/rancher/k3s/registries.yaml"),
         new JobRow("add-agent", "--agent " + Laptop.login(NEW))
             .after(cluster -> cluster.newCards(NEW))
             .changingCluster()
@@ -65,5 +72,9 @@ final class K3sJobs {
   private static void offerKeepalived(JobCluster cluster) {
     KeepalivedOnLaptop.into(cluster.laptop);
     MEMBERS.forEach(host -> cluster.on(host, KeepalivedOnLaptop.APK));
+  }
+
+  private static void writeRegistries(JobCluster cluster) {
+    Unchecked.of(() -> Files.writeString(cluster.laptop.seed("registries.yaml"), Jobs.REGISTRIES));
   }
 }

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /** Records the progress messages. */
-public final class RecordedProgress implements Progress {
+public class RecordedProgress implements Progress {
   public final List<String> said = new ArrayList<>();
 
   private final Summary summary = new Summary();

@@ -1,0 +1,147 @@
+package io.github.etcdbootstrap.owner.up.model;
+
+import io.github.etcdbootstrap.core.host.Commands;
+import io.github.etcdbootstrap.core.port.Clock;
+import io.github.etcdbootstrap.core.seed.OwnersFolder;
+import io.github.etcdbootstrap.owner.up.ssh.HostCall;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Pis, their etcd clusters and a clock in memory, with a folder for the owner's machine. */
+public final class ModelFleet implements Clock {
+  public static final Instant START = Instant.parse("2027-01-10T12:00:00Z");
+  private static final int PIS = 6;
+
+  /** Watches what a command does. It may also let something go wrong. */
+  public interface Observer {
+    /** Runs before each call. An outcome replaces the call. */
+    default Optional<Commands.Outcome> before(ModelPi pi, HostCall call) {
+      return Optional.empty();
+    }
+
+    default void after(ModelPi pi, HostCall call) {}
+
+    /** Runs just before a command ends a working K3s server. */
+    default void stoppingK3s(ModelPi pi) {}
+
+    /** Runs whenever the command waits. */
+    default void waiting() {}
+  }
+
+  /** The folder in which the owner types. */
+  public final Path home;
+
+  public final List<ModelPi> pis = new ArrayList<>();
+  public final List<Observer> observers = new CopyOnWriteArrayList<>();
+
+  /** The kernel that the package mirror offers. */
+  public String offeredKernel = "6.1-rpi";
+
+  /** Each cluster that there has been, by the token of its birth. */
+  final Map<String, ModelEtcd> clusters = new LinkedHashMap<>();
+
+  /** The keys in each snapshot. Its file has only the index. */
+  final List<Map<String, Object>> snapshots = new ArrayList<>();
+
+  private Duration passed = Duration.ZERO;
+  private long serial;
+
+  /** Creates Pis with nothing but Alpine. */
+  public ModelFleet(Path home) {
+    this.home = home;
+    IntStream.rangeClosed(1, PIS).forEach(number -> pis.add(new ModelPi(this, number)));
+    pis.forEach(ModelPi::newCard);
+  }
+
+  private ModelFleet(ModelFleet other, Path home) {
+    this.home = home;
+    other.pis.forEach(pi -> pis.add(pi.copyFor(this)));
+    other.clusters.forEach((token, cluster) -> clusters.put(token, cluster.copyFor(this)));
+    snapshots.addAll(other.snapshots);
+    offeredKernel = other.offeredKernel;
+    passed = other.passed;
+    serial = other.serial;
+  }
+
+  /** Returns everything as it is now. During a command, that is what a laptop leaves if it dies. */
+  public synchronized ModelFleet copyInto(Path folder) {
+    ModelHome.copy(home, folder);
+    return new ModelFleet(this, folder);
+  }
+
+  /** Returns a Pi by its number, which begins with 1. */
+  public ModelPi pi(int number) {
+    return pis.get(number - 1);
+  }
+
+  /** Returns the Pi that answers at an address or name. */
+  public Optional<ModelPi> at(String host) {
+    return running().filter(pi -> pi.address.equals(host) || pi.name().equals(host)).findFirst();
+  }
+
+  Stream<ModelPi> running() {
+    return pis.stream().filter(pi -> pi.isOn);
+  }
+
+  public OwnersFolder seed() {
+    return OwnersFolder.ofSeed(home.resolve("seed").toString());
+  }
+
+  /** Returns the newest cluster. */
+  public Optional<ModelEtcd> etcd() {
+    return clusters.values().stream().reduce((older, newer) -> newer);
+  }
+
+  /**
+   * Types a command such as `up --k3s`.
+   *
+   * @param answers given on a terminal, and the last one to all further questions. Without any
+   *     there is no terminal
+   */
+  public ModelRun type(String line, String... answers) {
+    return new ModelWorkstation(this, List.of(answers)).run(line);
+  }
+
+  /** Returns a number that is higher than all before. */
+  long nextSerial() {
+    return ++serial;
+  }
+
+  @Override
+  public synchronized Instant now() {
+    return START.plus(passed);
+  }
+
+  @Override
+  public synchronized Duration sinceStart() {
+    return passed;
+  }
+
+  @Override
+  public synchronized void sleep(Duration duration) {
+    passed = passed.plus(duration);
+    observers.forEach(Observer::waiting);
+    settle();
+  }
+
+  /** Lets some minutes pass, in which all starts, restarts and timers finish. */
+  public void rest() {
+    IntStream.range(0, 4).forEach(any -> sleep(Duration.ofMinutes(1)));
+  }
+
+  /** Lets each machine react to the time, and to the others. */
+  synchronized void settle() {
+    pis.forEach(ModelPi::tick);
+    running().forEach(pi -> pi.k3s().tick());
+    running().forEach(pi -> pi.member().replicate());
+  }
+}

@@ -1,0 +1,328 @@
+package io.github.etcdbootstrap.owner.up.model;
+
+import io.github.etcdbootstrap.core.k3s.ConfigFiles;
+import io.github.etcdbootstrap.core.k3s.K3sNode;
+import io.github.etcdbootstrap.core.k3s.K3sOption;
+import io.github.etcdbootstrap.core.k3s.ServerSettings;
+import io.github.etcdbootstrap.core.k3s.Token;
+import io.github.etcdbootstrap.core.model.Content;
+import io.github.etcdbootstrap.core.model.HostPath;
+import io.github.etcdbootstrap.core.pki.EndingCertificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** K3s on a Pi, as a server or an agent. It reads its files only when it starts. */
+public record ModelK3s(ModelPi pi) {
+  public static final String DATA = "/var/lib/rancher/k3s";
+  public static final String SETTINGS = "/etc/rancher/k3s";
+  public static final String REGISTRIES = SETTINGS + "/registries.yaml";
+
+  /** K3s ends at each start while the file that this option names is missing. */
+  public static final String AUDIT_OPTION = "--kube-apiserver-arg=audit-policy-file=";
+
+  /** The program. In the model it contains its version. */
+  static final String PROGRAM = "/usr/local/bin/k3s";
+
+  static final Duration START_TIME = Duration.ofSeconds(15);
+  static final String PASSWORD = "/etc/rancher/node/password";
+  private static final String EXPIRY = DATA + "/expiry";
+  private static final Map<Instant, Content> CERTIFICATES = new ConcurrentHashMap<>();
+
+  /** The ways in which a start fails. */
+  public enum Fault {
+    NONE,
+    /** It ends, and its service with it. */
+    ENDS,
+    /** It ends, and OpenRC starts it again and again. */
+    CRASHES,
+    /** It runs, but never becomes ready. */
+    WAITS
+  }
+
+  /**
+   * A started service.
+   *
+   * @param arguments those of its settings files and of its service
+   * @param authority K3s' own CA; empty until it has reached the cluster
+   */
+  record Running(
+      long serial,
+      Instant since,
+      String version,
+      List<String> arguments,
+      String registries,
+      Fault fault,
+      Optional<String> authority) {
+    Running with(Fault other, Optional<String> known) {
+      return new Running(serial, since, version, arguments, registries, other, known);
+    }
+  }
+
+  ModelK3sScripts scripts() {
+    return new ModelK3sScripts(pi, this);
+  }
+
+  public boolean isAgent() {
+    return pi.has("/etc/init.d/k3s-agent");
+  }
+
+  String service() {
+    return isAgent() ? "k3s-agent" : "k3s";
+  }
+
+  public boolean isInstalled() {
+    return pi.has("/etc/init.d/" + service());
+  }
+
+  /** Returns the version that runs. */
+  public String version() {
+    return pi.k3s.map(Running::version).orElse("");
+  }
+
+  /** Returns the arguments with which it was started. */
+  public List<String> arguments() {
+    return pi.k3s.map(Running::arguments).orElse(List.of());
+  }
+
+  /** Returns the registries.yaml with which it was started. */
+  public String registries() {
+    return pi.k3s.map(Running::registries).orElse("");
+  }
+
+  public Optional<String> authority() {
+    return pi.k3s.flatMap(Running::authority);
+  }
+
+  Optional<String> option(String name) {
+    return arguments().stream()
+        .filter(word -> word.startsWith("--" + name + "="))
+        .reduce((earlier, last) -> last)
+        .map(word -> word.split("=", 2)[1]);
+  }
+
+  boolean hasProcess() {
+    return pi.k3s.filter(process -> process.fault != Fault.CRASHES).isPresent();
+  }
+
+  /** Returns whether it works now, whatever its node says. */
+  public boolean isReady() {
+    return authority().isPresent()
+        && expiry().isAfter(pi.fleet.now())
+        && (isAgent()
+            ? servers().anyMatch(server -> server.k3s().authority().equals(authority()))
+            : pi.member().isHealthy());
+  }
+
+  Stream<ModelPi> servers() {
+    return pi.fleet.running().filter(other -> !other.k3s().isAgent() && other.k3s().isReady());
+  }
+
+  List<String> settingsFiles() {
+    return pi.below(SETTINGS).keySet().stream()
+        .filter(path -> path.matches(".*/config\\.yaml(\\.d/.*\\.ya?ml)?"))
+        .toList();
+  }
+
+  /** Starts the service if it is installed, and does not run. */
+  public void start() {
+    if (pi.k3s.isPresent() || !isInstalled()) {
+      return;
+    }
+    List<String> words =
+        ServerSettings.ServiceArguments.words("", pi.read("/etc/init.d/" + service()));
+    List<String> arguments = new ArrayList<>(words.subList(0, 1));
+    arguments.addAll(
+        new ConfigFiles(
+                settingsFiles().stream().collect(Collectors.toMap(HostPath::of, pi.files::get)))
+            .all());
+    K3sOption.parse(words.subList(1, words.size()))
+        .forEach(option -> arguments.add(option.argument()));
+    pi.k3s =
+        Optional.of(
+                new Running(
+                    pi.fleet.nextSerial(),
+                    pi.fleet.now(),
+                    pi.read(PROGRAM),
+                    arguments,
+                    pi.read(REGISTRIES),
+                    fault(arguments),
+                    Optional.empty()))
+            .filter(process -> process.fault != Fault.ENDS);
+  }
+
+  private Fault fault(List<String> arguments) {
+    if (arguments.stream()
+        .anyMatch(
+            word ->
+                word.startsWith(AUDIT_OPTION) && !pi.has(word.substring(AUDIT_OPTION.length())))) {
+      return Fault.CRASHES;
+    }
+    return pi.read(REGISTRIES).contains("insecure_skip_verify: \"")
+        ? Fault.WAITS
+        : pi.k3sFault.apply(pi);
+  }
+
+  public void stop() {
+    if (!isAgent() && isReady()) {
+      pi.fleet.observers.forEach(observer -> observer.stoppingK3s(pi));
+    }
+    pi.k3s = Optional.empty();
+  }
+
+  public void restart() {
+    stop();
+    start();
+  }
+
+  void tick() {
+    if (pi.k3s
+        .filter(
+            process ->
+                process.fault == Fault.CRASHES
+                    && !process.since.plus(START_TIME).isAfter(pi.fleet.now()))
+        .isPresent()) {
+      respawn();
+    }
+    Optional<ModelEtcd> cluster =
+        (isAgent() ? servers() : Stream.of(pi))
+            .map(ModelPi::member)
+            .filter(ModelMember::isHealthy)
+            .map(ModelMember::quorum)
+            .findFirst();
+    if (pi.k3s.isEmpty() || cluster.isEmpty()) {
+      return;
+    }
+    Running process = pi.k3s.get();
+    if (process.fault == Fault.NONE
+        && process.authority.isEmpty()
+        && !process.since.plus(START_TIME).isAfter(pi.fleet.now())) {
+      pi.k3s = Optional.of(connect(process, cluster.get()));
+    }
+    if (isReady()) {
+      cluster.get().put(node(cluster.get()));
+    }
+  }
+
+  /** OpenRC keeps the arguments of the service, but their cause for a crash may be gone. */
+  private void respawn() {
+    pi.k3s = pi.k3s.map(process -> process.with(fault(process.arguments), Optional.empty()));
+  }
+
+  private ModelObjects.Node node(ModelEtcd cluster) {
+    List<String> listed =
+        arguments().stream()
+            .map(
+                word ->
+                    word.replaceFirst("^(--(agent-)?token|--datastore-endpoint)=.*", "$1=********"))
+            .toList();
+    return new ModelObjects.Node(
+        pi.name(),
+        pi.address,
+        version(),
+        listed,
+        pi.fleet.now(),
+        cluster.node(pi.name()).filter(ModelObjects.Node::isCordoned).isPresent());
+  }
+
+  /** Takes K3s' keys from the cluster, or creates them, and proves the node's password. */
+  private Running connect(Running process, ModelEtcd cluster) {
+    String token = option("token").orElse("");
+    if (!isAgent() && cluster.withPrefix(Token.ENCRYPTED).isEmpty()) {
+      cluster.put(keysOf(token), "authority " + pi.fleet.nextSerial());
+    }
+    Optional<String> authority =
+        isAgent()
+            ? servers()
+                .map(ModelPi::k3s)
+                .filter(
+                    server ->
+                        server
+                            .option("agent-token")
+                            .or(() -> server.option("token"))
+                            .equals(Optional.of(token)))
+                .findFirst()
+                .flatMap(ModelK3s::authority)
+            : Optional.ofNullable((String) cluster.keys.get(keysOf(token)));
+    if (authority.isEmpty()) {
+      return process.with(isAgent() ? Fault.NONE : Fault.CRASHES, authority);
+    }
+    pi.files.computeIfAbsent(PASSWORD, any -> Content.of("password " + pi.fleet.nextSerial()));
+    String secret = K3sNode.named(pi.name()).passwordKey();
+    if (!cluster.keys.getOrDefault(secret, pi.read(PASSWORD)).equals(pi.read(PASSWORD))) {
+      return process;
+    }
+    cluster.put(secret, pi.read(PASSWORD));
+    writeKeys(token, authority.get());
+    return process.with(Fault.NONE, authority);
+  }
+
+  static String keysOf(String token) {
+    return Token.ENCRYPTED + Token.of(token).orElseThrow().sum();
+  }
+
+  private void writeKeys(String token, String authority) {
+    if (isAgent() || expiry().isBefore(pi.fleet.now().plus(Duration.ofDays(120)))) {
+      expireAt(pi.fleet.now().truncatedTo(ChronoUnit.DAYS).plus(Duration.ofDays(365)));
+    }
+    pi.write(DATA + "/agent/server-ca.crt", authority);
+    if (!isAgent()) {
+      pi.write(DATA + "/server/tls/server-ca.crt", authority);
+      pi.write(DATA + "/server/tls/client-ca.crt", authority);
+      pi.write(DATA + "/server/token", "K10ca::server:" + token);
+      pi.write(
+          DATA + "/server/agent-token",
+          option("agent-token").map("K10ca::node:"::concat).orElse("K10ca::server:" + token));
+      pi.write(
+          DATA + "/server/cred/passwd",
+          "%s,node,node,k3s:agent\n%s,server,server,k3s:server"
+              .formatted(option("agent-token").orElse(token), token));
+      pi.write(SETTINGS + "/k3s.yaml", kubeconfig(Content.of(authority + expiry()).sum().hex()));
+    }
+  }
+
+  public Instant expiry() {
+    return pi.has(EXPIRY) ? Instant.ofEpochSecond(Long.parseLong(pi.read(EXPIRY))) : Instant.EPOCH;
+  }
+
+  public void expireAt(Instant end) {
+    pi.write(EXPIRY, Long.toString(end.getEpochSecond()));
+  }
+
+  Optional<Content> certificate() {
+    return pi.has(EXPIRY)
+        ? Optional.of(CERTIFICATES.computeIfAbsent(expiry(), EndingCertificate::at))
+        : Optional.empty();
+  }
+
+  /** Returns the kubeconfig that a server writes. */
+  public static String kubeconfig(String key) {
+    return """
+        apiVersion: v1
+        clusters:
+        - cluster:
+            certificate-authority-data: Q0E=
+            server: https://127.0.0.1:6443
+          name: default
+        contexts:
+        - context:
+            cluster: default
+            user: default
+          name: default
+        current-context: default
+        kind: Config
+        users:
+        - name: default
+          user:
+            client-key-data: %s
+        """
+        .formatted(key);
+  }
+}

@@ -1,0 +1,204 @@
+package io.github.etcdbootstrap.owner.up.model;
+
+import io.github.etcdbootstrap.core.model.Content;
+import io.github.etcdbootstrap.core.text.Unchecked;
+import io.github.etcdbootstrap.owner.bake.TestMedium;
+import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.ssh.Destination;
+import io.github.etcdbootstrap.owner.up.ssh.RemoteHost;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/** A Pi with its card. Its files are a map, and those below /run are gone after a boot. */
+public final class ModelPi implements Cloneable {
+  private static final Duration BOOT_TIME = Duration.ofSeconds(20);
+
+  public final int number;
+  public String address;
+  public boolean isOn;
+  public int boots;
+
+  /** The time by which its clock is behind. */
+  public Duration behind = Duration.ZERO;
+
+  /** Tells at each start of K3s whether it fails. */
+  public Function<ModelPi, ModelK3s.Fault> k3sFault = pi -> ModelK3s.Fault.NONE;
+
+  /** Further lines for the report of `look`. They come first, and so count. */
+  public List<String> reported = List.of();
+
+  ModelFleet fleet;
+  TreeMap<String, Content> files = new TreeMap<>();
+  Optional<ModelMember.Data> data = Optional.empty();
+  Optional<ModelMember.Running> etcd = Optional.empty();
+  Optional<ModelK3s.Running> k3s = Optional.empty();
+
+  private Optional<Timer> timer = Optional.empty();
+
+  /** Work that goes on without the laptop. */
+  private record Timer(Instant due, Consumer<ModelPi> work) {}
+
+  ModelPi(ModelFleet fleet, int number) {
+    this.fleet = fleet;
+    this.number = number;
+  }
+
+  ModelPi copyFor(ModelFleet other) {
+    ModelPi copy = (ModelPi) Unchecked.of(this::clone);
+    copy.fleet = other;
+    copy.files = new TreeMap<>(files);
+    return copy;
+  }
+
+  public String name() {
+    return read("/etc/hostname");
+  }
+
+  public String login() {
+    return "root@" + address;
+  }
+
+  public ModelMember member() {
+    return new ModelMember(this);
+  }
+
+  public ModelK3s k3s() {
+    return new ModelK3s(this);
+  }
+
+  public ModelSystem system() {
+    return new ModelSystem(this);
+  }
+
+  public ModelVolumes volumes() {
+    return new ModelVolumes(this);
+  }
+
+  public ModelAddress sharedAddress() {
+    return new ModelAddress(this);
+  }
+
+  /** Opens a connection, which lasts until the Pi is off. */
+  public RemoteHost connect() {
+    return new ModelConnection(this);
+  }
+
+  /** Connects and looks, for the test of a single class. */
+  public ReachedHost reached() {
+    return ReachedHost.of(Destination.of(login()), connect());
+  }
+
+  /** Puts in a card with nothing but Alpine, and switches it on. */
+  public void newCard() {
+    cutPower();
+    files.clear();
+    data = Optional.empty();
+    address = "192.168.7.1" + number;
+    write("/etc/hostname", "x-k3s-m-" + number);
+    write(ModelSystem.KERNEL, fleet.offeredKernel);
+    write(ModelSystem.LOGINS, TestMedium.LOGIN);
+    switchOn();
+  }
+
+  public void cutPower() {
+    isOn = false;
+    timer = Optional.empty();
+    etcd = Optional.empty();
+    k3s = Optional.empty();
+    delete("/run");
+  }
+
+  /** Boots the Pi unless it is on. */
+  public void switchOn() {
+    if (!isOn) {
+      isOn = true;
+      boots++;
+      timer = Optional.empty();
+      system().boot();
+      member().start();
+      k3s().start();
+      sharedAddress().boot();
+    }
+  }
+
+  void switchOff() {
+    k3s().stop();
+    cutPower();
+  }
+
+  void restart() {
+    switchOff();
+    after(BOOT_TIME, ModelPi::switchOn);
+  }
+
+  /** Returns whether it is off, and not just restarting. */
+  public boolean staysOff() {
+    return !isOn && timer.isEmpty();
+  }
+
+  void after(Duration delay, Consumer<ModelPi> work) {
+    timer = Optional.of(new Timer(fleet.now().plus(delay), work));
+  }
+
+  void cancelTimer() {
+    timer = Optional.empty();
+  }
+
+  void tick() {
+    timer
+        .filter(set -> !set.due.isAfter(fleet.now()))
+        .ifPresent(
+            set -> {
+              cancelTimer();
+              set.work.accept(this);
+            });
+  }
+
+  /** Returns the text of a file without its last line break; empty if it is missing. */
+  public String read(String path) {
+    return files.containsKey(path) ? files.get(path).text().strip() : "";
+  }
+
+  public void write(String path, String text) {
+    files.put(path, Content.of(text + "\n"));
+  }
+
+  /** Returns whether there is such a file, or any below it. */
+  public boolean has(String path) {
+    return files.containsKey(path) || !below(path).isEmpty();
+  }
+
+  /** Returns a view of the files in a folder and its subfolders. */
+  public Map<String, Content> below(String folder) {
+    return files.subMap(folder + "/", folder + (char) ('/' + 1));
+  }
+
+  public void delete(String... paths) {
+    for (String path : paths) {
+      files.remove(path);
+      below(path).clear();
+    }
+  }
+
+  /** Returns its files and processes, for finding out what a command has changed. */
+  public Map<String, Object> state() {
+    Map<String, Object> state = new TreeMap<>(files);
+    state.put("boot", List.of(boots, isOn));
+    state.put("clock", behind);
+    data.ifPresent(own -> state.put("data", List.of(own.id(), own.bytes())));
+    etcd.ifPresent(process -> state.put("etcd", process.serial()));
+    k3s.ifPresent(process -> state.put("k3s", process.serial()));
+    return state;
+  }
+
+  @Override
+  public String toString() {
+    return name();
+  }
+}

@@ -1,0 +1,29 @@
+package io.github.etcdbootstrap.owner.up.model;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.regex.Pattern;
+
+/**
+ * A command that has run on the fleet in memory.
+ *
+ * @param out all that it has printed, without the path of the seed
+ * @param calls such as `x-k3s-m-1 k3s restart`, in their order
+ */
+public record ModelRun(String line, int exit, String out, List<String> calls) {
+  public ModelRun expect(int code) {
+    assertThat(exit).as(this::toString).isEqualTo(code);
+    return this;
+  }
+
+  /** Returns the calls that contain this pattern. */
+  public List<String> calls(String pattern) {
+    return calls.stream().filter(Pattern.compile(pattern).asPredicate()).toList();
+  }
+
+  @Override
+  public String toString() {
+    return "$ %s\n%s\n[exit %d]".formatted(line, out, exit);
+  }
+}

@@ -1,0 +1,206 @@
+package io.github.etcdbootstrap.owner.up.model;
+
+import io.github.etcdbootstrap.core.k3s.LocalVolume;
+import io.github.etcdbootstrap.core.model.Content;
+import io.github.etcdbootstrap.core.model.HostPath;
+import io.github.etcdbootstrap.core.text.Unchecked;
+import io.github.etcdbootstrap.owner.up.host.HostReport;
+import io.github.etcdbootstrap.owner.up.host.HostSnapshot;
+import java.security.MessageDigest;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The volumes on a Pi, and their copies on the others. A volume has a single file, `data`. A copy
+ * is a file in a store, with its line of the list and that text.
+ */
+public record ModelVolumes(ModelPi pi) {
+  private static final String STORAGE = ModelK3s.DATA + "/storage";
+  private static final String SETTINGS = "/etc/etcd-bootstrap/volumes";
+  private static final String JOB = "/etc/periodic/hourly/k3s-volumes";
+  private static final String STORE = "/etc/init.d/volume-store";
+  private static final String LOGINS = "/etc/etcd-bootstrap/volume-store/logins";
+
+  /** The logins and authorities with which the store was started. */
+  private static final String SERVED = "/var/lib/volume-store/served";
+
+  /** Makes a claim such as `home/photos`, as K3s' provisioner does. */
+  public LocalVolume create(String claim, String text) {
+    LocalVolume volume =
+        new LocalVolume(pi.name(), claim, STORAGE + "/pvc-1_" + claim.replace('/', '_'), false);
+    pi.fleet.etcd().orElseThrow().put(LocalVolume.KEYS + volume.name(), volume);
+    pi.write(volume.folder() + "/data", text);
+    return volume;
+  }
+
+  Stream<String> folders() {
+    return pi.below(STORAGE).keySet().stream().map(path -> path.replaceFirst("/data$", ""));
+  }
+
+  public boolean areCopied() {
+    return pi.has(JOB) && pi.has(SETTINGS + "/password");
+  }
+
+  private String wanted() {
+    return pi.read(LOGINS) + pi.read(ModelMember.CA);
+  }
+
+  boolean hasStaleStore() {
+    return pi.has(STORE) && !pi.read(SERVED).equals(wanted());
+  }
+
+  String store(String action) {
+    if (action.equals("install")) {
+      pi.write(STORE, "installed");
+      pi.write(SERVED, wanted());
+    } else {
+      pi.delete(STORE, LOGINS);
+    }
+    return "";
+  }
+
+  String folders(String action, List<String> folders) {
+    return switch (action) {
+      case "gaps" ->
+          folders.stream()
+                  .filter(folder -> pi.below(folder).isEmpty())
+                  .map(folder -> (pi.has(folder) ? "empty" : "missing") + " card " + folder + "\n")
+                  .collect(Collectors.joining())
+              + "mounted /";
+      case "places" ->
+          folders.stream()
+              .filter(pi::has)
+              .map(folder -> folder + "\t/\t" + (pi.below(folder).isEmpty() ? "empty" : "files"))
+              .collect(Collectors.joining("\n"));
+      case "former" -> folders().collect(Collectors.joining("\n"));
+      default -> {
+        folders.forEach(folder -> pi.write(folder, ""));
+        yield "";
+      }
+    };
+  }
+
+  /** Runs `k3s-volumes`. With `--for-up`, the input has the settings. */
+  String run(List<String> words, String input) {
+    Settings settings = input.isEmpty() ? own() : new Settings(new HostReport(input));
+    switch (words.get(0)) {
+      case "install" -> pi.write(JOB, "installed");
+      case "remove" -> pi.delete(JOB, SETTINGS + "/settings");
+      case "list" -> {
+        return list(settings);
+      }
+      case "restore" -> {
+        return restore(settings, words.get(3).split("="));
+      }
+      case "copy-now" -> {
+        return words.stream()
+            .filter(word -> word.startsWith("/"))
+            .map(
+                folder ->
+                    "{\"folder\":\"%s\",\"made\":%2$b,\"read\":%2$b}"
+                        .formatted(folder, copy(folder)))
+            .collect(Collectors.joining(",", "{\"volumes\":[", "]}"));
+      }
+      default -> throw ScriptExit.notModelled(words);
+    }
+    return "";
+  }
+
+  private record Settings(HostReport lines) {
+    String get(String key) {
+      return lines.value(key).orElse("");
+    }
+
+    String repository() {
+      return "/var/lib/volume-store/copies/%s/%s".formatted(get("name"), get("password"));
+    }
+
+    String login() {
+      byte[] derived = Content.of(Content.of("login " + get("password")).sum().hex()).bytes();
+      return get("name")
+          + ":{SHA}"
+          + Base64.getEncoder()
+              .encodeToString(
+                  Unchecked.of(() -> MessageDigest.getInstance("SHA-1")).digest(derived));
+    }
+  }
+
+  private Settings own() {
+    return new Settings(
+        new HostReport(
+            pi.read(SETTINGS + "/settings") + "\npassword " + pi.read(SETTINGS + "/password")));
+  }
+
+  private Optional<ModelPi> reach(String store, Settings settings) {
+    return pi.fleet
+        .at(store)
+        .filter(other -> other.has(STORE) && other.read(SERVED).contains(settings.login()));
+  }
+
+  /** Returns the stores that this node could not use tonight. */
+  public List<String> unusableStores() {
+    return own().lines.values("store").stream()
+        .filter(
+            store ->
+                reach(store, own())
+                    .filter(other -> other.read(SERVED).contains(pi.read(SETTINGS + "/ca.pem")))
+                    .isEmpty())
+        .toList();
+  }
+
+  /** Copies a volume as the nightly job does, and returns whether any store took it. */
+  public boolean copy(String folder) {
+    List<ModelPi> stores =
+        own().lines.values("store").stream()
+            .flatMap(store -> reach(store, own()).stream())
+            .toList();
+    for (ModelPi store : stores) {
+      String id = "copy" + pi.fleet.nextSerial();
+      String line =
+          String.join(
+              "\t",
+              HostPath.of(folder).name(),
+              pi.fleet.now().toString(),
+              "good",
+              "5",
+              id,
+              store.address,
+              folder,
+              "",
+              "/");
+      store.write(own().repository() + "/" + id, line + "\n" + pi.read(folder + "/data"));
+    }
+    return !stores.isEmpty();
+  }
+
+  private String list(Settings settings) {
+    return settings.lines.values("store").stream()
+        .flatMap(
+            address ->
+                reach(address, settings)
+                    .map(
+                        store ->
+                            store.below(settings.repository()).values().stream()
+                                .map(copy -> copy.text().split("\n")[0]))
+                    .orElse(Stream.of("failed " + address + "\tit does not answer")))
+        .collect(Collectors.joining("\n"));
+  }
+
+  private String restore(Settings settings, String... source) {
+    ModelPi store =
+        reach(source[0], settings)
+            .orElseThrow(() -> new ScriptExit(1, "the store does not answer"));
+    String folder = settings.get("folder");
+    if (pi.has(folder + "/data")) {
+      pi.write(
+          "%s.before-%s/data".formatted(folder, HostSnapshot.timestamp(pi.fleet.now())),
+          pi.read(folder + "/data"));
+    }
+    pi.write(
+        folder + "/data", store.read(settings.repository() + "/" + source[1]).split("\n", 2)[1]);
+    return "restored from " + source[0];
+  }
+}
