@@ -54,7 +54,7 @@ done
 suite packaging --all fixtures packaging_itself
 covers packaging 'packaging/*' test-fixtures/jdk
 suite selftest --all fixtures test-fixtures/selftest
-covers selftest test-fixtures/{selftest,prepare.sh,packages,'etcd/*','seeds/*'}
+covers selftest test-fixtures/{selftest,prepare.sh,packages,go-for,'etcd/*','seeds/*'}
 suite hosts-selftest --all fixtures test-fixtures/hosts-selftest
 covers hosts-selftest test-fixtures/{hosts,hosts-selftest,hosts.d/}
 suite pis --all pis virtual_pis
