@@ -39,7 +39,9 @@ make_devices() {
   mkdir -p /dev/net
   [ -c /dev/net/tun ] || mknod -m 666 /dev/net/tun c 10 200
   [ -c /dev/loop-control ] || mknod -m 600 /dev/loop-control c 10 237
-  for number in 0 1 2 3 4 5 6 7; do
+  # The kernel adds a file for each new loop device only to its own /dev. Each test host needs one.
+  [ "$(findmnt --noheadings --output FSTYPE --target /dev | tail -n 1)" != devtmpfs ] || return 0
+  for number in {0..255}; do
     [ -b "/dev/loop$number" ] || mknod -m 600 "/dev/loop$number" b 7 "$number"
   done
 }
