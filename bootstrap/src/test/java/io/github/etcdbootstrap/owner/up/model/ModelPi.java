@@ -1,10 +1,12 @@
 package io.github.etcdbootstrap.owner.up.model;
 
+import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.text.Unchecked;
 import io.github.etcdbootstrap.owner.bake.TestMedium;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
+import io.github.etcdbootstrap.owner.up.ssh.HostCall;
 import io.github.etcdbootstrap.owner.up.ssh.RemoteHost;
 import java.time.Duration;
 import java.time.Instant;
@@ -92,6 +94,31 @@ public final class ModelPi implements Cloneable {
   /** Connects and looks, for the test of a single class. */
   public ReachedHost reached() {
     return ReachedHost.of(Destination.of(login()), connect());
+  }
+
+  /** Replaces each call that matches this pattern, until the fleet's observers are cleared. */
+  public void answer(String pattern, int exit, String out) {
+    fleet.observers.add(
+        new ModelFleet.Observer() {
+          @Override
+          public Optional<Commands.Outcome> before(ModelPi pi, HostCall call) {
+            return Optional.of(new Commands.Outcome(call.toString(), exit, out, ""))
+                .filter(any -> pi == ModelPi.this && call.toString().matches(pattern));
+          }
+        });
+  }
+
+  /** Runs an action after each call that matches this pattern. */
+  public void afterCall(String pattern, Runnable action) {
+    fleet.observers.add(
+        new ModelFleet.Observer() {
+          @Override
+          public void after(ModelPi pi, HostCall call) {
+            if (pi == ModelPi.this && call.toString().matches(pattern)) {
+              action.run();
+            }
+          }
+        });
   }
 
   /** Puts in a card with nothing but Alpine, and switches it on. */

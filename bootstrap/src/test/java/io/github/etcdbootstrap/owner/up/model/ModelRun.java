@@ -17,6 +17,25 @@ public record ModelRun(String line, int exit, String out, List<String> calls) {
     return this;
   }
 
+  public ModelRun says(String... texts) {
+    assertThat(out).contains(texts);
+    return this;
+  }
+
+  public ModelRun neverSays(String... texts) {
+    assertThat(out).doesNotContain(texts);
+    return this;
+  }
+
+  /**
+   * Returns the numbers of the Pis that got a call which begins with this pattern, in their order.
+   */
+  public List<Integer> pisOf(String pattern) {
+    return calls("^\\S+ (" + pattern + ")").stream()
+        .map(call -> Integer.valueOf(call.split(" ")[0].replaceFirst(".*-", "")))
+        .toList();
+  }
+
   /** Returns the calls that contain this pattern. */
   public List<String> calls(String pattern) {
     return calls.stream().filter(Pattern.compile(pattern).asPredicate()).toList();
