@@ -49,8 +49,8 @@ arguments_as_json() { # server|agent ARGUMENT...
 check_arguments() {
   while [ $# -gt 0 ]; do
     case $1 in
-      --disable | --node-label | --data-dir | --tls-san) shift ;;
-      --disable=* | --node-label=* | --data-dir=* | --tls-san=*) ;;
+      --disable | --node-label | --data-dir | --tls-san | --kube-apiserver-arg) shift ;;
+      --disable=* | --node-label=* | --data-dir=* | --tls-san=* | --kube-apiserver-arg=*) ;;
       *) fail "flag provided but not defined: $1" ;;
     esac
     shift

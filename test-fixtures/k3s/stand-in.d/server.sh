@@ -13,6 +13,14 @@ await_keys() {
   [ "$there" ] || store put "$own" '' >/dev/null
 }
 
+check_audit_policy() { # ARGUMENT...
+  for word; do
+    policy=${word#*audit-policy-file=}
+    [ "$policy" = "$word" ] || [ -e "$policy" ] ||
+      fail "loading audit policy file: failed to read file path $policy: no such file or directory"
+  done
+}
+
 serve() {
   check_arguments "$@"
   log info "Starting k3s $version"
@@ -25,6 +33,7 @@ serve() {
   [ "${there:-$own}" = "$own" ] || fail "bootstrap data already found and encrypted with different token"
   await_keys
   check_versions
+  check_audit_policy "$@"
   mkdir -p "$data"
   # Leaves time for a mistake to show: a server that starts before another one has saved its keys would create its own.
   echo "$(store get --prefix $lines | grep -c ' Ready ') were ready" >/var/lib/rancher/k3s/begun
