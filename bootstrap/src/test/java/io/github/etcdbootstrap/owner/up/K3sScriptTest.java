@@ -19,6 +19,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Runs the script that installs K3s, in a folder that stands for a host. */
 class K3sScriptTest {
   private static final String INSTALL = "echo x >@/etc/init.d/k3s; ";
+  private static final String LOGS_WAITING =
+      """
+      { echo "time=$(now) level=info msg=\\"Waiting to retrieve: bad yaml\\""
+        echo "time=$(now) level=error msg=\\"503 to 127.0.0.1:$(now)\\""; } >>@/var/log/k3s.log
+      """;
   private static final String RUNS = "while [ -d @/bin ]; do sleep 0.1; done";
 
   @TempDir private Path host;
@@ -42,24 +47,26 @@ class K3sScriptTest {
     return text.replace("@", host.toString());
   }
 
-  private Commands.Outcome run(String line) throws IOException {
+  private Commands.Outcome run(String line) {
+    // A tenth of a second counts as four seconds.
+    return run(line.isEmpty() ? "await" : "install", line, "sleep 0.1; " + passing(4));
+  }
+
+  private static String passing(int seconds) {
+    return "echo $(($(cat @/uptime) + %d)) >@/uptime".formatted(seconds);
+  }
+
+  /** Runs the script with a line in place of each of its pauses. */
+  private Commands.Outcome run(String action, String line, String pause) {
     String script =
         Program.script("ssh/k3s")
             .text()
             .replaceAll("(?<=[ =\"])/(?=(var/log|etc|tmp|run)/)", there("@/"))
             .replaceAll("(?m)^PATH=", there("PATH=@/bin:"))
-            // A tenth of a second counts as four seconds.
-            .replace("sleep 4", there("sleep 0.1; echo $(($(now) + 4)) >@/uptime"))
+            .replace("sleep 4", there(pause))
             .replace("/proc/uptime", there("@/uptime"));
     return Commands.ofUser(Map.of("PATH", "/usr/bin:/bin"))
-        .run(
-            Duration.ofMinutes(1),
-            "sh",
-            "-c",
-            script,
-            "up",
-            line.isEmpty() ? "await" : "install",
-            there(line));
+        .run(Duration.ofMinutes(1), "sh", "-c", script, "up", action, there(line));
   }
 
   /** Returns a line that starts K3s again whenever it ends, as OpenRC does, until the test ends. */
@@ -207,5 +214,82 @@ class K3sScriptTest {
                 + "echo 'level=info msg=\"Node password rejected, duplicate\"' >@/var/log/k3s.log");
     assertThat(ended.exit()).isEqualTo(3);
     assertThat(ended.out()).isEqualTo("Node password rejected");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          install | 100  | true                                     | 4
+          await   | 9000 | true                                     | 4
+          await   | 100  | true                                     | 11
+          upgrade | 9000 | true                                     | 11
+          install | 9000 | touch @/etc/rancher/k3s/first-start      | 20
+          install | 9000 | tr 0-9 a-j <@/uptime                     | 20
+          install | 9000 | echo 'msg="Importing images from a.tar"' | 20
+          """)
+  void waitsAsLongAsK3sMayGetFurther(String action, String uptime, String eachMinute, int minutes)
+      throws IOException {
+    Files.writeString(host.resolve("etc/init.d/k3s"), "installed");
+    Files.writeString(host.resolve("uptime"), uptime);
+
+    Commands.Outcome ended =
+        run(action, "true", LOGS_WAITING + eachMinute + " >>@/var/log/k3s.log; " + passing(60));
+
+    assertThat(ended.exit()).isEqualTo(3);
+    assertThat(ended.out()).contains("to be ready: Waiting to retrieve: bad yaml (1:00 ");
+    assertThat(lastLine(ended))
+        .isEqualTo(
+            "its node is not ready after %d minutes: Waiting to retrieve: bad yaml", minutes);
+  }
+
+  @Test
+  void checksAWorkingServerWithoutAPauseOrAChange() throws IOException {
+    nodeAt("127.0.0.1");
+    Path mark = Files.createFile(host.resolve("etc/rancher/k3s/first-start"));
+
+    assertThat(run("check", "", "exit 9").exit()).isZero();
+    assertThat(mark).exists();
+    assertThat(host.resolve("etc/logrotate.d")).doesNotExist();
+  }
+
+  @Test
+  void callsAServerDownOnlyIfItsLeaseStaysOld() throws IOException {
+    nodeAt("127.0.0.1");
+    Files.writeString(host.resolve("lease"), "2020-01-01T00:00:00.000000Z\n");
+
+    Commands.Outcome down = run("check", "", LOGS_WAITING + passing(4));
+
+    assertThat(down.exit()).isEqualTo(3);
+    assertThat(down.out()).isEqualTo("its node is not ready: Waiting to retrieve: bad yaml");
+    assertThat(run("check", "", "date -u +%FT%T >@/lease; " + passing(4)).exit()).isZero();
+  }
+
+  @Test
+  void doesNotCallASlowServerDown() throws IOException {
+    nodeAt("127.0.0.1");
+    Files.writeString(host.resolve("bin/k3s"), there("#!/bin/sh\n" + passing(20)));
+
+    assertThat(run("check", "", passing(4)).exit()).isEqualTo(1);
+  }
+
+  @Test
+  void checksThatARespawnedServerStaysUp() throws IOException, InterruptedException {
+    nodeAt("127.0.0.1");
+    Process k3s = new ProcessBuilder("sleep", "60").start();
+    try {
+      Files.writeString(host.resolve("run/openrc/options/k3s/child_pid"), k3s.pid() + "\n");
+      Files.writeString(host.resolve("run/openrc/options/k3s/start_count"), "1\n");
+
+      assertThat(run("check", "", passing(4)).exit()).isZero();
+      assertThat(host.resolve("uptime")).hasContent("120");
+      Commands.Outcome ended =
+          run("check", "", "kill %d 2>&-; %s".formatted(k3s.pid(), passing(4)));
+      assertThat(ended.exit()).isEqualTo(3);
+      assertThat(ended.out()).startsWith("K3s has exited: ");
+    } finally {
+      k3s.destroyForcibly().waitFor();
+    }
   }
 }

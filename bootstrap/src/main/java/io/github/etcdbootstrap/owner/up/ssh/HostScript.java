@@ -35,7 +35,7 @@ public enum HostScript {
   HOLD(Reads.NEVER),
   INSTALL(Reads.WITHOUT_ARGUMENTS),
   JAVA(Reads.NEVER),
-  K3S(Reads.NEVER),
+  K3S("check"),
   K3S_FOLDER(Reads.ALWAYS),
   K3S_NEEDS(Layout.K3S_NEEDS, "check"),
   K3S_READY(SharedAddress.CHECK, Reads.ALWAYS),
@@ -132,7 +132,9 @@ public enum HostScript {
     return Program.script("ssh/" + this)
         .text()
         .lines()
-        .map(String::stripLeading)
+        .map(
+            line ->
+                line.stripLeading().replaceFirst("^(\\w+\\(\\) \\{.*) # [\\[A-Z][^'\"]*$", "$1"))
         .filter(line -> !line.isEmpty() && !line.startsWith("#"))
         .collect(Collectors.joining("\n"));
   }

@@ -71,23 +71,30 @@ record ModelK3sScripts(ModelPi pi, ModelK3s k3s) {
   /** Runs the script `k3s`. */
   String run(String action, String argument, String version) {
     switch (action) {
-      case "await" -> {}
+      case "await", "check" -> {}
       case "start" -> k3s.start();
       case "restart", "renew", "reload" -> k3s.restart();
       case "install", "upgrade" -> install(argument);
       default -> throw ScriptExit.notModelled(action);
     }
-    if (!k3s.isReady()) {
+    boolean onlyChecks = action.equals("check");
+    if (!k3s.isReady() && (!onlyChecks || k3s.hasProcess())) {
       pi.fleet.sleep(ModelK3s.START_TIME);
     }
     ScriptExit.unless(
         pi.k3s.isPresent(), NOT_READY, "its service %s does not run".formatted(k3s.service()));
-    ScriptExit.unless(k3s.hasProcess(), NOT_READY, "K3s keeps exiting: it cannot start");
+    ScriptExit.unless(
+        k3s.hasProcess(),
+        NOT_READY,
+        (onlyChecks ? "K3s has exited" : "K3s keeps exiting") + ": it cannot start");
     ScriptExit.unless(
         k3s.isReady() && k3s.version().startsWith(version),
         NOT_READY,
-        "its node is not ready after 20 minutes: Waiting to retrieve agent configuration");
-    pi.delete(FIRST_START);
+        "its node is not ready%s: Waiting to retrieve agent configuration"
+            .formatted(onlyChecks ? "" : " after 3 minutes"));
+    if (!onlyChecks) {
+      pi.delete(FIRST_START);
+    }
     return "";
   }
 
