@@ -34,6 +34,7 @@ final class ModelConnection implements RemoteHost {
   private final String login;
 
   ModelConnection(ModelPi pi) {
+    pi.fleet.observers.forEach(observer -> observer.connecting(pi));
     this.pi = pi;
     this.boot = pi.boots;
     this.login = pi.login();

@@ -35,6 +35,12 @@ public final class ModelFleet implements Clock {
 
     /** Runs whenever the command waits. */
     default void waiting() {}
+
+    /** Runs at each login, and may reject it. */
+    default void connecting(ModelPi pi) {}
+
+    /** Runs when the command asks these addresses for their host keys. */
+    default void searching(List<String> addresses) {}
   }
 
   /** The folder in which the owner types. */

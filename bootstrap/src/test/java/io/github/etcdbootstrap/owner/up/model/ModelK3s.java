@@ -228,6 +228,7 @@ public record ModelK3s(ModelPi pi) {
         pi.address,
         version(),
         listed,
+        pi.read(ModelVolumes.REPORT),
         pi.fleet.now(),
         cluster.node(pi.name()).filter(ModelObjects.Node::isCordoned).isPresent());
   }

@@ -40,7 +40,9 @@ final class ModelLook {
   }
 
   private void say(String key, Object value) {
-    report.append(key).append(' ').append(value).append('\n');
+    if (pi.unreported.isEmpty() || !(key + " " + value).matches(pi.unreported)) {
+      report.append(key).append(' ').append(value).append('\n');
+    }
   }
 
   private void sayIf(boolean condition, String key, Object value) {

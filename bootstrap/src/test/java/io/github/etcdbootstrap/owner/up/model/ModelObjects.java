@@ -24,6 +24,7 @@ public final class ModelObjects {
       String address,
       String version,
       List<String> arguments,
+      String volumeReport,
       Instant heard,
       boolean isCordoned) {
     public boolean isServer() {
@@ -35,7 +36,7 @@ public final class ModelObjects {
     }
 
     Node cordoned(boolean is) {
-      return new Node(name, address, version, arguments, heard, is);
+      return new Node(name, address, version, arguments, volumeReport, heard, is);
     }
   }
 
@@ -50,7 +51,13 @@ public final class ModelObjects {
         node.arguments.stream()
             .map(word -> new JsonPrimitive(word).toString())
             .collect(Collectors.joining(",", "[", "]"));
-    return field(1, field(1, node.name), pair(12, "k3s.io/node-args", arguments))
+    return field(
+            1,
+            field(1, node.name),
+            pair(12, "k3s.io/node-args", arguments),
+            node.volumeReport.isEmpty()
+                ? ""
+                : pair(12, "etcd-bootstrap/volumes", node.volumeReport))
         + field(
             3,
             pair(4, "Ready", node.looksReady(now) ? "True" : "Unknown"),

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** A Pi with its card. Its files are a map, and those below /run are gone after a boot. */
 public final class ModelPi implements Cloneable {
@@ -34,6 +35,9 @@ public final class ModelPi implements Cloneable {
 
   /** Further lines for the report of `look`. They come first, and so count. */
   public List<String> reported = List.of();
+
+  /** Matches the lines of its own report that `look` leaves out. */
+  public String unreported = "";
 
   ModelFleet fleet;
   TreeMap<String, Content> files = new TreeMap<>();
@@ -60,6 +64,11 @@ public final class ModelPi implements Cloneable {
 
   public String name() {
     return read("/etc/hostname");
+  }
+
+  /** Adds lines to {@link #reported}. */
+  public void report(String... lines) {
+    reported = Stream.concat(reported.stream(), Stream.of(lines)).toList();
   }
 
   public String login() {
@@ -99,6 +108,7 @@ public final class ModelPi implements Cloneable {
   /** Replaces each call that matches this pattern, until the fleet's observers are cleared. */
   public void answer(String pattern, int exit, String out) {
     fleet.observers.add(
+        0,
         new ModelFleet.Observer() {
           @Override
           public Optional<Commands.Outcome> before(ModelPi pi, HostCall call) {

@@ -18,6 +18,12 @@ import java.util.stream.Stream;
  * is a file in a store, with its line of the list and that text.
  */
 public record ModelVolumes(ModelPi pi) {
+  /** The report with which the nightly job annotates the node. */
+  public static final String REPORT = "/var/lib/etcd-bootstrap/volumes/report";
+
+  /** The mount points of other disks than the card, one in each line. */
+  public static final String MOUNTS = "/run/mounts";
+
   private static final String STORAGE = ModelK3s.DATA + "/storage";
   private static final String SETTINGS = "/etc/etcd-bootstrap/volumes";
   private static final String JOB = "/etc/periodic/hourly/k3s-volumes";
@@ -62,18 +68,36 @@ public record ModelVolumes(ModelPi pi) {
     return "";
   }
 
+  private String diskOf(String folder) {
+    return pi.read(MOUNTS)
+        .lines()
+        .filter(point -> folder.startsWith(point + "/"))
+        .reduce("/", (outer, inner) -> inner);
+  }
+
   String folders(String action, List<String> folders) {
     return switch (action) {
       case "gaps" ->
           folders.stream()
                   .filter(folder -> pi.below(folder).isEmpty())
-                  .map(folder -> (pi.has(folder) ? "empty" : "missing") + " card " + folder + "\n")
+                  .map(
+                      folder ->
+                          (pi.has(folder) ? "empty" : "missing")
+                              + (diskOf(folder).equals("/") ? " card " : " disk ")
+                              + folder
+                              + "\n")
                   .collect(Collectors.joining())
-              + "mounted /";
+              + ("/\n" + pi.read(MOUNTS)).replaceAll("(?m)^/", "mounted /");
       case "places" ->
           folders.stream()
               .filter(pi::has)
-              .map(folder -> folder + "\t/\t" + (pi.below(folder).isEmpty() ? "empty" : "files"))
+              .map(
+                  folder ->
+                      folder
+                          + "\t"
+                          + diskOf(folder)
+                          + "\t"
+                          + (pi.below(folder).isEmpty() ? "empty" : "files"))
               .collect(Collectors.joining("\n"));
       case "former" -> folders().collect(Collectors.joining("\n"));
       default -> {
@@ -171,9 +195,14 @@ public record ModelVolumes(ModelPi pi) {
               folder,
               "",
               "/");
-      store.write(own().repository() + "/" + id, line + "\n" + pi.read(folder + "/data"));
+      putCopy(store, line, pi.read(folder + "/data"));
     }
     return !stores.isEmpty();
+  }
+
+  /** Gives a store a copy of this node, with this line of the list. */
+  public void putCopy(ModelPi store, String line, String text) {
+    store.write(own().repository() + "/" + line.split("\t")[4], line + "\n" + text);
   }
 
   private String list(Settings settings) {

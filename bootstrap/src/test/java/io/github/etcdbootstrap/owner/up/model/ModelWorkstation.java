@@ -87,6 +87,7 @@ final class ModelWorkstation implements Workstation, RemoteHosts, ModelFleet.Obs
 
   @Override
   public Map<String, String> hostKeys(List<String> addresses) {
+    fleet.observers.forEach(observer -> observer.searching(addresses));
     return fleet
         .running()
         .filter(pi -> addresses.contains(pi.address))
