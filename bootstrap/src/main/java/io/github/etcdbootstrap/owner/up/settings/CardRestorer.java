@@ -88,7 +88,7 @@ final class CardRestorer {
         && !path.startsWith("/etc/modules")
         && (host.report().hasK3s() && OwnK3sSettings.settings(tree).contains(path)
             || card.survey().services().stream()
-                .filter(service -> !service.startsWith("k3s"))
+                .filter(service -> !service.matches("k3s(-agent)?"))
                 .anyMatch(service -> ServiceDependencies.of(service, tree).contains(path)));
   }
 
@@ -125,6 +125,7 @@ final class CardRestorer {
     if (!card.isSecondTry()) {
       lines.addAll(copy.lines(SettingsCopy.NOT_KEPT));
       lines.addAll(SettingsText.lines(leftOut));
+      lines.removeIf(FileCollector::isNoLoss);
       card.survey()
           .values("repository")
           .forEach(

@@ -58,6 +58,7 @@ final class CopyMaker {
     FileCollector files = new FileCollector(pi, card, rules, owners::isOwners);
     owners.collect(files);
     FileTree kept = files.kept();
+    unkept.putAll(files.skipped());
     unkept.putAll(
         new UnkeptChanges(pi, card, rules, owners::isOwners)
             .besides(kept, files.refused().keySet()));

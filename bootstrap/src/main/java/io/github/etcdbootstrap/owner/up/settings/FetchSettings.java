@@ -180,9 +180,21 @@ public record FetchSettings(UpContext context, Clock clock) implements FleetStep
     Stream.concat(found.stream().map(Found::copy), ofAgents)
         .forEach(copy -> absent.removeAll(copy.exactLines(SettingsCopy.LISTED)));
     for (String path : absent) {
+      boolean wasThere =
+          SettingsFolder.copies(seed, Optional.empty())
+              .anyMatch(
+                  parts -> new SettingsCopy(parts).exactLines(SettingsCopy.LISTED).contains(path));
       context
           .view()
-          .say(ListedPaths.warning(seed, path, "no Pi has it", "correct that line, or delete it"));
+          .say(
+              wasThere
+                  ? ListedPaths.warning(
+                      seed,
+                      path,
+                      "no Pi has it any more",
+                      "put it back on its Pi, or delete that line")
+                  : ListedPaths.warning(
+                      seed, path, "no Pi has it", "correct that line, or delete it"));
     }
   }
 
@@ -221,10 +233,15 @@ public record FetchSettings(UpContext context, Clock clock) implements FleetStep
   private void nameUnkept(Found found) {
     List<String> lines = new ArrayList<>(found.copy().lines(SettingsCopy.NOT_KEPT));
     found.last().ifPresent(last -> lines.removeAll(last.lines(SettingsCopy.NOT_KEPT)));
+    ReachedHost host = found.host();
+    Summary.list(
+            "%s: these are left out of your listed folders:".formatted(host.label()),
+            SettingsText.shortened(lines.stream().filter(FileCollector::isNoLoss).toList()))
+        .ifPresent(context.view()::say);
+    lines.removeIf(FileCollector::isNoLoss);
     if (lines.isEmpty()) {
       return;
     }
-    ReachedHost host = found.host();
     List<String> shown = new ArrayList<>(SettingsText.shortened(lines));
     if (lines.stream().anyMatch(line -> line.endsWith(UnkeptChanges.NOT_LISTED))) {
       shown.add(

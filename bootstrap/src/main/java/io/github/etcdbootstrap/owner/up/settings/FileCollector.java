@@ -29,6 +29,7 @@ final class FileCollector {
   static final String UNREADABLE = "it cannot be read";
   static final String NO_FILE = "it is a pipe or a device";
   static final String ODD_NAME = "its name or target has a control character, or is not in UTF-8";
+  private static final String NOT_THE_OWNERS = "Alpine, K3s or this program writes it";
   private static final String NO_ROOM =
       "the copy is full with its 200 files or 4 MiB; list less in " + ListedPaths.FILE;
 
@@ -44,6 +45,7 @@ final class FileCollector {
   private final Predicate<FileNode> isOwners;
   private final FileTree kept = new FileTree();
   private final Map<String, String> refused = new TreeMap<>();
+  private final Map<String, String> skipped = new TreeMap<>();
   private final Set<String> seen = new HashSet<>();
   private int files;
   private long bytes;
@@ -100,9 +102,38 @@ final class FileCollector {
     takeAll(paths, node -> !node.isFolder());
   }
 
-  /** Takes paths with all of the owner's below them, also empty folders. */
-  void takeWhole(Collection<String> paths) {
+  /** Takes the paths that the owner has listed, also empty folders, and notes all that it skips. */
+  void takeListed(Collection<String> paths) {
     takeAll(paths, node -> true);
+    List<FileNode> ends = paths.stream().flatMap(path -> tree.end(path).stream()).toList();
+    ends.forEach(end -> noteSkipped(end, ends));
+  }
+
+  private void noteSkipped(FileNode node, List<FileNode> listed) {
+    String path = node.path();
+    Optional<PathRules.Never> never = rules.never(path);
+    if (!card.differsWithin(path)) {
+      return;
+    } else if (rules.isNotTheOwners(path) && !kept.has(path)) {
+      skipped.put(path, NOT_THE_OWNERS);
+    } else if (never.isPresent()) {
+      skipped.put(path, never.get().reason);
+    } else if (card.mounted().containsKey(path) && !listed.contains(node)) {
+      skipped.put(
+          path, "it is a mount point, which needs a line of its own in " + ListedPaths.FILE);
+    } else {
+      tree.children(path).forEach(child -> noteSkipped(child, listed));
+    }
+  }
+
+  /** Returns what the listed folders have and the rules leave out, each with the reason. */
+  Map<String, String> skipped() {
+    return skipped;
+  }
+
+  /** Returns true for a line about a path that is only named because its folder is listed. */
+  static boolean isNoLoss(String line) {
+    return line.endsWith(": " + NOT_THE_OWNERS);
   }
 
   private void takeAll(Collection<String> paths, Predicate<FileNode> isWanted) {
@@ -143,7 +174,7 @@ final class FileCollector {
   void takeNamed(Collection<String> named) {
     pi.stat(named);
     List<String> paths = named.stream().filter(path -> !rules.isNotTheOwners(path)).toList();
-    takeWhole(paths.stream().filter(NamedPaths::isOfOneProgram).toList());
+    takeAll(paths.stream().filter(NamedPaths::isOfOneProgram).toList(), node -> true);
     paths.forEach(path -> follow(path).ifPresent(this::take));
   }
 

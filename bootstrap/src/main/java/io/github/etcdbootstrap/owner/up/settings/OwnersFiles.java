@@ -62,7 +62,7 @@ final class OwnersFiles {
                 toRead,
                 CopyMaker.LISTS,
                 usual(),
-                manifests(),
+                PathRules.readByK3s(card),
                 mountFolders(),
                 paths.listed(),
                 ServiceDependencies.HOMES,
@@ -87,10 +87,6 @@ final class OwnersFiles {
         .toList();
   }
 
-  private List<String> manifests() {
-    return List.of(card.k3sData() + "/server/manifests", card.k3sData() + "/agent/etc/containerd");
-  }
-
   /** Returns the mount points, and the folders that are bound to some of them. */
   private List<String> mountFolders() {
     return mounts.stream()
@@ -106,7 +102,9 @@ final class OwnersFiles {
   void collect(FileCollector files) {
     List<String> ofAlpine = changesOfAlpinesServices();
     files.explore(
-        Stream.of(usual(), manifests(), ofAlpine, paths.listed()).flatMap(List::stream).toList());
+        Stream.of(usual(), PathRules.readByK3s(card), ofAlpine, paths.listed())
+            .flatMap(List::stream)
+            .toList());
     files.takeFilesIn(usual());
     mountFolders().forEach(files::follow);
     // On another disk, an empty folder must not take the place of one that is missing.
@@ -121,7 +119,7 @@ final class OwnersFiles {
         mountFolders().stream().map(FileTree::parent).filter(tree::isRootsAlone).toList());
     files.read(List.of());
     untilComplete(this::namedByK3s, files::takeNamed, files);
-    files.takeFilesIn(manifests());
+    files.takeFilesIn(PathRules.readByK3s(card));
     files.takeFilesIn(ofAlpine);
     if (!ownersServices().isEmpty()) {
       pi.list(
@@ -129,7 +127,7 @@ final class OwnersFiles {
               .toList());
       untilComplete(this::namedByServices, named -> takeForServices(named, files), files);
     }
-    files.takeWhole(paths.listed());
+    files.takeListed(paths.listed());
     files.read(List.of());
     namedByServices();
   }

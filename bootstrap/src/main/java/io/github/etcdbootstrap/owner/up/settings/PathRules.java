@@ -17,20 +17,59 @@ import java.util.stream.Stream;
 record PathRules(Map<String, String> aliases) {
   static final String K3S_DATA = "/var/lib/rancher/k3s";
 
-  /** Why a path never comes back. Each part of a pattern stands for a file or a whole folder. */
+  /** The folders in K3s' data folder from which it reads files of the owner's. */
+  private static final List<String> READ_BY_K3S =
+      List.of(
+          "/server/manifests",
+          "/server/static/charts",
+          "/agent/etc/containerd",
+          "/agent/etc/kubelet.conf.d",
+          "/agent/pod-manifests",
+          "/agent/images");
+
+  /**
+   * Why a path never comes back. Each part of a pattern stands for a file or a whole folder. What
+   * is left out in silence needs exact names, since a wildcard would match files of the owner's.
+   */
   enum Never {
     GENERATED(
         "K3s or this program writes it",
         "etc/(etcd|etcd-bootstrap|etcd-bootstrap[.]yml|profile[.]d/etcd[.]sh)",
-        "etc/((conf|init)[.]d/(etcd|etcd-bootstrap|volume-store)|periodic/[^/]*/(etcd-.*|pi-heat|k3s-volumes|volume-store))",
-        "etc/(rc[.]conf[.]d|periodic/15min)/k3s-needs.*",
-        "(usr/local/(bin|lib)/(etcd|etcdctl|etcdutl|etcd-bootstrap)|var/lib/(etcd|etcd-bootstrap|volume-store))",
-        "etc/rancher/k3s/config[.]yaml[.]d/(etcd|agent|agent-token|zz-address)[.]yaml.*",
+        "etc/((conf|init)[.]d/(etcd|etcd-bootstrap|volume-store)|rc[.]conf[.]d/k3s-needs[.]conf)",
+        "etc/periodic/(15min/(etcd-alert|k3s-needs|pi-heat)|daily/etcd-classes|weekly/etcd-defrag)",
+        "etc/periodic/hourly/(etcd-disk|etcd-snapshot|k3s-volumes|volume-store)",
+        "usr/local/((bin|lib)/etcd(-bootstrap)?|bin/(etcdctl|etcdutl))",
+        "var/lib/(etcd|etcd-bootstrap|volume-store|kubelet)",
+        "etc/rancher/k3s/config[.]yaml[.]d/(etcd|agent|agent-token|zz-address)[.]yaml",
         "etc/(rancher/(node|k3s/(k3s[.]yaml|first-start|k3s(-agent)?[.]env))|init[.]d/k3s(-agent)?)",
-        "(usr/local/bin/(k3s.*|kubectl|crictl|ctr)|var/lib/kubelet|var/lib/rancher/k3s/(data|storage|agent/(containerd|images|pod-manifests|[^/]*[.][^/]*)))",
-        ".*/server/(db|tls|cred|etc|static|(agent-|node-)?token)",
-        ".*/server/manifests/((ccm|coredns|local-storage|rolebindings|runtimes|traefik|gateway-api-crd)[.]yaml|metrics-server)",
-        ".*/agent/etc/(containerd/(config[.]toml|certs[.]d)|cni|flannel|kubelet[.]conf[.]d/00-k3s.*|[^/]*[.](json|yaml))"),
+        "usr/local/bin/(k3s|k3s-(killall|uninstall|agent-uninstall)[.]sh|kubectl|crictl|ctr)",
+        inK3s("data|storage|install[.]sh|server/(db|tls|cred|(agent-|node-)?token)"),
+        inK3s("server/etc/(cloud|egress-selector)-config[.]yaml"),
+        inK3s("server/static/charts/traefik(-crd)?-[\\d.]+[+]up[\\d.]+[.]tgz"),
+        inK3s(
+            "server/manifests/((ccm|coredns|local-storage|rolebindings|runtimes|traefik|gateway-api-crd)[.]yaml|metrics-server)"),
+        inK3s(
+            "agent/(containerd|cri-dockerd|kubelet|(kubelet|kubeproxy|k3scontroller)[.]kubeconfig)"),
+        inK3s(
+            "agent/(client-(ca|kubelet|kube-proxy|k3s-controller)|server-ca|serving-kubelet)[.](crt|key)"),
+        inK3s(
+            "agent/images/([.]cache[.]json|k3s-airgap-images-(amd64|arm64)[.]tar([.]gz|[.]zst)?)"),
+        inK3s(
+            "agent/etc/(containerd/(config[.]toml|certs[.]d)|cni/net[.]d/10-flannel[.]conflist|flannel)"),
+        inK3s(
+            "agent/etc/(crictl[.]yaml|resolv[.]conf|k3s-(api-server-)?agent-load-balancer[.]json)"),
+        inK3s(
+            "agent/etc/kubelet[.]conf[.]d/(00-k3s-defaults[.]conf|10-cli-config[.]conf|20-cli-config-dir)")),
+    /** The secrets in a copy of K3s' files, or in a folder that K3s has used before. */
+    K3S_SECRETS(
+        "it may have keys or tokens of K3s, which are never copied",
+        "etc/rancher/k3s/(k3s[.]yaml|k3s(-agent)?[.]env|config[.]yaml[.]d/(etcd|agent|agent-token)[.]yaml)[^/]+",
+        inK3s(
+            "(server|agent)/(tls|cred|db|(agent-|node-)?token|node-password|kubeconfig-k3s)[.~-][^/]*"),
+        ".*/server[^/]*/((agent-|node-)?token|db/(etcd|snapshots|state[.]db[^/]*))",
+        ".*/server[^/]*/cred/((node-)?passwd|ipsec[.]psk|encryption-config[.]json)",
+        ".*/server[^/]*/tls[^/]*/(etcd|temporary-certs|kube-[^/]*|dynamic-cert[.]json)",
+        ".*/(server[^/]*/tls[^/]*|agent)/((client|serving)-[^/]*|[^/]*-ca|service([.]current)?)[.]key[^/]*"),
     VOLATILE("it belongs to the system", "(dev|proc|run|sys|tmp|var/(run|log|cache))"),
     SYSTEM(
         "it belongs to the system",
@@ -61,23 +100,20 @@ record PathRules(Map<String, String> aliases) {
    */
   private static final Pattern NOT_THE_OWNERS =
       anyOf(
-          "(lost[+]found|[.]modloop|media/(cdrom|floppy)|var/(lock|tmp|spool/(mail|cron/crontabs)|lib/(apk|chrony|seedrng|misc|dbus|logrotate.*|cni|nfs)))",
-          "((usr/)?lib/(apk|modules|(exec/)?rc)|usr/libexec/(rc|kubernetes)|usr/lib/jvm|usr/bin/(java|keytool|rmiregistry|jfr|jrunscript|jwebserver|etcdctl))",
-          "boot/(boot|(cmdline|config|usercfg)[.]txt|initramfs-[^/]*|[.][^/]*|System Volume Information)",
-          "etc/([.]default_boot_services|machine-id|mtab|fstab|runlevels|hostname|hosts|lbu|zoneinfo|ca-certificates[.]conf|ssl/certs/(java|ca-certificates[.]crt|ca-cert-[^/]*|\\p{XDigit}{8}[.]r?\\d+))",
-          "etc/((passwd|shadow|group|gshadow)-?|mkinitfs/mkinitfs[.]conf|apk/(world|repositories|arch|cache|protected_paths[.]d|keys/alpine-devel.*))",
-          "etc/((ssh|dropbear)/[^/]*host_[^/]*|ssh/sshd_config[.]d/etcd-bootstrap[.]conf|network/if-pre-up[.]d/etcd-address|logrotate[.]d/k3s(-agent)?)",
+          "(lost[+]found|[.]modloop|media/(cdrom|floppy)|var/(lock|tmp|spool/(mail|cron/crontabs)|lib/(apk|chrony|seedrng|misc|dbus|logrotate[.]status|cni|nfs)))",
+          "((usr/)?lib/(apk|modules|(exec/)?rc)|usr/libexec/(rc|kubernetes)|usr/lib/jvm/(default-jvm|java-\\d+-openjdk)|usr/bin/(java|keytool|rmiregistry|jfr|jrunscript|jwebserver|etcdctl))",
+          "boot/(boot|(cmdline|config|usercfg)[.]txt|initramfs-(rpi\\d?|lts|virt)|[.](_[^/]*|DS_Store|fseventsd|Spotlight-V100|Trashes)|System Volume Information)",
+          "etc/([.]default_boot_services|machine-id|mtab|fstab|runlevels|hostname|hosts|lbu|zoneinfo|ca-certificates[.]conf|ssl/certs/(java|ca-certificates[.]crt|ca-cert-[^/]*[.]pem|\\p{XDigit}{8}[.]r?\\d+))",
+          "etc/((passwd|shadow|group|gshadow)-?|mkinitfs/mkinitfs[.]conf|apk/(world|repositories|arch|cache|protected_paths[.]d/lbu[.]list|keys/alpine-devel@.*))",
+          "etc/((ssh|dropbear)/(ssh_|dropbear_[a-z0-9]+_)?host_([a-z0-9]+_)?key([.]pub)?|ssh/sshd_config[.]d/etcd-bootstrap[.]conf|network/if-pre-up[.]d/etcd-address|logrotate[.]d/k3s(-agent)?)",
           "usr/local/share/bash-completion/completions/etcd-bootstrap",
-          "var/lib/rancher/k3s/(server/logs|agent/(?!etc(/|$))[^/]*|agent/etc/(?!containerd)[^/]*)",
+          inK3s("server/logs"),
           ".*/(pvc-[0-9a-f-]{36}_[^/]*|[^/]*[.]apk-new)",
-          "(root|home/[^/]*)/([.]\\w+_history|[.]cache|[.]kube/cache|[.]lesshst|[.]viminfo|[.]wget-hsts)");
+          "(root|home/[^/]*)/([.](ash|bash|zsh|python)_history|[.]cache|[.]kube/cache|[.]lesshst|[.]viminfo|[.]wget-hsts)");
 
   /** Places that a link may move elsewhere, with all that never comes back in them. */
   private static final List<String> ANCHORS =
       List.of(
-          K3S_DATA + "/storage",
-          K3S_DATA + "/data",
-          K3S_DATA + "/agent/containerd",
           "/var/lib/kubelet",
           "/var/lib/etcd",
           "/var/lib/etcd-bootstrap",
@@ -92,11 +128,29 @@ record PathRules(Map<String, String> aliases) {
           "/root/.ssh/authorized_keys",
           "/boot");
 
+  private static final List<String> ANCHORS_IN_K3S =
+      List.of(
+          "",
+          "/storage",
+          "/data",
+          "/agent/containerd",
+          "/server/tls",
+          "/server/cred",
+          "/server/db");
+
   /** The rules for paths as they are written. */
   static final PathRules PLAIN = new PathRules(Map.of());
 
   private static Pattern anyOf(String... parts) {
     return Pattern.compile("^/(" + String.join("|", parts) + ")(/|$)");
+  }
+
+  private static String inK3s(String part) {
+    return K3S_DATA.substring(1) + "/(" + part + ")";
+  }
+
+  static List<String> readByK3s(CardSurvey card) {
+    return READ_BY_K3S.stream().map(card.k3sData()::concat).toList();
   }
 
   /** Returns the paths that {@link #of} needs to be described. */
@@ -109,21 +163,36 @@ record PathRules(Map<String, String> aliases) {
                         .never(path)
                         .filter(Set.of(Never.LOGINS, Never.NETWORK)::contains)
                         .isPresent());
-    return Stream.of(ANCHORS.stream(), Stream.of(card.k3sData()), lockouts)
+    return Stream.of(
+            ANCHORS.stream(), ANCHORS_IN_K3S.stream().map(card.k3sData()::concat), lockouts)
         .flatMap(paths -> paths)
         .toList();
   }
 
-  /** Returns the rules for a card, with its links. */
+  /** Returns the rules for a card, with its links and bind mounts. */
   static PathRules of(CardSurvey card, FileTree tree) {
+    Map<String, String> usualPaths = new HashMap<>();
+    anchors(card).stream()
+        .flatMap(anchor -> Stream.iterate(anchor, above -> !above.isEmpty(), FileTree::parent))
+        .forEach(path -> usualPaths.put(path, moved(path, card.k3sData(), K3S_DATA)));
+    List<FstabLine> binds = card.fstab().stream().filter(FstabLine::isBind).toList();
     Map<String, String> aliases = new HashMap<>();
-    for (String anchor : anchors(card)) {
-      Stream.iterate(anchor, above -> !above.isEmpty(), FileTree::parent)
-          .filter(path -> !tree.real(path).equals(path))
-          .forEach(path -> aliases.put(tree.real(path), path));
-    }
-    aliases.put(tree.real(card.k3sData()), K3S_DATA);
+    usualPaths.forEach(
+        (path, usual) -> {
+          String real = tree.real(path);
+          Stream<String> sources =
+              binds.stream()
+                  .map(bind -> moved(real, tree.real(bind.point()), tree.real(bind.source())));
+          Stream.concat(Stream.of(real), sources)
+              .filter(place -> !place.equals(usual))
+              .forEach(place -> aliases.put(place, usual));
+        });
     return new PathRules(aliases);
+  }
+
+  /** Returns where a path would be if a folder were at another place. */
+  private static String moved(String path, String folder, String place) {
+    return FileTree.isWithin(path, folder) ? place + path.substring(folder.length()) : path;
   }
 
   /** Returns true if a path can be sent to a Pi, and written into the lists of a copy. */
@@ -144,7 +213,7 @@ record PathRules(Map<String, String> aliases) {
         Stream.of(path),
         aliases.entrySet().stream()
             .filter(alias -> FileTree.isWithin(path, alias.getKey()))
-            .map(alias -> alias.getValue() + path.substring(alias.getKey().length())));
+            .map(alias -> moved(path, alias.getKey(), alias.getValue())));
   }
 
   Optional<Never> never(String path) {
@@ -157,7 +226,7 @@ record PathRules(Map<String, String> aliases) {
     return isStorable(path) && never(path).isEmpty();
   }
 
-  /** Returns true for what is neither kept unasked nor named. */
+  /** Returns true for what is not kept unasked, and only named in a listed folder. */
   boolean isNotTheOwners(String path) {
     return never(path).filter(Set.of(Never.GENERATED, Never.VOLATILE)::contains).isPresent()
         || spellings(path).anyMatch(NOT_THE_OWNERS.asPredicate());

@@ -20,7 +20,7 @@ final class ServiceRules {
   /** Others that would get in the way of those. */
   private static final Pattern SYSTEM =
       Pattern.compile(
-          "linux-(?!firmware|headers|pam|tools).*|raspberrypi-bootloader.*|(open)?ntpd|etcd.*|k3s.*|[.!].*");
+          "linux-(?!firmware|headers|pam|tools).*|raspberrypi-bootloader.*|(open)?ntpd|(etcd|k3s)(-(agent|bootstrap|ctl|openrc))?|[.!].*");
 
   /** Names for the network and the logins. Other services are judged by their files. */
   private static final Pattern NETWORK =

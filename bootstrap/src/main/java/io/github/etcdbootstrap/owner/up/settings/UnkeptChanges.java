@@ -1,6 +1,7 @@
 package io.github.etcdbootstrap.owner.up.settings;
 
 import io.github.etcdbootstrap.core.port.Layout;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -35,8 +36,10 @@ final class UnkeptChanges {
           "/usr/local/bin",
           "/usr/local/lib",
           "/usr/local/share/bash-completion/completions",
-          PathRules.K3S_DATA + "/server/manifests",
-          PathRules.K3S_DATA + "/agent/etc/containerd");
+          "/usr/lib/jvm",
+          "/etc/apk/protected_paths.d");
+
+  private static final List<String> MIXED_IN_K3S = List.of("/server/etc", "/agent/etc/cni/net.d");
 
   /** This program owns keepalived's files if it has put this script beside them. */
   private static final String KEEPALIVED_CHECK = "/etc/keepalived/k3s-ready";
@@ -57,11 +60,18 @@ final class UnkeptChanges {
     this.isOwners = isOwners;
   }
 
+  private static List<String> mixed(CardSurvey card) {
+    List<String> folders = new ArrayList<>(MIXED);
+    folders.addAll(PathRules.readByK3s(card));
+    MIXED_IN_K3S.forEach(below -> folders.add(card.k3sData() + below));
+    return folders;
+  }
+
   /** Returns the paths that have to be described first. */
   static List<String> paths(CardSurvey card) {
     return Stream.of(
             card.differences().stream().filter(path -> !PathRules.PLAIN.isNotTheOwners(path)),
-            MIXED.stream(),
+            mixed(card).stream(),
             Stream.of(Layout.CARD_NUMBER.value(), KEEPALIVED_CHECK))
         .flatMap(paths -> paths)
         .toList();
@@ -100,11 +110,10 @@ final class UnkeptChanges {
     Set<String> points = new HashSet<>(card.mounted().keySet());
     card.fstab().forEach(line -> points.add(tree.real(line.point())));
     Set<String> opened = new HashSet<>();
-    Stream.of(MIXED, PathRules.anchors(card), refused, points)
+    Stream.of(mixed(card), PathRules.anchors(card), refused, points)
         .flatMap(Collection::stream)
         .forEach(path -> opened.addAll(tree.way(path)));
-    Stream.of("/server/manifests", "/agent/etc/containerd")
-        .forEach(below -> opened.addAll(tree.way(card.k3sData() + below)));
+
     kept.nodes().forEach(node -> opened.add(node.path()));
     opened.removeIf(
         path ->
@@ -138,7 +147,8 @@ final class UnkeptChanges {
   }
 
   private boolean isOwnersChange(FileNode node) {
-    boolean isOfKeepalived = node.path().matches("/etc/(conf\\.d/)?keepalived(/.*)?");
+    boolean isOfKeepalived =
+        node.path().matches("/etc/(conf\\.d/)?keepalived(/keepalived\\.conf|/k3s-ready)?");
     return isOwners.test(node)
         && !isWrittenByCard(node.path())
         && !(isOfKeepalived && tree.has(KEEPALIVED_CHECK));

@@ -77,6 +77,39 @@ class FetchSettingsTest extends OnFolderPi {
         .contains("pi-files: /etc/export is not kept, since no Pi has it", "/etc/exports: it is")
         .containsOnlyOnce("no Pi has it");
     assertThat(back(owner.upWithNewCard())).isEqualTo("  /etc/local.d/a.start\n  /etc/motd\n");
+    pi.shell("rm -r etc/local.d");
+    assertThat(owner.up()).contains("/etc/local.d is not kept, since no Pi has it any more");
+  }
+
+  @Test
+  void aNameLikeOursLosesNothingAndAListedFolderHidesNothing() throws IOException {
+    pi.shell(
+        SSD
+            + """
+            k3s=mnt/ssd/rancher/k3s; mkdir -p $k3s/server/tls $k3s/server/manifests
+            echo '/mnt/ssd/rancher /var/lib/rancher none bind 0 0' >>etc/fstab
+            touch $k3s/server/tls/any.key $k3s/server/manifests/coredns.yaml
+            k3s=var/lib/rancher/k3s; mkdir -p $k3s/server/static/charts $k3s/agent/images $k3s/server/etc
+            touch $k3s/server/static/charts/mine-1.0.tgz $k3s/server/etc/own.yaml $k3s/server/etc/cloud-config.yaml
+            head -c 1100000 /dev/zero >$k3s/agent/images/mine.tar
+            touch usr/local/bin/k3s usr/local/bin/k3s-prune.sh
+            """);
+    service("etcd-offsite", "");
+    owner.list("/usr/local/bin", "/mnt", "/mnt/ssd/rancher");
+
+    String said = owner.up();
+
+    assertThat(OwnersRuns.section(said, "left out of your listed"))
+        .contains("/usr/local/bin/k3s: ", "/server/tls: ", "/coredns.yaml: ")
+        .hasLineCount(3);
+    assertThat(lacking(said))
+        .contains(
+            "/mnt/ssd: it is a mount point",
+            "mine.tar: it is larger",
+            "/own.yaml: it is not listed")
+        .hasLineCount(5);
+    assertThat(pi.shell("find ../seed/pi-settings/*/current/files -type f | sed 's|.*/||'").lines())
+        .containsExactlyInAnyOrder("k3s-prune.sh", "mine-1.0.tgz", "etcd-offsite");
   }
 
   @Test

@@ -19,7 +19,36 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class RandomCardsTest extends OnFolderPi {
   private static final List<String> PLACES =
-      List.of("etc", "opt", "srv", "root", "usr/local/bin", "var/lib", "etc/ssh", "etc/iscsi");
+      List.of(
+          "etc",
+          "opt",
+          "srv",
+          "root",
+          "usr/local/bin",
+          "var/lib",
+          "etc/ssh",
+          "etc/iscsi",
+          "etc/periodic/daily",
+          "srv/server",
+          "srv/agent/etc",
+          "var/lib/rancher/k3s/agent",
+          "var/lib/rancher/k3s/server/static");
+
+  /** Names that resemble those of Alpine, K3s or this program. */
+  private static final List<String> SIMILAR_NAMES =
+      List.of(
+          "etcd-offsite",
+          "k3s-prune.sh",
+          "k3s-needs.sh",
+          "server",
+          "db",
+          "tls",
+          "static",
+          "token",
+          "own.yaml",
+          "logrotate-own",
+          "host_list",
+          ".own_history");
 
   /** Formats for printf, which can also write bytes that are not UTF-8. */
   private static final List<String> NAMES =
@@ -75,6 +104,7 @@ class RandomCardsTest extends OnFolderPi {
   @ParameterizedTest
   @MethodSource("seeds")
   void allIsBackOrNamedAndNoSecretIsExposed(long seed) throws IOException {
+    pi.shell("mkdir -p " + String.join(" ", PLACES));
     Map<String, String> fresh = describe();
     build(new Random(seed));
     Map<String, String> old = describe();
@@ -142,11 +172,13 @@ class RandomCardsTest extends OnFolderPi {
     List<String> listed = new ArrayList<>(List.of("/etc/motd"));
     StringBuilder script =
         new StringBuilder(
-            "mkdir etc/iscsi; echo mine >>etc/motd; chmod %s srv\n"
-                .formatted(pick(random, FOLDER_MODES)));
+            "echo mine >>etc/motd; chmod %s srv\n".formatted(pick(random, FOLDER_MODES)));
     listed.add("/srv");
     for (int count = 0; count < 45; count++) {
-      String path = pick(random, folders) + "/" + pick(random, NAMES);
+      String path =
+          pick(random, folders)
+              + "/"
+              + pick(random, random.nextInt(3) == 0 ? SIMILAR_NAMES : NAMES);
       if (all.contains(path) || path.length() > 900) {
         continue;
       }

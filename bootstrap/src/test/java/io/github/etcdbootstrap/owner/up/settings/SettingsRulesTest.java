@@ -12,6 +12,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,7 +41,13 @@ class SettingsRulesTest {
         "/etc/rancher/node/password",
         "/etc/rancher/k3s/k3s.yaml",
         "/etc/rancher/k3s/config.yaml.d/etcd.yaml",
-        "/mnt/k3s/server/manifests/coredns.yaml",
+        "/var/lib/rancher/k3s/server/manifests/coredns.yaml",
+        "/var/lib/rancher/k3s/server/static/charts/traefik-crd-38.0.201+up38.0.2.tgz",
+        "/var/lib/rancher/k3s/server/tls-1700000000/a",
+        "/var/lib/rancher/k3s/server.aside/cred/passwd",
+        "/var/lib/rancher/k3s.aside/server/tls/server-ca.key",
+        "/root/backup/agent/client-kubelet.key",
+        "/etc/rancher/k3s/config.yaml.d/etcd.yaml.bak",
         "/mnt/k3s/server/token",
         "/var/lib/rancher/k3s/agent/etc/containerd/config.toml",
         "/usr/local/bin/etcd-bootstrap",
@@ -57,6 +66,13 @@ class SettingsRulesTest {
         "/etc/rancher/k3s/registries.yaml",
         "/etc/rancher/k3s/config.yaml.d/own.yaml",
         "/etc/sshguard.conf",
+        "/etc/periodic/daily/etcd-offsite",
+        "/etc/periodic/daily/etcd-snapshot",
+        "/usr/local/bin/k3s-prune.sh",
+        "/opt/home/server/db/schema.sql",
+        "/opt/home/server/tls/server.key",
+        "/opt/home/agent/etc/agent.yaml",
+        "/var/lib/rancher/k3s/agent/own.conf",
         "/usr/local/bin/tell-me",
         "/var/lib/rancher/k3s/server/manifests/traefik-config.yaml",
         "/var/lib/rancher/k3s/server/manifests/traefik.yaml.skip",
@@ -65,6 +81,20 @@ class SettingsRulesTest {
       })
   void keeps(String path) {
     assertThat(PathRules.PLAIN.mayKeep(path)).isTrue();
+    assertThat(PathRules.PLAIN.isNotTheOwners(path)).isFalse();
+  }
+
+  @Test
+  void knowsEachCronJobOfThisProgram() throws IOException {
+    Pattern job = Pattern.compile("/etc/periodic/\\w+/[\\w-]+");
+    Set<String> jobs = new TreeSet<>();
+    try (Stream<Path> files = Files.walk(Path.of("src/main"))) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        job.matcher(Files.readString(file)).results().forEach(found -> jobs.add(found.group()));
+      }
+    }
+
+    assertThat(jobs).isNotEmpty().allMatch(PathRules.PLAIN::isNotTheOwners);
   }
 
   @Test
