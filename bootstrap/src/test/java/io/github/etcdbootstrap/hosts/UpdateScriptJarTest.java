@@ -41,7 +41,7 @@ class UpdateScriptJarTest {
       mkdir -p bin boot etc/apk/keys etc/apk/protected_paths.d etc/etcd-bootstrap
       echo -etc/ssl/bundle >etc/apk/protected_paths.d/bundle.list
       cp %1$s/made-here.rsa.pub etc/apk/keys
-      printf '#!/bin/sh\\nexec %1$s/ld-musl-x86_64.so.1 --library-path %1$s %1$s/apk --root %%s "$@"\\n' $PWD >bin/apk
+      printf '#!/bin/sh\\nexec %1$s/run --root %%s "$@"\\n' $PWD >bin/apk
       chmod 755 bin/apk
       echo %2$s/v3.19/main >etc/apk/repositories
       bin/apk --initdb add alpine-release linux-rpi example k3s
@@ -136,7 +136,7 @@ class UpdateScriptJarTest {
         kept=$PWD/var/cache/etcd-bootstrap
         touch $kept/begun
         bin/apk --no-network --cache-dir $kept --repositories-file $kept/repositories upgrade example alpine-release
-        : >usr/bin/example
+        : >usr/bin/example; : >usr/lib/os-release
         """);
 
     assertThat(update("plan", "").out())

@@ -37,7 +37,7 @@ public final class FolderPi implements RemoteHost {
 
   private static final String NEW_CARD =
       """
-      mkdir -p proc/sys/kernel/random lib/apk/db etc/apk etc/ssh; mkdir -m 700 root
+      mkdir -p proc/self proc/sys/kernel/random lib/apk/db etc/apk etc/ssh; mkdir -m 700 root
       apk add alpine-base
       : >etc/apk/repositories
       ln -s /etc/init.d/sysctl etc/runlevels/boot
@@ -63,7 +63,7 @@ public final class FolderPi implements RemoteHost {
     bin = Files.createDirectory(folder.resolve("bin"));
     applets = Applets.install(folder).orElse(Path.of("/usr/bin"));
     Path standIn = Path.of("src/test/resources/folder-pi").toAbsolutePath();
-    for (String name : List.of("apk", "mount", "mountpoint", "blkid", "rc-service", "modprobe")) {
+    for (String name : List.of("apk", "mount", "blkid", "rc-service", "modprobe")) {
       command(name, "exec sh '%s' %s \"$@\"".formatted(standIn, name));
     }
     command("sleep", "");

@@ -146,7 +146,7 @@ final class VolumeHost {
     put(
         "proc/self/mountinfo",
         CARD + "30 20 8:1 / %s/disk rw - ext4 /dev/sda1 rw\n".formatted(root));
-    command("mountpoint", "");
+    command("mount", "false");
   }
 
   /** Makes this host a server whose K3s lists these volumes, each `FOLDER CLAIM NODE [by-hand]`. */

@@ -30,12 +30,17 @@ record PackageRestorer(TargetCard card, SettingsCopy copy) {
   }
 
   void addPackages() {
-    List<String> installed =
+    List<String> world =
         card.survey().values("package").stream().map(ServiceRules::packageName).toList();
     boolean lacksRepository = card.isWaitingFor(copy, SettingsCopy.REPOSITORIES);
     for (String line : copy.lines(SettingsCopy.PACKAGES)) {
       String name = SettingsCopy.nameOf(SettingsCopy.PACKAGES, line);
-      if (!card.isOpen(name) || installed.contains(ServiceRules.packageName(line))) {
+      String bare = ServiceRules.packageName(line);
+      if (!card.isOpen(name)) {
+        continue;
+      }
+      // apk's world also has a package whose download has failed.
+      if (world.contains(bare) && card.run("has_package", bare).succeeded()) {
         continue;
       }
       Commands.Outcome added = card.run("add_package", line);

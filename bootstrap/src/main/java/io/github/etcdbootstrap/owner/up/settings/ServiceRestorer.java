@@ -12,10 +12,16 @@ record ServiceRestorer(TargetCard card, SettingsCopy copy, MountRestorer mounts)
   void restore() {
     for (String link : copy.lines(SettingsCopy.SERVICES)) {
       String name = SettingsCopy.nameOf(SettingsCopy.SERVICES, link);
-      if (card.isOpen(name) && !card.survey().services().contains(ServiceRules.name(link))) {
+      if (card.isOpen(name) && !isOn(ServiceRules.name(link))) {
         restore(name, link);
       }
     }
+  }
+
+  /** A link in a runlevel does not say that a service runs. Alpine's own are left to the boot. */
+  private boolean isOn(String service) {
+    return card.survey().services().contains(service)
+        && (ServiceRules.isAlpines(service) || card.run("is_started", service).succeeded());
   }
 
   private void restore(String name, String link) {

@@ -39,6 +39,8 @@ class SecondTryTest extends OnFolderPi {
     assertThat(owner.plan()).singleElement().asString().contains("try again", "the package web");
     assertThat(owner.up()).contains(NOT_YET);
     pi.shell("rm ../mirror-is-away etc/msmtprc");
+    pi.shell("echo web >>etc/apk/world; ln -s /etc/init.d/web etc/runlevels/default");
+    pi.command("rc-service", "cd $SETTINGS_ROOT/run; [ $2 != start ] || touch $1; test -e $1");
 
     String said = owner.up();
 
