@@ -45,6 +45,7 @@ final class CardRestorer {
         .filter(list -> !copy.lines(list).isEmpty())
         .forEach(list -> names.add("the %s that it lacks".formatted(list)));
     FstabLine.all(copy.lines(SettingsCopy.FSTAB)).forEach(line -> names.add(line.name()));
+    copy.lines(SettingsCopy.HOSTS).forEach(line -> names.add(HostsLines.nameOf(line)));
     if (isSamePi) {
       copy.lines(SettingsCopy.CMDLINE).forEach(word -> names.add(BootSettings.nameOfWord(word)));
       copy.part(SettingsCopy.USER_CONFIG).ifPresent(any -> names.add(BootSettings.USER_CONFIG));
@@ -58,7 +59,10 @@ final class CardRestorer {
    *
    * @param tokens returns the agents' token for true, and otherwise the one of this Pi
    */
-  void run(Function<Boolean, Optional<String>> tokens) {
+  void run(Function<Boolean, Optional<String>> tokens, HostsLines hosts) {
+    noteUnwanted();
+    // Repositories and shares may need these names.
+    hosts.restore(card, copy);
     MountRestorer mounts = new MountRestorer(card, copy);
     FileRestorer files = new FileRestorer(card, copy, mounts, tokens);
     PackageRestorer packages = new PackageRestorer(card, copy);
@@ -80,6 +84,21 @@ final class CardRestorer {
     } while (card.names(TargetCard.Fate.BACK).size() > back && !pending().isEmpty());
     bootFiles.addAll(new BootRestorer(card, copy).restore(copy.isOfPi(host)));
     files.written().stream().filter(this::isOfRunningService).forEach(unused::add);
+  }
+
+  /** Names the packages and services that only the new card has. None is taken away. */
+  private void noteUnwanted() {
+    List<String> old = copy.lines(SettingsCopy.PRESENT);
+    if (old.isEmpty() || card.isSecondTry()) {
+      return;
+    }
+    for (String name : card.survey().packagesAndServices()) {
+      if (copy.lines(SettingsCopy.REMOVED).contains(name)) {
+        card.note(name, TargetCard.Fate.FAILED, "you had removed it, and this card has it again");
+      } else if (!old.contains(name)) {
+        card.note(name, TargetCard.Fate.OWN);
+      }
+    }
   }
 
   private boolean isOfRunningService(String path) {
@@ -125,7 +144,7 @@ final class CardRestorer {
     if (!card.isSecondTry()) {
       lines.addAll(copy.lines(SettingsCopy.NOT_KEPT));
       lines.addAll(SettingsText.lines(leftOut));
-      lines.removeIf(FileCollector::isNoLoss);
+      lines.removeIf(line -> FileCollector.isNoLoss(line) || line.endsWith(ServiceRules.REMOVED));
       card.survey()
           .values("repository")
           .forEach(

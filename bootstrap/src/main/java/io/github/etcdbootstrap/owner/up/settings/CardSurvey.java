@@ -164,6 +164,21 @@ final class CardSurvey {
     return value("k3s").orElse(PathRules.K3S_DATA);
   }
 
+  /** Names the packages in apk's world and the enabled services, unless `up` may remove them. */
+  List<String> packagesAndServices() {
+    return Stream.concat(
+            names("package", SettingsCopy.PACKAGES), names("service", SettingsCopy.SERVICES))
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
+  private Stream<String> names(String key, String list) {
+    return values(key).stream()
+        .filter(line -> !ServiceRules.isManagedByUp(line))
+        .map(line -> SettingsCopy.nameOf(list, line));
+  }
+
   /** Returns the names of the services that are in a runlevel. */
   List<String> services() {
     return values("service").stream().map(ServiceRules::name).distinct().toList();

@@ -19,6 +19,7 @@ final class CopyMaker {
 
   private final ReachedHost host;
   private final ListedPaths paths;
+  private final HostsLines hosts;
   private final Optional<SettingsCopy> last;
   private final FileTree before;
   private final OwnersFiles owners;
@@ -31,9 +32,10 @@ final class CopyMaker {
   /**
    * @param last the copy before the new one, which may be of another card
    */
-  CopyMaker(ReachedHost host, ListedPaths paths, Optional<SettingsCopy> last) {
+  CopyMaker(ReachedHost host, ListedPaths paths, HostsLines hosts, Optional<SettingsCopy> last) {
     this.host = host;
     this.paths = paths;
+    this.hosts = hosts;
     this.last = last;
     this.before = last.map(SettingsCopy::tree).orElseGet(FileTree::new);
     this.card = CardSurvey.of(host);
@@ -99,8 +101,37 @@ final class CopyMaker {
         .with(SettingsCopy.PACKAGES, packages.toList())
         .with(SettingsCopy.REPOSITORIES, ServiceRules.ownersRepositories(card.values("repository")))
         .with(SettingsCopy.SERVICES, services(refused))
+        .with(SettingsCopy.HOSTS, hostsLines())
+        .with(SettingsCopy.PRESENT, card.packagesAndServices())
+        .with(SettingsCopy.REMOVED, removed())
         .with(SettingsCopy.INCOMPLETE, incomplete)
         .with(SettingsCopy.LISTED, paths.listed().stream().filter(this::mayExist).toList());
+  }
+
+  /** Returns the lines of /etc/hosts that can come back, and names the others. */
+  private List<String> hostsLines() {
+    Optional<String> text = tree.text(HostsLines.FILE);
+    if (text.isEmpty() && mayExist(HostsLines.FILE)) {
+      unkept.put(HostsLines.FILE, "it cannot be read, or is larger than 1 MiB");
+      return last.map(copy -> copy.lines(SettingsCopy.HOSTS)).orElse(List.of());
+    }
+    List<String> lines = hosts.ownersIn(text.orElse(""));
+    lines.stream()
+        .filter(hosts::namesAPi)
+        .forEach(line -> unkept.put(HostsLines.nameOf(line), HostsLines.NAMES_A_PI));
+    return lines.stream().filter(line -> !hosts.namesAPi(line)).toList();
+  }
+
+  /** Returns and names the packages and services that this card had at an earlier run. */
+  private Set<String> removed() {
+    Set<String> names = new TreeSet<>();
+    if (last.filter(copy -> copy.card().equals(card.value("card"))).isPresent()) {
+      names.addAll(last.get().lines(SettingsCopy.PRESENT));
+      names.addAll(last.get().lines(SettingsCopy.REMOVED));
+    }
+    names.removeAll(card.packagesAndServices());
+    names.forEach(name -> unkept.put(name, ServiceRules.REMOVED));
+    return names;
   }
 
   private List<String> uuids() {

@@ -156,7 +156,7 @@ public record FetchSettings(UpContext context, Clock clock) implements FleetStep
 
   private Optional<Found> read(ReachedHost host, ListedPaths paths) {
     Optional<SettingsCopy> last = folder(host).read().map(SettingsCopy::new);
-    CopyMaker maker = new CopyMaker(host, paths, last);
+    CopyMaker maker = new CopyMaker(host, paths, HostsLines.of(context.seed(), host), last);
     Optional<String> id = maker.card().value("card");
     if (id.isEmpty() && last.filter(copy -> !copy.isOf(maker.card())).isPresent()) {
       return Optional.empty();

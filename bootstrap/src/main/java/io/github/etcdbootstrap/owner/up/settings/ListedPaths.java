@@ -51,7 +51,7 @@ record ListedPaths(List<String> needed, List<String> listed) {
                 "write it like /etc/motd"));
       } else if (PathRules.PLAIN.mayKeep(path)) {
         listed.add(path);
-      } else if (!path.equals(FstabLine.FILE) && !path.matches("/boot/(usercfg|cmdline)\\.txt")) {
+      } else if (!path.matches("/etc/(fstab|hosts)|/boot/(usercfg|cmdline)\\.txt")) {
         String reason = PathRules.PLAIN.never(path).orElseThrow().reason;
         warnings.accept(warning(seed, line, reason, "delete that line"));
       }

@@ -54,6 +54,7 @@ final class OwnersFiles {
   void describe() {
     List<String> toRead = new ArrayList<>(Defaults.FILES);
     toRead.add(card.userConfig());
+    toRead.add(HostsLines.FILE);
 
     toRead.addAll(OwnK3sSettings.SCRIPTS);
     ownersServices().forEach(service -> toRead.addAll(ServiceDependencies.readByOpenRc(service)));

@@ -199,7 +199,7 @@ public record RestoreSettings(UpContext context, Clock clock) implements FleetSt
             old.newCard(),
             old.copy(),
             pending.isEmpty() ? Optional.empty() : Optional.of(pending));
-    card.run(tokens);
+    card.run(tokens, HostsLines.of(context.seed(), host));
     noteTurn(host, card.pending());
     view.idle(host.destination(), "");
     String name = host.label();

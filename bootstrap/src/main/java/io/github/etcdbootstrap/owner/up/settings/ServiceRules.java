@@ -10,12 +10,18 @@ import java.util.regex.Pattern;
 final class ServiceRules {
   static final String LOCKS_OUT = "it could change the network or the logins, and lock you out";
 
+  static final String REMOVED =
+      "you have removed it; a new card has it again if Alpine comes with it";
+
+  private static final String MANAGED_BY_UP =
+      "openjdk\\d+-jre-headless|etcd(-bootstrap)?|k3s(-agent)?|keepalived|volume-store";
+
   /** Packages and services that Alpine's installer or `up` give each card that needs them. */
   private static final Pattern SET_UP_ANYWAY =
       Pattern.compile(
           "alpine-base|busybox|musl|openrc|linux-(rpi\\d*|lts|virt|firmware-none)|raspberrypi-bootloader(-common)?"
-              + "|openssh(-server)?|sshd|networking|chronyd?|[hs]wclock|modloop|openjdk\\d+-jre-headless"
-              + "|etcd(-bootstrap)?|k3s(-agent)?|keepalived|volume-store");
+              + "|openssh(-server)?|sshd|networking|chronyd?|[hs]wclock|modloop|"
+              + MANAGED_BY_UP);
 
   /** Others that would get in the way of those. */
   private static final Pattern SYSTEM =
@@ -67,6 +73,11 @@ final class ServiceRules {
   /** Returns the name in a line of apk's world, without its version or tag. */
   static String packageName(String line) {
     return line.replaceFirst("[@=<>~].*", "");
+  }
+
+  /** Takes a line of apk's world, or a link such as `default/etcd`. */
+  static boolean isManagedByUp(String line) {
+    return packageName(name(line)).matches(MANAGED_BY_UP);
   }
 
   static boolean isSetUpAnyway(String name) {

@@ -39,6 +39,12 @@ public record SettingsCopy(Map<String, Content> parts) {
   static final String PACKAGES = "packages";
   static final String REPOSITORIES = "repositories";
   static final String SERVICES = "services";
+  static final String HOSTS = "hosts";
+
+  /** The names of all packages and services that the card has, and of those that it once had. */
+  static final String PRESENT = "present";
+
+  static final String REMOVED = "removed";
 
   /** The boot files with which the Pi has booted. */
   static final String CMDLINE = "cmdline";
@@ -92,10 +98,16 @@ public record SettingsCopy(Map<String, Content> parts) {
   /** Names a line of each list for people. */
   private static final Map<String, UnaryOperator<String>> NAMES =
       Map.of(
-          FSTAB, line -> new FstabLine(line).name(),
-          PACKAGES, line -> "the package " + ServiceRules.packageName(line),
-          REPOSITORIES, line -> "the repository " + line,
-          SERVICES, line -> "the service " + ServiceRules.name(line));
+          FSTAB,
+          line -> new FstabLine(line).name(),
+          HOSTS,
+          HostsLines::nameOf,
+          PACKAGES,
+          line -> "the package " + ServiceRules.packageName(line),
+          REPOSITORIES,
+          line -> "the repository " + line,
+          SERVICES,
+          line -> "the service " + ServiceRules.name(line));
 
   static String nameOf(String list, String line) {
     return NAMES.get(list).apply(line);

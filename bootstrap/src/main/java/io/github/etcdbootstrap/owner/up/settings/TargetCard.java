@@ -136,7 +136,7 @@ final class TargetCard {
     RemoteFileReader files = look(List.of(path));
     files.read(List.of(path));
     FileTree tree = files.tree();
-    if (!files.unreadable().isEmpty()) {
+    if (!files.unreadable().isEmpty() || tree.end(path).isPresent() && tree.text(path).isEmpty()) {
       throw new HostFailure(
           host.problem(path + " cannot be read", "check whether its card is worn out"));
     }

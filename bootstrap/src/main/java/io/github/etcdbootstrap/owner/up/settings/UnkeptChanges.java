@@ -84,6 +84,7 @@ final class UnkeptChanges {
    */
   Map<String, String> besides(FileTree kept, Set<String> refused) {
     addMovedFolders(kept);
+    card.values("variable").forEach(this::addVariable);
     if (card.isAudited()) {
       addPaths(kept, refused);
       addLines();
@@ -161,12 +162,22 @@ final class UnkeptChanges {
         && Math.abs(pi.date(path).orElse(0L) - ofCard.get()) <= SECONDS_OF_CARD;
   }
 
+  /** Takes `FILE:NAME=`. `up` itself tells K3s its token, its server and its datastore. */
+  private void addVariable(String line) {
+    String[] words = line.split(":\\s*(export\\s+)?|=", -1);
+    if (words.length > 2 && !words[1].matches("K3S_((AGENT_)?TOKEN(_FILE)?|URL|DATASTORE_\\w+)")) {
+      String settings = words[0].replace(OwnK3sSettings.FOLDER, "/etc/conf.d").replace(".env", "");
+      unkept.put(
+          words[1] + " in " + words[0],
+          "K3s' installer overwrites that file; export it in " + settings);
+    }
+  }
+
   private void addLines() {
     String logins = PathRules.Never.LOGINS.reason;
     card.values("account").forEach(name -> unkept.put("the account " + name, logins));
     card.values("password").forEach(name -> unkept.put("the password of " + name, logins));
-    card.values("hosts")
-        .forEach(name -> unkept.put(name + " in /etc/hosts", PathRules.Never.NETWORK.reason));
+
     card.values("deleted").stream()
         .filter(path -> !rules.isNotTheOwners(path) && !card.differs(FileTree.parent(path)))
         .forEach(path -> unkept.put(path, "you have deleted it, and a new card has it again"));

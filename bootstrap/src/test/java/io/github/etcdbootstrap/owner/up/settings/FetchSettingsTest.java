@@ -33,10 +33,10 @@ class FetchSettingsTest extends OnFolderPi {
         """
         echo mine | tee -a etc/motd usr/share/data etc/network/interfaces usr/bin/own etc/rc.conf.d/own.conf
         mkdir -p opt/app/data var/lib/own; rm etc/protocols
-        echo 'pi:x:1000:1000::/home/pi:/bin/sh' >etc/passwd; echo '10.0.0.9 nas' >etc/hosts
+        echo 'pi:x:1000:1000::/home/pi:/bin/sh' >etc/passwd; echo '10.0.0.9 X-k3s-m-1.home' >etc/hosts
         echo nftables >>etc/apk/world; echo '/swap none swap sw 0 0' >>etc/fstab
         sed -i s/relatime/noatime/ etc/fstab; printf 'arm_64bit=1\\ngpu_mem=16\\n' >boot/config.txt
-        ln -s /mnt var/lib/etcd
+        ln -s /mnt var/lib/etcd; printf 'K3S_TOKEN=a\\nexport HTTP_PROXY=b\\n' >etc/rancher/k3s/k3s.env
         """);
 
     String said = owner.up();
@@ -53,13 +53,14 @@ class FetchSettingsTest extends OnFolderPi {
             "/etc/protocols: you have deleted it",
             "/var/lib/etcd: this link to /mnt never comes back",
             "the account pi",
-            "nas in /etc/hosts",
+            "m-1.home in /etc/hosts: it names a member",
+            "HTTP_PROXY in /etc/rancher/k3s/k3s.env: ",
             "the package nftables",
             "none in /etc/fstab",
             "your options for / in /etc/fstab",
             "gpu_mem=16 in config.txt",
             "do: to keep a path, add it as a line to seed/pi-files")
-        .doesNotContain("k3s-needs", "chrony", "awk", "arm_64bit", "registries");
+        .doesNotContain("k3s-needs", "chrony", "awk", "arm_64bit", "registries", "K3S_TOKEN");
     assertThat(owner.copy("current/not-kept")).content().contains("/etc/motd");
     assertThat(owner.up()).isEmpty();
     assertThat(owner.plan()).isEmpty();

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.etcdbootstrap.core.model.ChronySettings;
 import io.github.etcdbootstrap.owner.seed.SettingsFolder;
+import io.github.etcdbootstrap.owner.up.seed.AgentList;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -170,6 +171,47 @@ class RestoreSettingsTest extends OnFolderPi {
         .content()
         .contains("LABEL=own", "nas:/new")
         .doesNotContain("usbdisk", "nas:/old");
+  }
+
+  @Test
+  void linesOfEtcHostsComeBackUnlessTheyNameAPi() throws IOException {
+    Files.writeString(
+        pi.path("etc/hosts"),
+        """
+        127.0.0.1 x-k3s-m-1.home x-k3s-m-1 localhost app
+        ff02::1 ipv6-allnodes
+        # etcd-bootstrap begin (manage-hosts in cluster.yml)
+        10.0.0.2 former
+        # etcd-bootstrap end
+        10.0.0.9 nas registry.home # cellar
+        10.0.0.8 printer
+        10.0.0.7 worker
+        """);
+    assertThat(owner.up()).doesNotContain("warning");
+    Files.writeString(folder.resolve("seed/" + AgentList.FILE), "worker: root@10.0.0.6\n");
+    pi.insertNewCard();
+    pi.shell("echo 10.0.0.5 printer >etc/hosts");
+
+    assertThat(section(owner.up(), "Lost:")).contains("worker in /etc/hosts").hasLineCount(1);
+    assertThat(pi.path("etc/hosts"))
+        .hasContent("10.0.0.5 printer\n127.0.0.1 app\n10.0.0.9 nas registry.home # cellar");
+  }
+
+  @Test
+  void whatTheOwnerHasRemovedIsNamed() throws IOException {
+    pi.shell("mkdir ../mirror/doc ../mirror/own ../mirror/early; apk add doc; apk add own");
+    owner.up();
+    pi.shell("apk del doc; apk del own; rm etc/runlevels/boot/sysctl");
+    assertThat(lacking(owner.up())).contains("the package doc: you", "the service sysctl: you");
+    pi.insertNewCard();
+    pi.shell("apk add doc; apk add early");
+
+    String said = owner.up();
+
+    assertThat(section(said, "Lost:"))
+        .contains("the package doc", "the service sysctl")
+        .hasLineCount(2);
+    assertThat(section(said, "has its own")).isEqualTo("  the package early\n");
   }
 
   @Test
