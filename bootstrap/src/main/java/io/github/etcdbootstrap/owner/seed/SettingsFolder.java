@@ -99,6 +99,12 @@ public record SettingsFolder(OwnersFolder seed, String host) {
     return Optional.of(new LinkedHashSet<>(lines.subList(1, lines.size())));
   }
 
+  /** Saves a report for the owner beside the copies, and returns its place. */
+  public String saveReport(String name, String text) {
+    folder("").replace(name, Content.of(text), Folder.Access.OWNER_ALONE);
+    return path(name).toString();
+  }
+
   public String pendingPlace() {
     return path(PENDING).toString();
   }

@@ -23,7 +23,9 @@ import io.github.etcdbootstrap.owner.up.step.UpContext;
 import io.github.etcdbootstrap.owner.up.system.SystemRequest;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -58,7 +60,7 @@ public record RestoreSettings(UpContext context, Clock clock) implements FleetSt
   private String plan(ReachedHost host, SettingsCopy copy, Set<String> pending) {
     if (!pending.isEmpty()) {
       return "%s: try again to bring back: %s"
-          .formatted(host.label(), SettingsText.safe(String.join(", ", pending)));
+          .formatted(host.label(), SettingsText.joined(pending));
     }
     List<String> names = CardRestorer.names(copy, copy.isOfPi(host));
     return "%s: bring back your settings of %s%s: %s"
@@ -66,7 +68,7 @@ public record RestoreSettings(UpContext context, Clock clock) implements FleetSt
             host.label(),
             folder(host).day(),
             folder(host).isStolen() ? ", after asking" : "",
-            names.isEmpty() ? "there are none" : SettingsText.safe(String.join(", ", names)));
+            names.isEmpty() ? "there are none" : SettingsText.joined(names));
   }
 
   @Override
@@ -202,19 +204,11 @@ public record RestoreSettings(UpContext context, Clock clock) implements FleetSt
     card.run(tokens, HostsLines.of(context.seed(), host));
     noteTurn(host, card.pending());
     view.idle(host.destination(), "");
-    String name = host.label();
-    List<String> lost = SettingsText.shortened(card.lost());
-    list("%s: %s are back:".formatted(name, settings), card.back());
-    list("%s: the new card has its own, which stay:".formatted(name), card.own());
-    list("warning: %s: these settings are not back:".formatted(name), lost);
-    Summary.list(
-            "warning: %s: these settings are not back yet:".formatted(name),
-            SettingsText.shortened(card.pendingLines()))
-        .ifPresent(text -> view.say(text + "\n" + MessageText.toDo(tryAgain(host))));
+    report(host, card, settings, pending.isEmpty() ? "restored" : "restored-later");
     if (pending.isEmpty() || !card.back().isEmpty()) {
       view.summary().done("brought back " + settings, host);
     }
-    lost.forEach(line -> view.summary().lost("on %s, %s".formatted(host.name(), line)));
+
     if (!card.pending().isEmpty()) {
       view.sayLast(
           () -> "%s still lacks some of your settings: %s".formatted(host.name(), tryAgain(host)));
@@ -225,12 +219,43 @@ public record RestoreSettings(UpContext context, Clock clock) implements FleetSt
     return card.bootFiles();
   }
 
+  /** Shows short lists, and saves the whole ones. The losses are listed at the end of the run. */
+  private void report(ReachedHost host, CardRestorer card, String settings, String file) {
+    Progress view = context.view();
+    String name = host.label();
+    Map<String, List<String>> lists = new LinkedHashMap<>();
+    lists.put("%s: %s are back:".formatted(name, settings), card.back());
+    lists.put("%s: the new card has its own, which stay:".formatted(name), card.own());
+    lists.put("warning: %s: these settings are not back yet:".formatted(name), card.pendingLines());
+    lists.replaceAll((title, lines) -> lines.stream().map(SettingsText::safe).toList());
+    lists.forEach(this::list);
+    if (!card.pending().isEmpty()) {
+      view.say(MessageText.toDo(tryAgain(host)));
+    }
+    List<String> lost = card.lost();
+    lists.put("%s: these settings are not back:".formatted(name), lost);
+    StringBuilder whole = new StringBuilder();
+    lists.forEach(
+        (title, lines) ->
+            Summary.list(title, lines).ifPresent(text -> whole.append(text).append('\n')));
+    String place = folder(host).saveReport(file, whole.toString());
+    if (!lost.isEmpty()) {
+      view.say(
+          "warning: %s: some settings are not back; all are named in %s".formatted(name, place));
+    } else if (lists.values().stream()
+        .anyMatch(lines -> SettingsText.fitted(lines).size() < lines.size())) {
+      view.say("The whole list is in " + place);
+    }
+    SettingsText.fitted(lost)
+        .forEach(line -> view.summary().lost("on %s, %s".formatted(host.name(), line)));
+  }
+
   private String tryAgain(ReachedHost host) {
     return "the next `up` tries again; to give up on them, delete " + folder(host).pendingPlace();
   }
 
   private void list(String title, List<String> lines) {
-    Summary.list(title, lines.stream().map(SettingsText::safe).toList())
+    Summary.list(title, SettingsText.fitted(lines).stream().map(SettingsText::safe).toList())
         .ifPresent(context.view()::say);
   }
 
@@ -246,7 +271,7 @@ public record RestoreSettings(UpContext context, Clock clock) implements FleetSt
         .sayLast(
             () ->
                 "%s uses %s after a restart: %s"
-                    .formatted(host.name(), SettingsText.safe(String.join(", ", names)), command));
+                    .formatted(host.name(), SettingsText.joined(names), command));
   }
 
   /** Restarts a Pi on which nothing runs yet. Any other one is left to `host reboot`. */

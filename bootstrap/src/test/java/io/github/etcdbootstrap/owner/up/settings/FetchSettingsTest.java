@@ -66,7 +66,12 @@ class FetchSettingsTest extends OnFolderPi {
     assertThat(owner.plan()).isEmpty();
     pi.shell("echo 1 >etc/exports");
     assertThat(lacking(owner.up())).contains("/etc/exports").doesNotContain("/etc/motd");
-    assertThat(owner.upWithNewCard()).containsSubsequence("Lost:", "/etc/motd");
+    assertThat(owner.upWithNewCard().lines())
+        .hasSizeLessThan(20)
+        .anyMatch(line -> line.endsWith("x-k3s-m-1/restored"));
+    assertThat(owner.copy("restored"))
+        .content()
+        .contains(Files.readAllLines(owner.copy("old-card/not-kept")));
   }
 
   @Test

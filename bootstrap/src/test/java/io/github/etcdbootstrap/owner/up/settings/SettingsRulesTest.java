@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -157,6 +158,19 @@ class SettingsRulesTest {
     assertThat(
             ServiceRules.ownersRepositories(Stream.concat(alpines.stream(), own.stream()).toList()))
         .isEqualTo(own);
+  }
+
+  @Test
+  void aFolderGetsOneLineAndAListFitsOnAScreen() {
+    List<String> names = new ArrayList<>(List.of("/etc/motd", "/opt/other/a"));
+    IntStream.range(0, 180).forEach(n -> names.add("/opt/app/src/%d/main.py".formatted(n)));
+    IntStream.range(0, 9).forEach(n -> names.add("fd0%d:: nas in /etc/hosts".formatted(n)));
+    assertThat(SettingsText.fitted(names))
+        .containsExactly(
+            "/etc/motd", "/opt/other/a", "180 paths in /opt/app/src", "9 lines in /etc/hosts");
+
+    IntStream.range(0, 99).forEach(n -> names.add("the package p" + n));
+    assertThat(SettingsText.fitted(names)).hasSize(8).allMatch(line -> line.length() <= 80);
   }
 
   @Test
