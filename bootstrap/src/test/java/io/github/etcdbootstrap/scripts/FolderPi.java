@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,6 +52,9 @@ public final class FolderPi implements RemoteHost {
 
   /** Answers all that has nothing to do with settings. */
   public final FakeRemote machine = new FakeRemote(1).healthy();
+
+  /** Each call that this Pi has got. */
+  public final List<HostCall> calls = new ArrayList<>();
 
   private final Path folder;
   private final Path bin;
@@ -126,6 +130,7 @@ public final class FolderPi implements RemoteHost {
 
   @Override
   public Commands.Outcome run(HostCall call) {
+    calls.add(call);
     return switch (call.script()) {
       case PACK_SETTINGS, UNPACK_SETTINGS ->
           runInCard(call.input(), call.script().line(call.arguments()));

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.owner.seed;
 
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.port.Folder;
+import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.seed.SeedFailure;
@@ -38,6 +39,7 @@ public record SettingsFolder(OwnersFolder seed, String host) {
   /** The time of a copy. It is written last, so a folder with it is complete. */
   private static final String SAVED = "saved";
 
+  private static final String FINGERPRINT = "fingerprint";
   private static final String STOLEN = "stolen";
 
   /** The ID of the card that has got a copy from this machine, and a line for all that it lacks. */
@@ -97,6 +99,25 @@ public record SettingsFolder(OwnersFolder seed, String host) {
       return Optional.empty();
     }
     return Optional.of(new LinkedHashSet<>(lines.subList(1, lines.size())));
+  }
+
+  /** Returns the text that tells whether the Pi has changed since its copy; it may be empty. */
+  public String fingerprint() {
+    try {
+      return Content.of(Files.readAllBytes(path(FINGERPRINT))).text();
+    } catch (IOException e) {
+      return "";
+    }
+  }
+
+  public void saveFingerprint(String text) {
+    try {
+      if (!text.equals(fingerprint())) {
+        folder("").replace(FINGERPRINT, Content.of(text), Folder.Access.OWNER_ALONE);
+      }
+    } catch (HostFailure e) {
+      // The copy is complete without it, and the next run only takes longer.
+    }
   }
 
   /** Saves a report for the owner beside the copies, and returns its place. */

@@ -1,5 +1,6 @@
 package io.github.etcdbootstrap.owner.up.settings;
 
+import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.text.Parse;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.ssh.HostScript;
@@ -18,7 +19,8 @@ import java.util.stream.Stream;
 final class CardSurvey {
   private static final String BOOT = "/boot";
 
-  private final Map<String, List<String>> values = new HashMap<>();
+  private final Map<String, List<String>> values = new TreeMap<>();
+  private final String answer;
   private final Set<String> added;
   private final Set<String> changed;
   private final List<String> unreadable;
@@ -27,7 +29,9 @@ final class CardSurvey {
    * @throws IllegalArgumentException if the output is damaged
    */
   private CardSurvey(String text) {
-    for (String line : text.split("\n")) {
+    String[] parts = text.split("\nanswer \\.(\n|$)", 2);
+    answer = parts.length == 2 ? parts[1] : "";
+    for (String line : parts[0].split("\n")) {
       String[] words = line.split(" ", 2);
       if (words.length == 2) {
         values.computeIfAbsent(words[0], any -> new ArrayList<>()).add(words[1]);
@@ -40,8 +44,26 @@ final class CardSurvey {
   }
 
   static CardSurvey of(ReachedHost host) {
-    return host.question("your settings", HostScript.PACK_SETTINGS.call("survey"))
+    return of(host, "");
+  }
+
+  /** Surveys a card, and in the same call sends it requests of {@link RemoteFileReader}. */
+  static CardSurvey of(ReachedHost host, String requests) {
+    return host.question(
+            "your settings",
+            HostScript.PACK_SETTINGS.call("survey").withInput(Content.of(requests)))
         .answer(text -> Parse.of(CardSurvey::new, text));
+  }
+
+  /** Returns the answer to the requests. */
+  String answer() {
+    return answer;
+  }
+
+  /** Returns all lines of the survey. */
+  Stream<String> facts() {
+    return values.keySet().stream()
+        .flatMap(key -> values.get(key).stream().map(value -> key + " " + value));
   }
 
   List<String> values(String key) {

@@ -32,21 +32,27 @@ final class CopyMaker {
   /**
    * @param last the copy before the new one, which may be of another card
    */
-  CopyMaker(ReachedHost host, ListedPaths paths, HostsLines hosts, Optional<SettingsCopy> last) {
+  CopyMaker(
+      ReachedHost host,
+      CardSurvey card,
+      ListedPaths paths,
+      HostsLines hosts,
+      Optional<SettingsCopy> last) {
     this.host = host;
     this.paths = paths;
     this.hosts = hosts;
     this.last = last;
     this.before = last.map(SettingsCopy::tree).orElseGet(FileTree::new);
-    this.card = CardSurvey.of(host);
+    this.card = card;
     this.pi = new RemoteFileReader(host);
     this.tree = pi.tree();
     this.mounts = card.ownersMounts();
     this.owners = new OwnersFiles(pi, card, paths);
   }
 
-  CardSurvey card() {
-    return card;
+  /** Returns the fingerprint of what {@link #make} has seen. */
+  Fingerprint fingerprint() {
+    return Fingerprint.of(card, pi);
   }
 
   /**

@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -45,7 +46,12 @@ public record FetchSettings(UpContext context, Clock clock) implements FleetStep
   private static final String OUT_OF_DATE = "the copy of your settings may be out of date";
 
   /** The settings that a host has now, and its last copy. */
-  private record Found(ReachedHost host, SettingsCopy copy, Optional<SettingsCopy> last) {
+  private record Found(
+      ReachedHost host,
+      SettingsCopy copy,
+      Optional<SettingsCopy> last,
+      ListedPaths paths,
+      Fingerprint fingerprint) {
     boolean isChanged() {
       return !last.equals(Optional.of(copy));
     }
@@ -104,12 +110,13 @@ public record FetchSettings(UpContext context, Clock clock) implements FleetStep
   }
 
   private List<Found> fetch(List<ReachedHost> hosts, Consumer<String> warnings) {
-    List<Found> found = read(hosts, warnings, host -> {});
+    // A saved request may be why a Pi did not answer, such as one for a share that hangs.
+    List<Found> found = read(hosts, warnings, host -> folder(host).saveFingerprint(""));
     for (Found one : found) {
       try {
-        if (one.isChanged()) {
-          save(one);
-        }
+        SettingsCopy saved = one.isChanged() ? save(one) : one.copy();
+        folder(one.host())
+            .saveFingerprint(one.fingerprint().text(basis(one.host(), one.paths(), saved)));
       } catch (HostFailure e) {
         warn(OUT_OF_DATE, e.problem());
       }
@@ -156,13 +163,35 @@ public record FetchSettings(UpContext context, Clock clock) implements FleetStep
 
   private Optional<Found> read(ReachedHost host, ListedPaths paths) {
     Optional<SettingsCopy> last = folder(host).read().map(SettingsCopy::new);
-    CopyMaker maker = new CopyMaker(host, paths, HostsLines.of(context.seed(), host), last);
-    Optional<String> id = maker.card().value("card");
-    if (id.isEmpty() && last.filter(copy -> !copy.isOf(maker.card())).isPresent()) {
+    Optional<Fingerprint> known =
+        last.flatMap(
+            copy -> Fingerprint.parse(folder(host).fingerprint(), basis(host, paths, copy)));
+    CardSurvey card = CardSurvey.of(host, known.map(Fingerprint::requests).orElse(""));
+    Optional<String> id = card.value("card");
+    if (id.isEmpty() && last.filter(copy -> !copy.isOf(card)).isPresent()) {
       return Optional.empty();
+    } else if (known.isPresent()
+        && last.get().card().equals(id)
+        && known.get().matches(host, card)) {
+      return Optional.of(new Found(host, last.get(), last, paths, known.get()));
     }
-    Set<String> pending = id.flatMap(folder(host)::pending).orElse(Set.of());
-    return Optional.of(new Found(host, maker.make(pending), last));
+    CopyMaker maker = new CopyMaker(host, card, paths, HostsLines.of(context.seed(), host), last);
+    SettingsCopy copy = maker.make(id.flatMap(folder(host)::pending).orElse(Set.of()));
+    return Optional.of(new Found(host, copy, last, paths, maker.fingerprint()));
+  }
+
+  /** Describes all besides the card that decides what the copy after this one has. */
+  private String basis(ReachedHost host, ListedPaths paths, SettingsCopy copy) {
+    Map<String, Object> sums = new TreeMap<>();
+    copy.parts().forEach((name, content) -> sums.put(name, content.sum()));
+    return List.of(
+            context.program().jar().sum(),
+            paths,
+            HostsLines.of(context.seed(), host),
+            host.report().macAddresses(),
+            copy.card().flatMap(folder(host)::pending),
+            sums)
+        .toString();
   }
 
   /** Names the listed paths that no Pi has. While one has not answered, that is unknown. */
@@ -198,7 +227,7 @@ public record FetchSettings(UpContext context, Clock clock) implements FleetStep
     }
   }
 
-  private void save(Found found) {
+  private SettingsCopy save(Found found) {
     ReachedHost host = found.host();
     SettingsFolder folder = folder(host);
     Optional<String> known = found.copy().card();
@@ -227,6 +256,7 @@ public record FetchSettings(UpContext context, Clock clock) implements FleetStep
                       folder.oldCardPlace()));
     }
     nameUnkept(found);
+    return copy;
   }
 
   /** Names what a new card would lack, unless an earlier run has. */

@@ -1,6 +1,7 @@
 package io.github.etcdbootstrap.owner.up.settings;
 
 import io.github.etcdbootstrap.core.model.Content;
+import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.text.Parse;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.ssh.HostScript;
@@ -11,13 +12,13 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Reads paths on a Pi with the script `pack-settings`, many at a time, and remembers the answers.
@@ -27,6 +28,11 @@ final class RemoteFileReader {
   static final int MOST_NAMES = 1000;
 
   static final int LARGEST_FILE = 1 << 20;
+
+  /** `card` writes its files within a moment, and their dates reach the installed system. */
+  private static final long SECONDS_OF_CARD = 5;
+
+  private static final Pattern SUM = Pattern.compile("(\\p{XDigit}{64})  \\.(/.*)");
 
   private static final Pattern NODE =
       Pattern.compile(
@@ -40,6 +46,8 @@ final class RemoteFileReader {
   private final FileTree tree = new FileTree();
   private final Map<String, Long> sizes = new HashMap<>();
   private final Map<String, Long> dates = new HashMap<>();
+  private final Map<String, String> sums = new HashMap<>();
+  private final Set<String> requests = new TreeSet<>();
   private final Set<String> described = new HashSet<>();
   private final Set<String> listed = new HashSet<>();
   private final Set<String> unreadable = new TreeSet<>();
@@ -56,9 +64,38 @@ final class RemoteFileReader {
     return sizes.getOrDefault(path, 0L);
   }
 
-  /** Returns when a path was written, in seconds since 1970. */
-  Optional<Long> date(String path) {
-    return Optional.ofNullable(dates.get(path));
+  /** Returns true if a path was written together with the files from `card`. */
+  boolean hasDateOfCard(String path) {
+    Long ofCard = dates.get(Layout.CARD_NUMBER.value());
+    return ofCard != null && Math.abs(dates.getOrDefault(path, 0L) - ofCard) <= SECONDS_OF_CARD;
+  }
+
+  /** Returns all requests so far, with checksums in place of contents. */
+  String requests() {
+    return String.join("", requests);
+  }
+
+  /**
+   * Describes all that was seen. Exact sizes and dates are left out, so that a growing log is no
+   * change.
+   */
+  Stream<String> facts() {
+    Stream<String> nodes =
+        tree.nodes().stream()
+            .map(
+                node ->
+                    Stream.of(
+                            node.path(),
+                            node.kind(),
+                            node.mode(),
+                            node.owner(),
+                            node.target(),
+                            size(node.path()) > LARGEST_FILE,
+                            hasDateOfCard(node.path()),
+                            sums.getOrDefault(node.path(), ""))
+                        .map(String::valueOf)
+                        .collect(Collectors.joining(" ")));
+    return Stream.concat(nodes, unreadable.stream());
   }
 
   /** Returns the paths that were asked for, and that the Pi could not read. */
@@ -119,6 +156,7 @@ final class RemoteFileReader {
     if (paths.isEmpty()) {
       return;
     }
+    paths.forEach(path -> requests.add(request.replace("read", "sum") + " " + path + "\n"));
     String input =
         paths.stream().map(path -> request + " " + path + "\n").collect(Collectors.joining());
     host.question(
@@ -127,21 +165,26 @@ final class RemoteFileReader {
   }
 
   /** Adds an answer to the tree. A step that was reached through a link is not where it seems. */
-  private FileTree take(String answer) {
+  FileTree take(String answer) {
     Map<String, FileNode> found = new TreeMap<>();
     List<String> failed = new ArrayList<>();
     List<String> lines = List.of(answer.split("\n"));
     for (int at = 0; at < lines.size(); at++) {
       String line = lines.get(at);
       Matcher node = NODE.matcher(line);
+      Matcher sum = SUM.matcher(line);
       if (node.matches() && !isSocket(node)) {
         found.put(node.group(8), node(node, at + 1 < lines.size() ? lines.get(at + 1) : ""));
         sizes.put(node.group(8), Long.valueOf(node.group(2)));
         dates.put(node.group(8), Long.valueOf(node.group(3)));
       } else if (line.startsWith("data ") && line.contains(" ./")) {
         int end = line.indexOf(" ./");
-        byte[] bytes = Base64.getDecoder().decode(line.substring("data".length(), end).strip());
-        tree.put(line.substring(end + 2), Content.of(bytes));
+        Content content =
+            Content.of(Base64.getDecoder().decode(line.substring("data".length(), end).strip()));
+        tree.put(line.substring(end + 2), content);
+        sums.put(line.substring(end + 2), content.sum().toString());
+      } else if (sum.matches()) {
+        sums.put(sum.group(2), sum.group(1));
       } else if (line.startsWith("error ")) {
         failed.add(pathOfError(line));
       }

@@ -6,7 +6,6 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -16,9 +15,6 @@ import java.util.stream.Stream;
 /** Finds the owner's changes on a Pi that its copy does not have. */
 final class UnkeptChanges {
   static final String NOT_LISTED = "it is not listed in " + ListedPaths.FILE;
-
-  /** `card` writes its files within a moment, and their dates reach the installed system. */
-  private static final long SECONDS_OF_CARD = 5;
 
   /** Folders that have files of K3s or this program, and perhaps the owner's too. */
   private static final List<String> MIXED =
@@ -156,10 +152,7 @@ final class UnkeptChanges {
   }
 
   private boolean isWrittenByCard(String path) {
-    Optional<Long> ofCard = pi.date(Layout.CARD_NUMBER.value());
-    return ofCard.isPresent()
-        && rules.never(path).isPresent()
-        && Math.abs(pi.date(path).orElse(0L) - ofCard.get()) <= SECONDS_OF_CARD;
+    return rules.never(path).isPresent() && pi.hasDateOfCard(path);
   }
 
   /** Takes `FILE:NAME=`. `up` itself tells K3s its token, its server and its datastore. */

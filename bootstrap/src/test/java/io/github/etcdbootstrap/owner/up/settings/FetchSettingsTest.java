@@ -5,8 +5,10 @@ import static io.github.etcdbootstrap.owner.up.settings.OwnersRuns.lacking;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.etcdbootstrap.core.model.ChronySettings;
+import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -72,6 +74,55 @@ class FetchSettingsTest extends OnFolderPi {
     assertThat(owner.copy("restored"))
         .content()
         .contains(Files.readAllLines(owner.copy("old-card/not-kept")));
+  }
+
+  /** Runs `up`, and counts the calls besides the look that all steps share. */
+  private long callsOfUp() {
+    pi.calls.clear();
+    owner.up();
+    return pi.calls.stream().filter(call -> call.script() != HostScript.LOOK).count();
+  }
+
+  @Test
+  void unchangedSettingsCostOneCallAndNoDateHidesAChange() throws IOException {
+    pi.shell(
+        "mkdir -p opt/app/sub; echo one | tee opt/app/conf root/log; touch -d @5 opt/app/conf");
+    owner.list("/opt/app");
+    owner.up();
+    pi.shell("echo more >>root/log; touch opt/app");
+    assertThat(callsOfUp()).isOne();
+
+    pi.shell("echo two >opt/app/conf; touch -d @5 opt/app/conf");
+    owner.up();
+    assertThat(owner.copy("current/files/opt/app/conf")).hasContent("two");
+    pi.shell(": >opt/app/sub/new");
+    owner.up();
+    assertThat(owner.copy("current/files/opt/app/sub/new")).exists();
+    pi.shell("chmod 600 opt/app/conf");
+    owner.up();
+    assertThat(owner.copy("current/modes")).content().contains("600 root:root /opt/app/conf");
+    assertThat(callsOfUp()).isOne();
+  }
+
+  @Test
+  void aChangeOnThisMachineHasTheSettingsReadAgain() throws IOException {
+    pi.shell("echo one >opt/conf");
+    owner.up();
+    Path saved = owner.copy("current/files/opt/conf");
+
+    owner.list("/opt/conf");
+    owner.up();
+    assertThat(saved).hasContent("one");
+    Files.writeString(saved, "bad\n");
+    owner.up();
+    assertThat(saved).hasContent("one");
+    pi.shell("rm -r ../seed/pi-settings/*/current");
+    owner.up();
+    assertThat(saved).hasContent("one");
+    pi.shell("sed -i '$d' ../seed/pi-settings/*/fingerprint");
+    assertThat(callsOfUp()).isGreaterThan(1);
+    owner.build = "newer";
+    assertThat(callsOfUp()).isGreaterThan(1);
   }
 
   @Test
@@ -156,6 +207,7 @@ class FetchSettingsTest extends OnFolderPi {
         program,
         "case \"$* \" in *'.%2$s '*) echo '%1$s: .%2$s: I/O error' >&2; exit 1; esac; exec $REAL/%1$s \"$@\""
             .formatted(program, path));
+    pi.command("sha256sum", "[ $# = 0 ] && exec $REAL/sha256sum");
 
     assertThat(lacking(owner.up())).contains(path + ": it cannot be read");
     assertThat(owner.copy("current/files/opt/fan/run")).hasContent("true");

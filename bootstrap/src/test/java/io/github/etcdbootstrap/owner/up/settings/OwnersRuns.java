@@ -31,6 +31,7 @@ import java.util.regex.Pattern;
 final class OwnersRuns {
   final RecordedProgress view = new RecordedProgress();
   boolean isTerminal;
+  String build = "first";
 
   private final Path seed;
   private final FolderPi pi;
@@ -90,7 +91,7 @@ final class OwnersRuns {
             seed(), SeedMaker.quiet(seed(), seed(), new SystemClock()), "k3s", Optional.empty()),
         new TypedCommand(List.of(), List.of(), Duration.ZERO, new SuggestedCommand("")),
         (to, mayAsk) -> pi,
-        new BootFiles(none, none, none, none, none),
+        new BootFiles(Content.of(build), none, none, none, none),
         view,
         isTerminal);
   }

@@ -2,7 +2,9 @@ package io.github.etcdbootstrap.owner.up.settings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -110,7 +112,10 @@ class RandomCardsTest extends OnFolderPi {
     Map<String, String> old = describe();
     String atFetch = owner.up();
     String named = pi.shell("cat ../seed/pi-settings/*/current/not-kept || true");
+    pi.calls.clear();
     assertThat(owner.up()).doesNotContain("would lack");
+    assertThat(pi.calls).filteredOn(call -> call.script() != HostScript.LOOK).hasSize(1);
+    Files.delete(owner.copy("fingerprint"));
     assertThat(owner.plan()).isEmpty();
 
     String said = owner.upWithNewCard();
