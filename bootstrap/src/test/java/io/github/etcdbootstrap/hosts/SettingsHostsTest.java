@@ -14,6 +14,8 @@ import io.github.etcdbootstrap.hosts.support.Result;
 import io.github.etcdbootstrap.hosts.support.WritingPod;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -88,6 +90,9 @@ class SettingsHostsTest {
       printf '#!/bin/sh\\nmount --make-rshared /\\n' >/etc/local.d/shared.start; chmod 755 /etc/local.d/shared.start
       echo '# mine' | tee -a /etc/init.d/syslog /etc/protocols /etc/exports /usr/share/tool/version
       mkdir -p /srv/private/app /opt/unlisted; chmod 700 /srv/private; echo secret >/srv/private/app/key
+      mkdir /srv/data /opt/data; echo '/srv/data /opt/data none bind 0 0' >>/etc/fstab; mount /opt/data
+      echo '192.0.2.9 nas' >>/etc/hosts
+      mkdir -p /opt/fan/server/db; touch /opt/fan/server/db/schema.sql /usr/local/bin/k3s-prune.sh
       chmod 600 /etc/fstab; adduser -D pi; rm /etc/rpc
       """;
 
@@ -120,7 +125,7 @@ class SettingsHostsTest {
         echo "$(stat -c '%a %U %n' "$path") $(cat "$path" 2>/dev/null | tr -d '"' | md5sum)"
       done
       tr ' ' '\\n' </proc/cmdline | grep -v ^root=
-      cat etc/fstab etc/apk/world etc/apk/repositories
+      cat etc/hosts etc/fstab etc/apk/world etc/apk/repositories
       """;
 
   @AutoClose private final Laptop laptop = Laptop.withHosts(SettingsHostsTest.class, PI);
@@ -159,13 +164,15 @@ class SettingsHostsTest {
 
   @Test
   @Order(1)
-  void theNewCardIsLikeTheOldOne() {
+  void theNewCardIsLikeTheOldOne() throws IOException {
     assertThat(laptop.up("--plan").expect(0).out())
         .contains(
             "pi-files: /etc/ssh " + Phrases.IS_NOT_KEPT,
             "pi-files: /etc/export " + Phrases.IS_NOT_KEPT);
     DiskSnapshot copies = DiskSnapshot.of(laptop.seed("pi-settings"));
+    Path calls = logCallsForSettings();
     assertThat(laptop.up().expect(0).out()).doesNotContain("/etc/exports");
+    assertThat(Laptop.text(calls)).hasLineCount(PI);
     assertThat(DiskSnapshot.of(laptop.seed("pi-settings")).changesSince(copies)).isEmpty();
     List<String> old =
         on(PI, SETTINGS)
@@ -189,7 +196,8 @@ class SettingsHostsTest {
             Phrases.IS_UP + " (",
             "Done:",
             "Lost:",
-            "guard");
+            "guard")
+        .doesNotContain(Phrases.IS_NOT_MOUNTED);
     assertEachDifferenceWasNamed(oldPaths);
     assertThat(on(PI, "rc-service fan status; stat -c %a /etc/fstab")).endsWith("started\n600\n");
     assertThat(on(PI, "cat %s/1.jpg".formatted(photos.folder))).isEqualTo("tree\n");
@@ -199,6 +207,16 @@ class SettingsHostsTest {
     assertThat(
             laptop.hosts.shell(1, "grep -rl 'password secret' /etc /var/lib/etcd-bootstrap").out())
         .isEmpty();
+  }
+
+  /** Returns a file that gets a line whenever the laptop's ssh runs a script for the settings. */
+  private Path logCallsForSettings() throws IOException {
+    Path ssh = laptop.shared("bin").resolve("ssh");
+    Path log = ssh.resolveSibling("calls");
+    List<String> lines = new ArrayList<>(Files.readAllLines(ssh));
+    lines.add(1, "case $* in *SETTINGS_ROOT*) echo call >>%s ;; esac".formatted(log));
+    Files.write(ssh, lines);
+    return log;
   }
 
   private void assertEachDifferenceWasNamed(List<String> old) {
