@@ -14,7 +14,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Reaches Pis in memory, for the tests of single classes. */
 public final class ReachedHosts {
-  public static final String DATA = "data /var/lib/etcd/member/wal/0.wal";
 
   private ReachedHosts() {}
 

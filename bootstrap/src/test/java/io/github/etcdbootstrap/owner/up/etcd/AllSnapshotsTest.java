@@ -4,8 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.text.Problem;
-import io.github.etcdbootstrap.owner.up.FakeRemote;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
+import io.github.etcdbootstrap.owner.up.model.ModelFleets;
+import io.github.etcdbootstrap.owner.up.model.ModelPi;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import java.io.IOException;
@@ -25,13 +26,13 @@ class AllSnapshotsTest {
 
   @Test
   void listsTheSnapshotsOfAllMachinesNewestFirst() throws IOException {
-    FakeRemote one = new FakeRemote(1);
-    one.look.add("snapshot scheduled-20270131T040000Z.db 2000 no 7 k3s-b");
-    one.look.add("snapshot scheduled-20360131T040000Z.db 1000 yes 9 k3s-a");
-    one.look.add("snapshot no-time.db 1000 yes 9 k3s-a");
-    FakeRemote two = new FakeRemote(2);
-    two.look.add("snapshot snapshot-20270131T080000Z.db 3000 yes 8 k3s-b");
-    two.look.add("snapshot saved-20270131T090000Z.db 3000 yes  ");
+    ModelPi one = ModelFleets.bare().pi(1);
+    one.report("snapshot scheduled-20270131T040000Z.db 2000 no 7 k3s-b");
+    one.report("snapshot scheduled-20360131T040000Z.db 1000 yes 9 k3s-a");
+    one.report("snapshot no-time.db 1000 yes 9 k3s-a");
+    ModelPi two = ModelFleets.bare().pi(2);
+    two.report("snapshot snapshot-20270131T080000Z.db 3000 yes 8 k3s-b");
+    two.report("snapshot saved-20270131T090000Z.db 3000 yes  ");
     Files.writeString(seed.resolve("birth.yml"), BIRTH.formatted("k3s-b"));
     Path here = Files.createDirectory(seed.resolve("snapshots"));
     String copied = "scheduled-20270131T040000Z";

@@ -6,9 +6,10 @@ import io.github.etcdbootstrap.core.message.CardAdvice;
 import io.github.etcdbootstrap.core.model.IpAddress;
 import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.model.MemberName;
-import io.github.etcdbootstrap.owner.up.FakeRemote;
+import io.github.etcdbootstrap.owner.up.ReachedHosts;
 import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
-import java.util.ArrayList;
+import io.github.etcdbootstrap.owner.up.model.ModelFleets;
+import io.github.etcdbootstrap.owner.up.model.ModelPi;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -20,17 +21,22 @@ class LeaderCheckTest {
               n -> new Member(new MemberName("x-k3s-m-" + n), new IpAddress("192.168.7.1" + n)))
           .toList();
 
-  private final List<FakeRemote> hosts = FakeRemote.hosts(5, new ArrayList<>());
+  private final List<ModelPi> hosts = ModelFleets.bare().pis.subList(0, 5);
 
   private LeaderCheck check(int reached) {
-    return new LeaderCheck(MEMBERS, FakeRemote.reached(hosts.subList(0, reached)));
+    return new LeaderCheck(MEMBERS, ReachedHosts.of(hosts.subList(0, reached)));
   }
 
   @Test
   void reachedHostsAreNoClusterUntilALeaderAnswers() {
-    hosts.forEach(FakeRemote::healthy);
+    hosts.forEach(ReachedHosts::reportHealthy);
     assertThat(check(2).succeeds()).isFalse();
-    hosts.get(1).says.put("members", "1, started, x-k3s-m-1, https://192.168.7.11:2380, , false\n");
+    hosts
+        .get(1)
+        .answer(
+            "etcdctl member list",
+            0,
+            "1, started, x-k3s-m-1, https://192.168.7.11:2380, , false\n");
     assertThat(check(2).succeeds()).isTrue();
   }
 

@@ -3,55 +3,40 @@ package io.github.etcdbootstrap.owner.up.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.etcdbootstrap.Phrases;
-import io.github.etcdbootstrap.owner.up.FakeRemote;
-import io.github.etcdbootstrap.owner.up.RecordedProgress;
-import io.github.etcdbootstrap.owner.up.host.HostResult;
-import java.util.ArrayList;
-import java.util.List;
+import io.github.etcdbootstrap.core.port.ExitCode;
+import io.github.etcdbootstrap.owner.up.model.ModelFleet;
+import io.github.etcdbootstrap.owner.up.model.ModelFleets;
+import io.github.etcdbootstrap.owner.up.model.ModelRun;
 import org.junit.jupiter.api.Test;
 
 class ShrinkDatabasesTest {
-  private static final String FILE = "etcd_mvcc_db_total_size_in_bytes ";
-  private static final String IN_USE = "etcd_mvcc_db_total_size_in_use_in_bytes ";
-
-  private final List<String> done = new ArrayList<>();
-  private final RecordedProgress progress = new RecordedProgress();
-  private final List<FakeRemote> hosts = FakeRemote.hosts(3, done);
-
-  private List<HostResult> run() {
-    return new ShrinkDatabases(true, progress).shrink(FakeRemote.reached(hosts));
-  }
+  private final ModelFleet fleet = ModelFleets.etcd(3);
 
   @Test
   void shrinksTheLeaderLastAndSkipsSmallDatabases() {
-    hosts
-        .get(0)
-        .look
-        .addAll(List.of("etcd_server_is_leader 1", FILE + "9.1e+07", IN_USE + "3e+07"));
-    hosts.get(1).look.addAll(List.of(FILE + "3.1e+07", IN_USE + "3e+07"));
-    hosts.get(2).look.addAll(List.of(FILE + "91000000", IN_USE + "30000000"));
-    for (FakeRemote host : hosts) {
-      host.onDefrag =
-          () -> host.look.replaceAll(line -> line.startsWith(FILE) ? FILE + "30000000" : line);
-    }
+    fleet.pi(1).member().resize(91_000_000);
+    fleet.pi(3).member().resize(81_000_000);
+    fleet
+        .pi(2)
+        .report(
+            "etcd_mvcc_db_total_size_in_bytes 3.1e+07",
+            "etcd_mvcc_db_total_size_in_use_in_bytes 3e+07");
 
-    assertThat(run()).hasSize(2).allMatch(HostResult::succeeded);
+    ModelRun run = fleet.type("cluster defrag").expect(0);
 
-    assertThat(done).containsExactly("x-k3s-m-3 defrag", "x-k3s-m-1 defrag");
-    assertThat(progress.said)
-        .containsExactly(
-            "x-k3s-m-2: "
-                + Phrases.ITS_DATABASE_STAYS_AS_IT_IS
-                + ": 31 MB, of which 30 MB is in use",
-            "x-k3s-m-3: 91 MB → 30 MB",
-            "x-k3s-m-1: 91 MB → 30 MB");
+    assertThat(run.pisOf("program defrag")).containsExactly(3, 1);
+    run.says(
+        Phrases.ITS_DATABASE_STAYS_AS_IT_IS + ": 31 MB, of which 30 MB is in use", "91 MB → 1");
   }
 
   @Test
   void reportsAHostThatRefuses() {
-    hosts.get(1).look.addAll(List.of(FILE + "9.1e+07", IN_USE + "3e+07"));
-    hosts.get(1).exits.put("defrag", 4);
-    assertThat(run()).extracting(HostResult::exit).containsExactly(4);
-    assertThat(progress.said).contains("x-k3s-m-2: its database was not shrunk");
+    fleet.pi(2).member().resize(91_000_000);
+    fleet.pi(2).answer("program defrag", ExitCode.REFUSED, "");
+
+    fleet
+        .type("cluster defrag")
+        .expect(ExitCode.REFUSED)
+        .says("x-k3s-m-2: its database was not shrunk");
   }
 }

@@ -5,7 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.text.BadInput;
-import io.github.etcdbootstrap.owner.up.FakeRemote;
+import io.github.etcdbootstrap.owner.up.ReachedHosts;
+import io.github.etcdbootstrap.owner.up.model.ModelPi;
 import io.github.etcdbootstrap.owner.up.restore.PendingRestore.Stage;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,7 +24,7 @@ class PendingRestoreTest extends RestoreDecisionFixture {
         .isTrue();
     assertThat(said().get(0)).contains("x.db", "To cancel the restore: rm " + snapshots().place());
 
-    hosts.forEach(FakeRemote::healthy);
+    hosts.forEach(ReachedHosts::reportHealthy);
     assertThat(decided(PLAIN, survey(3), true).isWanted(survey(3).hosts())).isFalse();
     assertThat(pending()).isEmpty();
     assertThat(said())
@@ -37,7 +38,8 @@ class PendingRestoreTest extends RestoreDecisionFixture {
   void continuesAStartedRestoreWithoutAQuestion() {
     savePending(Stage.CONFIRMED);
     startFromBackup();
-    hosts.get(0).healthy().look.add(DATA);
+    ReachedHosts.reportHealthy(hosts.get(0));
+    hosts.get(0).report(DATA);
     assertThat(confirmed(NEWEST, survey(3), false)).isEmpty();
     assertThat(said()).containsExactly(Phrases.CONTINUING_TO_RESTORE + " x.db");
     Restore restore = new Restore(here(), upSeed().history(), spec, progress, NOW);
@@ -48,10 +50,11 @@ class PendingRestoreTest extends RestoreDecisionFixture {
   @Test
   void noticesARestoreThatAHostFinishedAfterAnInterruption() {
     savePending(Stage.CONFIRMED);
-    FakeRemote first = hosts.get(0).healthy();
-    first.look.add("file birth.yml");
-    restored().toContent().text().lines().forEach(line -> first.look.add("line " + line));
-    first.look.add("earlier " + birth.token());
+    ModelPi first = hosts.get(0);
+    ReachedHosts.reportHealthy(first);
+    first.report("file birth.yml");
+    restored().toContent().text().lines().forEach(line -> first.report("line " + line));
+    first.report("earlier " + birth.token());
 
     assertThat(decided(PLAIN, survey(3), true).isWanted(survey(3).hosts())).isFalse();
     assertThat(pending()).as("other hosts still have to join").isPresent();
@@ -77,7 +80,7 @@ class PendingRestoreTest extends RestoreDecisionFixture {
     saveSnapshot("x.db");
     savePending(Stage.RESTORED);
     startFromBackup();
-    hosts.forEach(FakeRemote::healthy);
+    hosts.forEach(ReachedHosts::reportHealthy);
     for (Optional<String> typed : List.of(NEWEST, Optional.of("x.db"))) {
       for (boolean terminal : List.of(true, false)) {
         assertThat(confirmed(typed, survey(3), terminal)).isEmpty();

@@ -9,11 +9,13 @@ import io.github.etcdbootstrap.core.port.Folder;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.member.plan.ExampleCluster;
-import io.github.etcdbootstrap.owner.up.FakeRemote;
+import io.github.etcdbootstrap.owner.up.ReachedHosts;
 import io.github.etcdbootstrap.owner.up.RecordedProgress;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.Job.RestoreJob;
 import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
+import io.github.etcdbootstrap.owner.up.model.ModelFleets;
+import io.github.etcdbootstrap.owner.up.model.ModelPi;
 import io.github.etcdbootstrap.owner.up.restore.PendingRestore.Stage;
 import io.github.etcdbootstrap.owner.up.seed.SeedChanges;
 import io.github.etcdbootstrap.owner.up.seed.SeedSnapshots;
@@ -40,7 +42,7 @@ abstract class RestoreDecisionFixture {
 
   @TempDir Path folder;
   final RecordedProgress progress = new RecordedProgress();
-  final List<FakeRemote> hosts = FakeRemote.hosts(3, new ArrayList<>());
+  final List<ModelPi> hosts = ModelFleets.bare().pis.subList(0, 3);
   final ClusterSpec spec = ExampleCluster.spec();
   final Birth birth = Birth.of(spec, "old", "2026-12-01T00:00:00Z", "x-k3s-m-1");
   final List<String> gone = new ArrayList<>();
@@ -57,7 +59,7 @@ abstract class RestoreDecisionFixture {
   }
 
   HostSurvey survey(int reached) {
-    return FakeRemote.survey(hosts, reached);
+    return ReachedHosts.survey(hosts, reached);
   }
 
   List<String> said() {

@@ -2,7 +2,7 @@ package io.github.etcdbootstrap.owner.up.restore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.etcdbootstrap.owner.up.FakeRemote;
+import io.github.etcdbootstrap.owner.up.ReachedHosts;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import java.time.Instant;
 import java.util.List;
@@ -24,7 +24,7 @@ class RestorePromptTest extends RestoreDecisionFixture {
 
   @Test
   void asksForTheNameOfARunningClusterEvenWithYes() {
-    hosts.forEach(FakeRemote::healthy);
+    hosts.forEach(ReachedHosts::reportHealthy);
     assertThat(isConfirmed(survey(3), YESTERDAY, true, false)).isFalse();
     assertThat(said())
         .first()
@@ -57,7 +57,7 @@ class RestorePromptTest extends RestoreDecisionFixture {
 
   @Test
   void refusesToRestoreFromOneHostIfAMajorityHasItsData() {
-    hosts.forEach(host -> host.look.add(DATA));
+    hosts.forEach(host -> host.report(DATA));
     RestoreChoice.Source own =
         new RestoreChoice.Source("x-k3s-m-1", true, Optional.empty(), Optional.empty());
     assertThat(isConfirmed(survey(3), own, true, true)).isFalse();

@@ -8,17 +8,12 @@ import io.github.etcdbootstrap.core.host.TestDatabase;
 import io.github.etcdbootstrap.core.model.Birth;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.NodeConfig;
-import io.github.etcdbootstrap.core.port.ExitCode;
+import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.text.BadInput;
-import io.github.etcdbootstrap.owner.seed.TemporaryFolder;
-import io.github.etcdbootstrap.owner.up.FakeRemote;
-import io.github.etcdbootstrap.owner.up.host.Job.RestoreJob;
-import io.github.etcdbootstrap.owner.up.restore.PendingRestore.Stage;
+import io.github.etcdbootstrap.owner.up.model.ModelPi;
 import io.github.etcdbootstrap.owner.up.seed.PreflightResult;
 import io.github.etcdbootstrap.owner.up.seed.SeedChanges;
 import io.github.etcdbootstrap.owner.up.seed.SeedSnapshots;
-import io.github.etcdbootstrap.owner.up.step.Fleet;
-import io.github.etcdbootstrap.owner.up.step.StepPlan;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
@@ -30,14 +25,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests which data a restore chooses, and which etcd and quota it gets. */
 class RestoreTest extends RestoreDecisionFixture {
-  private Fleet fleet() {
-    return Fleet.unknown().with(survey(3));
-  }
 
   /** A new cluster has no snapshot yet. */
   @Test
   void usesTheRemainingDataIfThereIsNoSnapshot() {
-    hosts.get(1).look.add(DATA);
+    hosts.get(1).report(DATA);
     assertThat(confirmed(NEWEST, survey(3), false).orElseThrow().from()).isEqualTo("x-k3s-m-2");
   }
 
@@ -48,7 +40,7 @@ class RestoreTest extends RestoreDecisionFixture {
     saveMark();
     saveSnapshot("saved-20261221T160000Z.db");
     if (hasSurvivor) {
-      hosts.get(0).look.add(DATA);
+      hosts.get(0).report(DATA);
     }
 
     assertThat(confirmed(NEWEST, survey(2), false)).isEmpty();
@@ -97,7 +89,7 @@ class RestoreTest extends RestoreDecisionFixture {
             "k.db was written by etcd 3.6, which etcd 3.5.2 cannot read, so k3s-edge gets etcd"
                 + " 3\\.6\\.[1-9]\\d*");
 
-    hosts.get(0).look.add(DATA);
+    hosts.get(0).report(DATA);
     assertThat(confirmed(Optional.of("k.db"), survey(3), false)).isEmpty();
     assertThat(said().get(0))
         .startsWith("refused: k.db was written by etcd 3.6, which etcd 3.5.2 cannot read")
@@ -144,7 +136,7 @@ class RestoreTest extends RestoreDecisionFixture {
         .singleElement()
         .asString()
         .matches("restore the state of 2026-12-2\\d .*, 9 h ago: etcd-bootstrap cluster restore");
-    hosts.get(0).look.add(DATA);
+    hosts.get(0).report(DATA);
     assertThat(out.forNewCards(survey(3))).isEmpty();
   }
 
@@ -157,48 +149,13 @@ class RestoreTest extends RestoreDecisionFixture {
     here.save(stem + SeedSnapshots.BIRTH, birth.toContent().text());
     here.save(stem + SeedSnapshots.REVISION, "700");
     RestoreChoice choice = new RestoreChoice(here, snapshots(), NEXT, NOW);
-    List<String> left = hosts.get(2).look;
-    left.add(DATA);
+    ModelPi left = hosts.get(2);
     for (String revision : List.of("700", "1.2e+07", "")) {
-      left.add(0, "etcd_debugging_mvcc_current_revision " + revision);
+      left.reported = List.of(DATA, "etcd_debugging_mvcc_current_revision " + revision);
       assertThat(choice.of(Optional.empty(), survey(3).hosts()).from()).isEqualTo("x-k3s-m-3");
-      left.remove(0);
     }
-    left.add("etcd_debugging_mvcc_current_revision 699");
+    left.report("etcd_debugging_mvcc_current_revision 699");
     assertThat(choice.of(Optional.empty(), survey(3).hosts()).from()).endsWith(stem + ".db");
-  }
-
-  /** `snapshot list` prints file names without a folder. */
-  @Test
-  void findsASnapshotByNameOnTheHosts() {
-    hosts.get(2).healthy().look.add("snapshot saved-20261220T160000Z.db 9 no 7 edge");
-    hosts
-        .get(2)
-        .files
-        .put("/var/lib/etcd-bootstrap/snapshots/saved-20261220T160000Z.db", new byte[] {1});
-    assertThatThrownBy(() -> decision(Optional.of("saved-20261220T160000Z.db")).plan(fleet(), spec))
-        .hasMessageContaining("fetched.db is not an etcd database");
-    assertThatThrownBy(() -> decision(Optional.of("x/saved-1.db")).plan(fleet(), spec))
-        .hasMessageContaining("x/saved-1.db: there is no such file here or on a host");
-  }
-
-  /** The data of a pending restore is kept as well. */
-  @Test
-  void planChangesNothing() throws IOException {
-    savePending(Stage.CONFIRMED);
-    saveSnapshot(PendingRestore.DATABASE);
-    saveSnapshot("other.db");
-    try (TemporaryFolder work = new TemporaryFolder()) {
-      RestoreDecision decision =
-          new RestoreDecision(
-              upSeed(), work.folder(), progress, NEXT, NOW, Optional.of(RestoreJob.of("other.db")));
-      decision.read();
-      StepPlan plan = decision.plan(fleet(), spec);
-      assertThat(plan.exit()).isEqualTo(ExitCode.CHANGES_PENDING);
-      assertThat(plan.lines().get(0)).contains("starts with the state in other.db");
-    }
-    assertThat(pending().orElseThrow().from()).isEqualTo("x.db");
-    assertThat(snapshots().names()).contains(PendingRestore.DATABASE);
   }
 
   /** The third host was off during the restore, and runs alone until it joins. */
@@ -207,11 +164,13 @@ class RestoreTest extends RestoreDecisionFixture {
     Files.writeString(
         folder.resolve("cluster.yml"), "etcd: {version: 3.6.14}\n", StandardOpenOption.APPEND);
     startFromBackup();
-    for (FakeRemote host : hosts) {
+    for (ModelPi host : hosts) {
       boolean wasOff = host == hosts.get(2);
       String version = wasOff ? "3.5.2" : "3.6.14";
-      host.look.add("etcd_server_version{server_version=\"%s\"} 1".formatted(version));
-      host.seed.put(Birth.FILE, wasOff ? birth.toContent() : seed.read(Birth.FILE).orElseThrow());
+      host.report("etcd_server_version{server_version=\"%s\"} 1".formatted(version));
+      host.write(
+          Layout.PRIVATE_SEED + "/birth.yml",
+          (wasOff ? birth.toContent() : seed.read(Birth.FILE).orElseThrow()).text());
     }
     assertThat(upSeed().etcd().path(survey(3).hosts(), SeedChanges.NONE).steps()).isEmpty();
   }

@@ -2,23 +2,19 @@ package io.github.etcdbootstrap.owner.up.seed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.etcdbootstrap.core.model.ClusterSpec;
-import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.EtcdVersion;
 import io.github.etcdbootstrap.core.program.SystemClock;
-import io.github.etcdbootstrap.core.seed.ClusterFile;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.owner.seed.NewClusterFile;
 import io.github.etcdbootstrap.owner.seed.SeedMaker;
-import io.github.etcdbootstrap.owner.up.FakeRemote;
-import io.github.etcdbootstrap.owner.up.RecordedProgress;
-import io.github.etcdbootstrap.owner.up.TestContext;
-import io.github.etcdbootstrap.owner.up.host.HostFiles;
-import io.github.etcdbootstrap.owner.up.host.HostFilesTest;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
+import io.github.etcdbootstrap.owner.up.model.ModelFleet;
+import io.github.etcdbootstrap.owner.up.model.ModelFleets;
+import io.github.etcdbootstrap.owner.up.model.ModelPi;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class UpgradePathTest {
   private static final List<EtcdVersion> KNOWN = versions("3.5.33 3.6.14");
 
-  private final FakeRemote host = new FakeRemote(1);
+  private final ModelPi host = ModelFleets.bare().pi(1);
   @TempDir private Path top;
 
   @ParameterizedTest
@@ -63,7 +59,7 @@ class UpgradePathTest {
   /** After a power cut, for example, no host learns of another version until all are healthy. */
   @Test
   void assumesTheVersionInTheSeedIfNoEtcdAnswers() {
-    host.look.add("data /var/lib/etcd/data/member/wal/0.wal");
+    host.report("data /var/lib/etcd/data/member/wal/0.wal");
     HostSurvey survey = new HostSurvey(List.of(host.reached()), List.of());
 
     UpgradePath path = seed().etcd().path(survey.hosts(), SeedChanges.NONE);
@@ -73,23 +69,19 @@ class UpgradePathTest {
 
   @Test
   void copiesTheReleaseOfEachStep() throws IOException {
-    UpSeed seed = seed();
-    for (String version : List.of("3.5.36", "3.6.17")) {
-      String tarball = "etcd-v%s-linux-arm64.tar.gz".formatted(version);
-      Files.writeString(top.resolve("seed").resolve(tarball), version);
-      ClusterSpec spec =
-          ClusterFile.read(
-              "cluster.yml",
-              Content.of(
-                  "{cluster: k3s, members: {x-k3s-m-1: 192.168.7.11}, etcd: {version: %s}}"
-                      .formatted(version)));
+    ModelFleet fleet = ModelFleets.etcd(1);
+    List<String> versions = new ArrayList<>();
+    Path inventory = fleet.home.resolve("seed/cluster.yml");
+    // The checksum would otherwise be looked up.
+    Files.writeString(
+        inventory,
+        Files.readString(inventory)
+            .replace("3.5.33", "3.7.4\n  sha256: {arm64: %s}".formatted("a".repeat(64))));
+    fleet.pi(1).afterCall("program apply", () -> versions.add(fleet.pi(1).member().version()));
 
-      HostFiles files =
-          TestContext.of(seed, null, null, HostFilesTest.PROGRAM, new RecordedProgress(), false)
-              .files(host.reached(), spec);
+    fleet.type("up --yes").expect(0);
 
-      assertThat(files.tarballs()).singleElement().asString().endsWith(tarball);
-    }
+    assertThat(versions).anyMatch(version -> version.startsWith("3.6.")).endsWith("3.7.4");
   }
 
   private UpSeed seed() {

@@ -2,13 +2,14 @@ package io.github.etcdbootstrap.owner.up.spare;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.port.Folder;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.member.plan.ExampleCluster;
-import io.github.etcdbootstrap.owner.up.FakeRemote;
+import io.github.etcdbootstrap.owner.up.ReachedHosts;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
+import io.github.etcdbootstrap.owner.up.model.ModelFleets;
+import io.github.etcdbootstrap.owner.up.model.ModelPi;
 import io.github.etcdbootstrap.owner.up.seed.MacAddresses;
 import java.nio.file.Path;
 import java.util.List;
@@ -32,16 +33,16 @@ class ReplacedPisTest {
       String pi, String state, String otherMachine, boolean isLeftOut) {
     OwnersFolder seed = OwnersFolder.at(folder.toString());
     seed.replace("mac-addresses.yml", Content.of("x-k3s-m-3: \"02:00:33\"\n"), Folder.Access.ALL);
-    FakeRemote host = new FakeRemote(3);
-    host.look.add("mac " + pi);
+    ModelPi host = ModelFleets.bare().pi(3);
+    host.report("mac " + pi);
     if (!state.equals("new card")) {
-      host.look.add("data /var/lib/etcd/member/wal/0.wal");
+      host.report("data /var/lib/etcd/member/wal/0.wal");
     }
     if (state.equals("healthy")) {
-      host.healthy();
+      ReachedHosts.reportHealthy(host);
     }
-    HostSurvey found = FakeRemote.survey(List.of(host), 1);
-    host.onQuestion = (line, any) -> new Commands.Outcome("fake", 0, otherMachine, "");
+    HostSurvey found = ReachedHosts.survey(List.of(host), 1);
+    host.answer("address-conflict.*", 0, otherMachine);
 
     HostSurvey left =
         new ReplacedPis(ExampleCluster.spec(), new MacAddresses(seed)).leaveOut(found);

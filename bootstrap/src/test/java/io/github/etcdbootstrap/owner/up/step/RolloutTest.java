@@ -1,168 +1,155 @@
 package io.github.etcdbootstrap.owner.up.step;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 
-import io.github.etcdbootstrap.Phrases;
-import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.port.ExitCode;
-import io.github.etcdbootstrap.core.text.TimeFormat;
+import io.github.etcdbootstrap.core.port.Layout;
+import io.github.etcdbootstrap.core.text.Unchecked;
 import io.github.etcdbootstrap.member.plan.FakeClock;
-import io.github.etcdbootstrap.owner.up.FakeRemote;
 import io.github.etcdbootstrap.owner.up.RecordedProgress;
 import io.github.etcdbootstrap.owner.up.host.HostFiles;
 import io.github.etcdbootstrap.owner.up.host.HostResult;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
-import java.util.ArrayList;
+import io.github.etcdbootstrap.owner.up.model.ModelFleet;
+import io.github.etcdbootstrap.owner.up.model.ModelFleets;
+import io.github.etcdbootstrap.owner.up.model.ModelHome;
+import io.github.etcdbootstrap.owner.up.model.ModelPi;
+import io.github.etcdbootstrap.owner.up.model.ModelRun;
+import io.github.etcdbootstrap.owner.up.model.ModelSystem;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
+/** Tests in which order the members get their files and run `apply`. */
 class RolloutTest {
-  private static final HostFiles NOTHING = new HostFiles(List.of(), List.of());
-  private static final HostFiles SOMETHING =
-      new HostFiles(List.of(HostFiles.secret("ca.pem", Content.of("x"))), List.of());
+  private static final String APPLY = "program apply";
 
-  private final List<String> done = new ArrayList<>();
-  private final FakeClock clock = new FakeClock();
-  private final RecordedProgress progress = new RecordedProgress();
-  private final List<FakeRemote> hosts = FakeRemote.hosts(3, done);
+  /** A Pi has no clock chip, and Alpine comes without Java. */
+  @Test
+  void startsTheFirstMembersWhenAllHaveTheTimeJavaAndTheirFiles() {
+    ModelFleet fleet = ModelFleets.listed(3);
+    fleet.pi(2).behind = Duration.ofDays(9000);
+    fleet.pi(3).write(ModelSystem.JAVA, "17");
+    List<Boolean> recorded = new CopyOnWriteArrayList<>();
+    fleet.pi(1).afterCall(APPLY + ".*", () -> recorded.add(isStartRecorded(fleet)));
 
-  private List<HostResult> run(HostFiles files) {
-    Map<ReachedHost, HostFiles> all = new LinkedHashMap<>();
-    hosts.forEach(host -> all.put(host.reached(), files));
-    boolean hasRun = all.keySet().stream().anyMatch(host -> host.report().mayHaveRunEtcd());
-    Optional<String> birth = Optional.of("x-k3s-0b1e55ed");
-    return new Rollout(all, hasRun, birth, () -> done.add("founding"), clock, progress).run(false);
+    ModelRun run = fleet.type("up").expect(0);
+
+    assertThat(run.pisOf("set-clock")).containsExactly(2);
+    assertThat(run.pisOf("java")).containsExactly(1, 2);
+    List<String> before = run.calls().stream().takeWhile(call -> !call.contains(APPLY)).toList();
+    assertThat(before)
+        .contains("x-k3s-m-1 unpack-files", "x-k3s-m-3 unpack-files")
+        .containsSubsequence(
+            run.calls("set-clock").get(0), "x-k3s-m-2 java", "x-k3s-m-2 unpack-files");
+    assertThat(recorded).containsOnly(true);
   }
 
-  @Test
-  void startsTheFirstMembersWhenAllHaveTheirFiles() {
-    assertThat(run(SOMETHING)).hasSize(3).allMatch(HostResult::succeeded);
-    assertThat(done.subList(0, 3)).allMatch(what -> what.endsWith(" take"));
-    assertThat(done.subList(3, 6)).allMatch(what -> what.endsWith(" plan"));
-    assertThat(done.get(6)).isEqualTo("founding");
-    assertThat(done.subList(7, 10)).allMatch(what -> what.endsWith(" apply"));
+  private static boolean isStartRecorded(ModelFleet fleet) {
+    return ModelHome.read(fleet.home).keySet().stream().anyMatch(file -> file.endsWith(".begun"));
   }
 
   /** Members may have joined before the second run, so it has to listen for them. */
   @Test
   void tellsOnlyTheFirstRunOnEachHostThatTheBirthIsNew() {
-    hosts.get(0).exits.put("apply", ExitCode.FAILED);
-    run(SOMETHING);
-    assertThat(hosts.get(0).applied)
-        .containsExactly("--wait 120 --new-birth x-k3s-0b1e55ed", "--wait 120");
-    assertThat(hosts.get(1).applied).containsExactly("--wait 120 --new-birth x-k3s-0b1e55ed");
-  }
+    ModelFleet fleet = ModelFleets.listed(3);
+    fleet.pi(1).answer(APPLY + ".*--new-birth.*", ExitCode.FAILED, "");
 
-  /** The others refuse until the restored member runs, which an interruption can prevent. */
-  @Test
-  void startsARestoredMemberThatHasNeverRun() {
-    Map<ReachedHost, HostFiles> all = new LinkedHashMap<>();
-    hosts.forEach(host -> all.put(host.reached(), NOTHING));
-    hosts.get(1).exits.put("plan", ExitCode.REFUSED);
-    Rollout rollout =
-        new Rollout(all, false, Optional.empty(), () -> done.add("founding"), clock, progress);
+    ModelRun run = fleet.type("up").expect(0);
 
-    assertThat(rollout.run(true)).hasSize(3).allMatch(HostResult::succeeded);
-    assertThat(hosts).allSatisfy(host -> assertThat(host.applied).containsExactly("--rejoin"));
-    assertThat(done).doesNotContain("founding");
+    assertThat(run.pisOf(APPLY + " --wait 120 --new-birth k3s-"))
+        .containsExactlyInAnyOrder(1, 2, 3);
+    assertThat(run.pisOf(APPLY + " --wait 120$")).containsExactly(1);
   }
 
   /** The other members would wait for it in vain. */
-  @Test
-  void startsNoFirstMemberIfOneWouldRefuse() {
-    hosts.forEach(host -> host.exits.put("plan", ExitCode.CHANGES_PENDING));
-    hosts.get(1).exits.put("plan", ExitCode.REFUSED);
-    assertThat(run(SOMETHING)).extracting(HostResult::exit).containsExactly(ExitCode.REFUSED);
-    assertThat(done).doesNotContain("founding", "x-k3s-m-1 apply");
+  @ParameterizedTest
+  @CsvSource({"program plan, 4", "unpack-files, 1"})
+  void startsNoFirstMemberIfOneWouldRefuseOrLacksItsFiles(String call, int exit) {
+    ModelFleet fleet = ModelFleets.listed(2);
+    fleet.pi(2).answer(call, exit, "");
+
+    assertThat(fleet.type("up").expect(exit).calls(APPLY)).isEmpty();
+    assertThat(isStartRecorded(fleet)).isFalse();
+  }
+
+  /** Returns three healthy members that each lack a file. */
+  private static ModelFleet outdated() {
+    ModelFleet fleet = ModelFleets.etcd(3);
+    fleet.pis.forEach(pi -> pi.delete(Layout.PRIVATE_SEED + "/client.pem"));
+    return fleet;
   }
 
   /** For example, another member may first have to free its address. */
   @Test
   void retriesAHostThatFailedBeforeTheOthersRan() {
-    hosts.forEach(FakeRemote::healthy);
-    hosts.get(0).exits.put("apply", ExitCode.REFUSED);
-    hosts.get(2).onApply = () -> hosts.get(0).exits.remove("apply");
-    assertThat(run(SOMETHING)).hasSize(3).allMatch(HostResult::succeeded);
-    assertThat(done)
-        .filteredOn(what -> what.endsWith("apply"))
-        .containsExactly(
-            "x-k3s-m-1 apply", "x-k3s-m-2 apply", "x-k3s-m-3 apply", "x-k3s-m-1 apply");
-  }
+    ModelFleet fleet = outdated();
+    fleet.pi(1).answer(APPLY, ExitCode.REFUSED, "");
+    fleet.pi(3).afterCall(APPLY, () -> fleet.pi(1).answer(APPLY, 0, ""));
 
-  /** After all certificates have expired, for example, each member waits for the others. */
-  @Test
-  void runsOnAllHostsAtOnceWithoutAMajority() {
-    hosts.forEach(host -> host.look.add("etcd runs"));
-    CountDownLatch all = new CountDownLatch(3);
-    hosts.forEach(host -> host.onApply = () -> await(all));
-    assertThat(run(SOMETHING)).hasSize(3).allMatch(HostResult::succeeded);
-  }
-
-  private static void await(CountDownLatch all) {
-    all.countDown();
-    try {
-      assertThat(all.await(1, TimeUnit.MINUTES)).isTrue();
-    } catch (InterruptedException e) {
-      throw new IllegalStateException(e);
-    }
+    assertThat(fleet.type("up").expect(0).pisOf(APPLY)).containsExactly(1, 2, 3, 1);
   }
 
   @Test
-  void startsNoFirstMemberIfOneLacksItsFiles() {
-    hosts.get(1).failure = Optional.of("no room");
-    assertThat(run(SOMETHING)).singleElement().matches(ended -> !ended.succeeded());
-    assertThat(done).noneMatch(what -> what.endsWith("apply"));
-  }
+  void continuesAfterAHostFails() {
+    ModelFleet fleet = outdated();
+    fleet.pi(1).answer(APPLY, ExitCode.REFUSED, "");
+    fleet.pi(2).answer("unpack-files", 1, "");
 
-  /** A Pi has no clock chip, and Alpine comes without Java. */
-  @Test
-  void setsTheClockAndInstallsJavaFirst() {
-    hosts.get(0).look.removeIf(line -> line.startsWith("java"));
-    hosts.get(1).look.replaceAll(line -> line.replaceFirst("^clock .*", "clock 1000"));
-    run(SOMETHING);
-    assertThat(done).containsSubsequence("x-k3s-m-1 java", "x-k3s-m-1 take", "founding");
-    assertThat(done).containsSubsequence("x-k3s-m-2 set-clock", "x-k3s-m-2 take", "founding");
-    assertThat(done).hasSize(12);
-    assertThat(progress.said)
-        .contains("x-k3s-m-1: installing Java (0:00 of 15:00 min)", "x-k3s-m-1: Java installed")
-        .contains(
-            "x-k3s-m-2: "
-                + Phrases.ITS_CLOCK_IS_BEHIND
-                + ": setting it to "
-                + TimeFormat.date(clock.now()));
+    assertThat(fleet.type("up").expect(ExitCode.REFUSED).pisOf(APPLY)).containsOnly(1, 3);
   }
 
   @Test
   void appliesNothingIfAllMembersAreHealthy() {
-    hosts.forEach(FakeRemote::healthy);
-    assertThat(run(NOTHING)).hasSize(3).allMatch(HostResult::succeeded);
-    assertThat(done).hasSize(3).allMatch(what -> what.endsWith("plan"));
-    assertThat(progress.said).contains("x-k3s-m-2: nothing to change");
+    assertThat(ModelFleets.etcd(3).type("up").expect(0).says("nothing to change").calls(APPLY))
+        .isEmpty();
   }
 
   /** Members are only restarted while a majority is healthy. */
   @Test
   void runsOnOneHostAtATimeAndStartsWithThoseThatAreDown() {
-    hosts.get(0).healthy().exits.put("plan", 3);
-    hosts.get(1).healthy();
-    assertThat(run(NOTHING)).hasSize(3).allMatch(HostResult::succeeded);
-    assertThat(done)
-        .filteredOn(what -> what.endsWith("apply"))
-        .containsExactly("x-k3s-m-3 apply", "x-k3s-m-1 apply");
+    ModelFleet fleet = ModelFleets.etcd(3);
+    fleet.pi(1).delete("/etc/etcd/client.pem");
+    fleet.pi(3).member().stop();
+
+    assertThat(fleet.type("up").expect(0).pisOf(APPLY)).containsExactly(3, 1);
   }
 
-  @Test
-  void continuesAfterAHostFails() {
-    hosts.forEach(FakeRemote::healthy);
-    hosts.get(0).exits.put("apply", 4);
-    hosts.get(1).failure = Optional.of("gone");
-    List<HostResult> ended = run(SOMETHING);
-    assertThat(ended).extracting(HostResult::exit).containsExactlyInAnyOrder(0, 1, 4);
-    assertThat(done).contains("x-k3s-m-3 apply");
+  /**
+   * After all certificates have expired, for example, each member waits for the others. So do the
+   * hosts of a restored cluster whose first member has never run.
+   */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void runsOnAllHostsAtOnceWithoutAMajority(boolean isRestored) {
+    CyclicBarrier all = new CyclicBarrier(3);
+    Map<ReachedHost, HostFiles> files = new LinkedHashMap<>();
+    for (int number = 1; number <= 3; number++) {
+      // A fleet takes one call at a time, so each Pi has its own.
+      ModelPi pi = ModelFleets.bare().pi(number);
+      pi.answer(APPLY + (isRestored ? " --rejoin" : ""), 0, "");
+      pi.afterCall(APPLY + ".*", () -> Unchecked.of(() -> all.await(1, TimeUnit.MINUTES)));
+      files.put(pi.reached(), new HostFiles(List.of(), List.of()));
+    }
+    Rollout rollout =
+        new Rollout(
+            files,
+            !isRestored,
+            Optional.empty(),
+            () -> fail("no cluster is founded"),
+            new FakeClock(),
+            new RecordedProgress());
+
+    assertThat(rollout.run(isRestored)).hasSize(3).allMatch(HostResult::succeeded);
   }
 }

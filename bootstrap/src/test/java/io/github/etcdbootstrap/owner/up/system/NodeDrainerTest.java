@@ -5,22 +5,23 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.port.HostFailure;
-import io.github.etcdbootstrap.owner.up.FakeRemote;
 import io.github.etcdbootstrap.owner.up.RecordedProgress;
-import java.util.ArrayList;
+import io.github.etcdbootstrap.owner.up.model.ModelFleets;
+import io.github.etcdbootstrap.owner.up.model.ModelPi;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class NodeDrainerTest {
-  private final FakeRemote server = new FakeRemote(1, new ArrayList<>());
+  private final ModelPi server = ModelFleets.bare().pi(1);
   private final NodeDrainer node = new NodeDrainer(List.of(server.reached()), "pi");
 
   /** The pods of DaemonSets and finished jobs stay, and K3s' own ones lose nothing. */
   @Test
   void findsPodsThatLoseDataOrWouldNotStartAgain() {
-    server.says.put(
+    server.answer(
         "node pods pi",
+        0,
         """
         pod home          photos-7d9f-x   ReplicaSet   Running     map[],map[medium:Memory sizeLimit:1Gi]
         pod home          web-0           StatefulSet  Running     <none>
@@ -40,9 +41,9 @@ class NodeDrainerTest {
 
   @Test
   void namesThePodThatStayed() {
-    server.exits.put("node close pi 300", 1);
-    server.says.put(
+    server.answer(
         "node close pi 300",
+        1,
         """
         error when evicting pods/"db-0" -n "home" (will retry after 5s): Cannot evict pod
         error: unable to drain node "pi" due to error: [error when waiting for pod "web-1" in namespace "home" to terminate: global timeout reached: 5m0s], continuing command...

@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.etcdbootstrap.core.model.SystemNote;
-import io.github.etcdbootstrap.owner.up.FakeRemote;
+import io.github.etcdbootstrap.owner.up.model.ModelFleets;
+import io.github.etcdbootstrap.owner.up.model.ModelPi;
 import io.github.etcdbootstrap.owner.up.system.SystemRequest.Work;
 import java.util.List;
 import java.util.Optional;
@@ -14,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that an update is judged by what apk would install. */
 class PackageUpdateTest {
-  private final FakeRemote host = new FakeRemote(1);
+  private final ModelPi host = ModelFleets.bare().pi(1);
 
   @ParameterizedTest
   @CsvSource(
@@ -34,7 +35,7 @@ class PackageUpdateTest {
           ''   | from http://m/v3.19/main http://m/edge/main;from @testing;from http://m/own/v1.0/main | ''
           """)
   void judgesThePlan(String typed, String plan, String problem) {
-    host.says.put(("update plan " + typed).strip(), "alpine 3.19.1\n" + plan.replace(';', '\n'));
+    host.answer(("update plan " + typed).strip(), 0, "alpine 3.19.1\n" + plan.replace(';', '\n'));
 
     assertThat(
             PackageUpdate.of(host.reached(), Optional.of(typed).filter(t -> !t.isEmpty()))
@@ -57,7 +58,7 @@ class PackageUpdateTest {
 
   @Test
   void leavesOutAMachineThatIsAhead() {
-    host.look.add("system Alpine Linux v3.22");
+    host.report("system Alpine Linux v3.22");
 
     assertThat(task("unknown current", updateTo("3.21"))).isEmpty();
     assertThatThrownBy(
@@ -67,10 +68,11 @@ class PackageUpdateTest {
 
   @Test
   void ignoresTheInterruptedUpdateOfAnEarlierCard() {
-    host.look.add("system Alpine Linux v3.18");
-    host.says.put("update plan 3.20", "alpine 3.18.0\nunreachable timeout");
-    host.says.put(
+    host.report("system Alpine Linux v3.18");
+    host.answer("update plan 3.20", 0, "alpine 3.18.0\nunreachable timeout");
+    host.answer(
         "update plan 3.19",
+        0,
         "alpine 3.18.0\nchange Upgrading alpine-release (3.18.0-r0 -> 3.19.0-r0)");
 
     PendingWork update = task("unknown updating 3.20", updateTo("3.19")).orElseThrow();

@@ -1,144 +1,121 @@
 package io.github.etcdbootstrap.owner.up.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.port.ExitCode;
-import io.github.etcdbootstrap.core.text.BadInput;
-import io.github.etcdbootstrap.owner.up.FakeRemote;
-import io.github.etcdbootstrap.owner.up.host.HostResult;
-import io.github.etcdbootstrap.owner.up.host.HostSurvey;
-import io.github.etcdbootstrap.owner.up.ssh.Destination;
-import io.github.etcdbootstrap.owner.up.step.Fleet;
-import io.github.etcdbootstrap.owner.up.system.SystemRequest.Work;
-import java.util.Optional;
+import io.github.etcdbootstrap.owner.up.model.ModelFleets;
+import io.github.etcdbootstrap.owner.up.model.ModelPi;
+import java.time.Duration;
+import java.time.Instant;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests in which order machines restart or are switched off, and what stops that. */
 class RestartSystemsTest extends SystemsFixture {
+  private static final String ALL = "host reboot --yes";
+  private static final String SECOND = "host reboot x-k3s-m-2 --yes";
+  private static final String RESTARTS = "/etcd-bootstrap/restarts";
+
   @Test
   void touchesNothingWhileAnotherMemberIsDown() {
-    hosts.forEach(host -> host.says.put("gate", "down x-k3s-m-4\nvoters 4\npermit no"));
-    assertThat(run(request(Work.RESTART))).isEqualTo(ExitCode.FAILED);
+    fleet.pis.forEach(pi -> pi.answer("gate.*", 0, "down x-k3s-m-4\nvoters 4\npermit no"));
 
-    assertThat(restarted()).isEmpty();
-    assertThat(String.join("\n", view.said)).contains(Phrases.IT_STAYS_ON + " x-k3s-m-4 is down");
+    takesDown(ALL).expect(ExitCode.FAILED).says(Phrases.IT_STAYS_ON + " x-k3s-m-4 is down");
   }
 
   @Test
   void touchesNothingWhileVolumesAreCopied() {
-    hosts.get(2).says.put("update copying", "copying yes");
+    fleet.pi(3).answer("update copying", 0, "copying yes");
 
-    assertThat(run(request(Work.RESTART))).isEqualTo(ExitCode.FAILED);
-
-    assertThat(restarted()).isEmpty();
+    takesDown(ALL).expect(ExitCode.FAILED);
   }
 
   @Test
   void switchesOffOneMachine() {
-    assertThat(
-            run(
-                new SystemRequest(
-                    Work.OFF, Optional.empty(), Optional.of(Destination.of("x-k3s-m-3")))))
-        .isEqualTo(ExitCode.OK);
-    assertThat(restarted()).containsExactly("x-k3s-m-3 poweroff");
+    fleet.pi(3).afterCall("take-down off", fleet.pi(3)::switchOn);
 
-    SystemRequest unknown =
-        new SystemRequest(Work.OFF, Optional.empty(), Optional.of(Destination.of("x-k3s-m-9")));
-    assertThatThrownBy(() -> run(unknown))
-        .isInstanceOf(BadInput.class)
-        .hasMessageContaining("x-k3s-m-9 is not a Pi of this cluster");
+    assertThat(fleet.type("host shutdown x-k3s-m-3 --yes").expect(0).calls(TAKE_DOWN))
+        .containsExactly("x-k3s-m-3 take-down off");
+    takesDown("host shutdown x-k3s-m-9 --yes")
+        .expect(ExitCode.WRONG_INPUT)
+        .says("x-k3s-m-9 is not a Pi of this cluster");
   }
 
-  /** The first machine had restarted before the command was interrupted. */
+  /** Leaves the note of an interrupted command. Each Pi is in its boot 1. */
+  private void interrupted(long secondsAgo, String boots) {
+    etcd().put(RESTARTS, fleet.now().getEpochSecond() - secondsAgo + " " + boots);
+  }
+
   @Test
   void restartsGoOnWithTheMachinesThatAreLeft() {
-    String boots = "x-k3s-m-1=first x-k3s-m-2=zeroth x-k3s-m-3=first";
-    String note = "%d %s\n".formatted(clock.now().getEpochSecond(), boots);
-    hosts.forEach(host -> host.says.put("keys", note));
+    interrupted(0, "x-k3s-m-1=1 x-k3s-m-2=0 x-k3s-m-3=1");
 
-    assertThat(run(request(Work.RESTART))).isEqualTo(ExitCode.OK);
-
-    assertThat(restarted()).containsExactly("x-k3s-m-3 reboot", "x-k3s-m-1 reboot");
-    assertThat(done).anyMatch(what -> what.endsWith(" del /etcd-bootstrap/restarts"));
+    takesDown(ALL, 3, 1).expect(0);
+    assertThat(etcd().withPrefix(RESTARTS)).isEmpty();
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "0, x-k3s-m-2=zeroth",
-    "100000, x-k3s-m-1=first x-k3s-m-2=zeroth x-k3s-m-3=first",
-  })
+  @CsvSource({"0, x-k3s-m-2=0", "100000, x-k3s-m-1=1 x-k3s-m-2=0 x-k3s-m-3=1"})
   void allRestartIfTheUnfinishedCommandWasAnotherOrIsOld(long age, String boots) {
-    String note = "%d %s\n".formatted(clock.now().getEpochSecond() - age, boots);
-    hosts.forEach(host -> host.says.put("keys", note));
+    interrupted(age, boots);
 
-    assertThat(run(request(Work.RESTART))).isEqualTo(ExitCode.OK);
-
-    assertThat(restarted()).hasSize(3);
+    takesDown(ALL, 2, 3, 1).expect(0);
   }
 
   @Test
   void aMachineThatWasSwitchedOffAndIsOnAgainStaysOn() {
-    SystemRequest off =
-        new SystemRequest(Work.OFF, Optional.empty(), Optional.of(Destination.of("x-k3s-m-3")));
-    String note = "%d x-k3s-m-3=zeroth\n".formatted(clock.now().getEpochSecond());
-    hosts.forEach(host -> host.says.put("keys", note));
+    interrupted(0, "x-k3s-m-3=0");
 
-    assertThat(run(off)).isEqualTo(ExitCode.OK);
-
-    assertThat(restarted()).isEmpty();
-    assertThat(view.said).contains("All have restarted since the same command was interrupted.");
-  }
-
-  private static SystemRequest restart(String name) {
-    return new SystemRequest(Work.RESTART, Optional.empty(), Optional.of(Destination.of(name)));
+    takesDown("host shutdown x-k3s-m-3 --yes").expect(0).says("All have restarted since");
   }
 
   /** With a host on the line, the earlier steps end well although another one is off. */
   @Test
   void aMemberThatIsOffCountsEvenIfItWasNotTyped() {
-    HostSurvey survey = FakeRemote.survey(hosts, 2);
-    Fleet fleet =
-        Fleet.unknown()
-            .with(survey)
-            .with(survey.hosts().stream().map(host -> HostResult.of(host, ExitCode.OK)).toList());
-    assertThat(run(restart("x-k3s-m-2"), fleet)).isEqualTo(ExitCode.FAILED);
-    assertThat(restarted()).isEmpty();
+    fleet.pi(3).cutPower();
+
+    takesDown("up root@192.168.7.11 --reboot x-k3s-m-2 --yes")
+        .expect(ExitCode.FAILED)
+        .says("No machine was touched");
   }
 
   @Test
   void aMemberThatIsDownMayRestartWithoutAMajority() {
-    FakeRemote third = hosts.get(2);
-    third.look.removeIf(line -> line.startsWith("health"));
-    third.onReboot =
-        () -> third.healthy().look.replaceAll(line -> line.replace("boot first", "boot second"));
-    run(
-        restart("x-k3s-m-3"),
-        Fleet.unknown().with(FakeRemote.survey(hosts, 3)).withExit(ExitCode.FAILED));
-    assertThat(restarted()).containsExactly("x-k3s-m-3 reboot");
+    fleet.pi(3).cutPower();
+    fleet.pi(2).member().stop();
+    fleet.pi(2).answer("program apply", 1, "");
+
+    takesDown(SECOND, 2);
+    assertThat(etcd().hasQuorum()).isTrue();
   }
 
   @Test
   void aSmallClusterPausesAfterSayingSo() {
-    hosts.forEach(host -> host.says.put("gate", "voters 2\npermit yes"));
-    assertThat(run(restart("x-k3s-m-2"))).isEqualTo(ExitCode.OK);
-    assertThat(view.said).contains("With 2 members, etcd and K3s pause while one restarts.");
-    assertThat(restarted()).containsExactly("x-k3s-m-2 reboot");
+    fleet = ModelFleets.etcd(2);
+
+    takesDown(SECOND, 2).expect(0).says("With 2 members, etcd and K3s pause");
   }
 
   @Test
   void setsTheClockOfAMachineThatRestartsIn1970() {
-    FakeRemote second = hosts.get(1);
-    second.onReboot =
-        () ->
-            second.look.replaceAll(
-                line ->
-                    line.replace("boot first", "boot second")
-                        .replaceFirst("^clock .*", "clock 60"));
-    run(restart("x-k3s-m-2"));
-    assertThat(done).containsSubsequence("x-k3s-m-2 reboot", "x-k3s-m-2 set-clock");
+    ModelPi pi = fleet.pi(2);
+    pi.afterCall(
+        "take-down restart", () -> pi.behind = Duration.between(Instant.EPOCH, fleet.now()));
+
+    takesDown(SECOND, 2).expect(0);
+    assertThat(pi.behind).isLessThan(Duration.ofSeconds(1));
+  }
+
+  @Test
+  void saysWhyEtcdDoesNotComeBackAsSoonAsThePiDoes() {
+    ModelPi pi = fleet.pi(2);
+    pi.afterCall("take-down restart", () -> pi.delete("/etc/etcd"));
+    pi.answer("etcd-reason", 0, "/var/lib/etcd is not mounted");
+
+    assertThat(takesDown(SECOND, 2).expect(ExitCode.FAILED).out())
+        .containsOnlyOnce("x-k3s-m-2: /var/lib/etcd is not mounted")
+        .containsPattern("error: x-k3s-m-2: .*: /var/lib/etcd is not mounted");
   }
 }

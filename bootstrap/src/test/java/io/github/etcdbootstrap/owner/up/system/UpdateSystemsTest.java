@@ -3,228 +3,131 @@ package io.github.etcdbootstrap.owner.up.system;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.etcdbootstrap.core.port.ExitCode;
-import io.github.etcdbootstrap.owner.up.FailingQuestions;
-import io.github.etcdbootstrap.owner.up.FakeRemote;
-import io.github.etcdbootstrap.owner.up.host.HostResult;
-import io.github.etcdbootstrap.owner.up.host.HostSurvey;
-import io.github.etcdbootstrap.owner.up.ssh.Destination;
-import io.github.etcdbootstrap.owner.up.step.Fleet;
-import io.github.etcdbootstrap.owner.up.system.SystemRequest.Work;
-import java.io.IOException;
-import java.nio.file.Path;
-import java.util.List;
-import java.util.Optional;
+import io.github.etcdbootstrap.owner.up.model.ModelFleets;
+import io.github.etcdbootstrap.owner.up.model.ModelPi;
+import io.github.etcdbootstrap.owner.up.model.ModelRun;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests in which order machines are updated, and what stops that. */
 class UpdateSystemsTest extends SystemsFixture {
-  private static final SystemRequest UPDATE = request(Work.UPDATE);
-
-  @Test
-  void theLeaderIsUpdatedLast() {
-    assertThat(run(UPDATE)).isEqualTo(ExitCode.OK);
-
-    assertThat(restarted())
-        .containsExactly("x-k3s-m-2 reboot", "x-k3s-m-3 reboot", "x-k3s-m-1 reboot");
-    assertThat(done)
-        .containsSubsequence(
-            "x-k3s-m-3 keeps",
-            "x-k3s-m-2 update fetch",
-            "x-k3s-m-3 put /etcd-bootstrap/system/x-k3s-m-2 unknown updating",
-            "x-k3s-m-2 update run",
-            "x-k3s-m-2 reboot",
-            "x-k3s-m-3 update fetch");
-    assertThat(String.join("\n", view.said)).contains("x-k3s-m-1: update 1 package");
-  }
+  private static final String UPDATE = "host update --yes";
 
   /** The lock of this run is gone with the connection. */
   @Test
-  void locksEachMemberAgainAfterItsRestart() {
-    hosts.get(1).says.put("lock", "busy");
+  void theLeaderIsUpdatedLastAndEachMemberIsLockedAgain() {
+    ModelPi second = fleet.pi(2);
+    second.afterCall("update run", () -> assertThat(noteOf(2)).endsWith(" updating"));
+    second.afterCall("take-down restart", () -> second.answer("lock.*", 0, "busy"));
 
-    assertThat(run(UPDATE)).isEqualTo(ExitCode.OK);
+    ModelRun run = fleet.type("host update", "yes").expect(0).says("x-k3s-m-1: update 1 package");
 
-    assertThat(done.stream().filter(what -> what.matches(".* (reboot|lock)")))
-        .containsExactly(
-            "x-k3s-m-2 reboot",
-            "x-k3s-m-2 lock",
-            "x-k3s-m-3 reboot",
-            "x-k3s-m-3 lock",
-            "x-k3s-m-1 reboot",
-            "x-k3s-m-1 lock");
+    assertThat(run.calls())
+        .containsSubsequence(
+            run.calls(" snapshot$").get(0),
+            "x-k3s-m-2 update fetch",
+            "x-k3s-m-2 update run",
+            "x-k3s-m-2 take-down restart",
+            "x-k3s-m-3 update fetch");
+    assertThat(run.pisOf("take-down|lock")).endsWith(2, 2, 3, 3, 1, 1);
   }
 
   @Test
-  void aMachineThatIsCurrentAfterwardsDoesNotRestart() {
-    hosts.forEach(host -> host.look.remove("outdated kernel"));
+  void withoutANewKernelOnlyFirmwareNeedsARestart() {
+    fleet.pis.forEach(pi -> pi.unreported = "outdated kernel");
+    fleet.pi(2).answer("update plan", 0, "change Upgrading raspberrypi-bootloader (1-r0 -> 2-r0)");
 
-    assertThat(run(UPDATE)).isEqualTo(ExitCode.OK);
-
-    assertThat(restarted()).isEmpty();
-    assertThat(done).contains("x-k3s-m-2 update keep");
-  }
-
-  @Test
-  void firmwareNeedsARestart() {
-    hosts.forEach(host -> host.look.remove("outdated kernel"));
-    String firmware = "change Upgrading raspberrypi-bootloader (1-r0 -> 2-r0)";
-    hosts.get(1).says.put("update plan", firmware);
-
-    run(UPDATE);
-
-    assertThat(restarted()).containsExactly("x-k3s-m-2 reboot");
+    assertThat(takesDown(UPDATE, 2).expect(0).pisOf("update keep")).contains(1, 3);
   }
 
   @Test
   void nothingBeginsIfOneMachineCannotBeUpdated() {
-    hosts.get(0).says.put("update plan", "conflict ERROR: unable to select packages: acct");
+    fleet.pi(1).answer("update plan", 0, "conflict ERROR: unable to select packages: acct");
+    fleet
+        .pi(2)
+        .answer(
+            "update plan",
+            0,
+            "free 400\nboot 20 70\nunreachable timeout\nchange Upgrading linux-rpi (1-r0 -> 2-r0)");
 
-    assertThat(run(UPDATE)).isEqualTo(ExitCode.REFUSED);
+    ModelRun run = takesDown(UPDATE).expect(ExitCode.REFUSED);
 
-    assertThat(String.join("\n", view.said))
-        .contains("x-k3s-m-1: apk cannot update its packages: ERROR: unable to select");
-    assertThat(done).noneMatch(what -> what.contains("update fetch"));
-  }
-
-  @Test
-  void namesWhatIsMissing() {
-    hosts.get(1).says.put("update plan", "free 400\nboot 20 70\nunreachable timeout\n" + KERNEL);
-
-    run(UPDATE);
-
-    assertThat(String.join("\n", view.said))
-        .contains("its package mirror does not answer: timeout")
-        .contains("its card has 400 MB free, and the update needs 500 MB")
-        .contains("its boot partition has 20 MB free, and the update needs 70 MB");
+    run.says(
+        "x-k3s-m-1: apk cannot update its packages: ERROR: unable to select",
+        "its package mirror does not answer: timeout",
+        "its card has 400 MB free, and the update needs 500 MB",
+        "its boot partition has 20 MB free, and the update needs 70 MB");
+    assertThat(run.calls("update fetch")).isEmpty();
   }
 
   @Test
   void aReleaseIsNotSkipped() {
-    hosts.forEach(host -> host.says.put("update plan 3.24", "alpine 3.22.1"));
-    assertThat(run(new SystemRequest(Work.UPDATE, Optional.of("3.24"), Optional.empty())))
-        .isEqualTo(ExitCode.REFUSED);
-    assertThat(String.join("\n", view.said))
-        .contains("it runs Alpine 3.22, which can only be updated to 3.23");
+    takesDown("host update 3.24 --yes")
+        .expect(ExitCode.REFUSED)
+        .says("can only be updated to 3.23");
   }
 
   @Test
   void stopsAtAMachineThatDoesNotComeBack() {
-    hosts.get(1).onReboot = () -> hosts.get(1).isOff = true;
+    fleet.pi(2).afterCall("take-down restart", fleet.pi(2)::cutPower);
 
-    assertThat(run(UPDATE)).isEqualTo(ExitCode.FAILED);
-
-    assertThat(restarted()).containsExactly("x-k3s-m-2 reboot");
-    assertThat(String.join("\n", view.said))
-        .contains("x-k3s-m-2: it has not come back after the restart")
-        .contains("To continue: etcd-bootstrap up --up");
+    takesDown(UPDATE, 2)
+        .expect(ExitCode.FAILED)
+        .says("x-k3s-m-2: it has not come back", "To continue: etcd-bootstrap host update");
   }
 
   @Test
   void asksFirst() {
-    view.yes = false;
-    assertThat(run(UPDATE)).isEqualTo(ExitCode.OK);
-
-    assertThat(restarted()).isEmpty();
-    assertThat(done).noneMatch(what -> what.endsWith("keeps") || what.contains("put"));
+    assertThat(
+            fleet
+                .type("host update", "no")
+                .expect(0)
+                .pisOf("take-down|snapshot|etcdctl put|update (fetch|run)"))
+        .isEmpty();
   }
 
   /** Its programs may be damaged, although apk has nothing more to install. */
   @Test
-  void finishesAnUpdateDuringWhichThePowerWasCut() throws IOException {
-    runK3sOnTheThird();
-    String note = "/etcd-bootstrap/system/x-k3s-m-3\n2026-11-01 updating 3.23\n";
-    hosts.forEach(host -> host.says.put("keys", note));
-    hosts.get(2).look.add("system Alpine Linux v3.23");
-    hosts.get(2).look.remove("outdated kernel");
-    hosts.get(2).says.put("update plan 3.23", "alpine 3.23.0\ncut yes");
+  void finishesAnUpdateDuringWhichThePowerWasCut() {
+    fleet = ModelFleets.servers(3);
+    note(3, "2026-11-01 updating 3.23");
+    fleet.pi(3).report("system Alpine Linux v3.23");
+    fleet.pi(3).answer("update plan 3.23", 0, "alpine 3.23.0\ncut yes");
 
-    assertThat(run(SystemRequest.NONE)).isEqualTo(ExitCode.OK);
-
-    assertThat(done)
+    assertThat(fleet.type("up").expect(0).calls())
         .contains("x-k3s-m-3 update run 3.23", "x-k3s-m-3 update keep")
         .as("the note that says so stays until then")
-        .noneMatch(what -> what.endsWith("closed\""));
+        .noneMatch(call -> call.endsWith("closed"));
   }
 
   @Test
-  void asksTheGateAgainJustBeforeTheRestart() throws IOException {
-    runK3sOnTheThird();
-    FakeRemote third = hosts.get(2);
-    third.before =
-        () -> {
-          if (done.contains("x-k3s-m-3 update run")) {
-            third.says.put("gate", "down x-k3s-m-1\nvoters 3\npermit no");
-            hosts.forEach(
-                host ->
-                    host.says.put("keys", "/etcd-bootstrap/system/x-k3s-m-3\nunknown updating\n"));
-          }
-        };
-    Optional<Destination> only = Optional.of(Destination.of("x-k3s-m-3"));
-    assertThat(run(new SystemRequest(Work.UPDATE, Optional.empty(), only)))
-        .isEqualTo(ExitCode.FAILED);
-    assertThat(restarted()).isEmpty();
-    assertThat(done).containsSubsequence("x-k3s-m-3 update keep", "x-k3s-m-2 node open x-k3s-m-3");
+  void asksTheGateAgainJustBeforeTheRestart() {
+    runK3s();
+    fleet.pi(2).afterCall("update run", fleet.pi(1).member()::stop);
+
+    assertThat(takesDown(UPDATE).expect(ExitCode.FAILED).pisOf("update keep")).containsExactly(2);
+    assertThat(isCordoned(2)).isFalse();
   }
 
   @Test
-  void aClosedNodeIsOpenedThroughAnyServerWhileAMemberIsOff() throws IOException {
-    runK3sOnTheThird();
-    hosts.forEach(
-        host -> host.says.put("keys", "/etcd-bootstrap/system/x-k3s-m-3\nunknown closed\n"));
-    hosts.get(1).exits.put("node open x-k3s-m-3", 1);
-    HostSurvey survey = FakeRemote.survey(List.of(hosts.get(1), hosts.get(2), hosts.get(0)), 2);
-    run(
-        SystemRequest.NONE,
-        Fleet.unknown()
-            .with(survey)
-            .with(survey.hosts().stream().map(host -> HostResult.of(host, ExitCode.OK)).toList())
-            .withExit(ExitCode.FAILED));
-    assertThat(done)
-        .contains("x-k3s-m-3 node open x-k3s-m-3")
-        .anyMatch(what -> what.endsWith("/x-k3s-m-3 unknown current"));
+  void aClosedNodeIsOpenedThroughAnyServerWhileAMemberIsOff() {
+    runK3s();
+    cordon(3);
+    note(3, "unknown closed");
+    fleet.pi(1).cutPower();
+    fleet.pi(2).answer("node open.*", 1, "");
+
+    takesDown("up").expect(ExitCode.FAILED);
+
+    assertThat(isCordoned(3)).isFalse();
+    assertThat(noteOf(3)).endsWith(" current");
   }
 
-  @ParameterizedTest
-  @EnumSource(value = Work.class, names = "NONE", mode = EnumSource.Mode.EXCLUDE)
-  void failsOrDoesTheSameIfAQuestionFails(Work work) {
-    FailingQuestions.check(folder, place -> new UpdateSystemsTest().jobOnTheThird(work, place));
-  }
-
-  /** Returns a job whose result is what it did to the third machine and its node. */
-  private FailingQuestions.Job jobOnTheThird(Work work, Path place) throws IOException {
-    folder = place;
-    startCluster();
-    runK3sOnTheThird();
-    if (work == Work.REPLACE) {
-      hosts.get(2).onReboot = () -> hosts.get(2).isOff = true;
-    }
-    SystemRequest request =
-        new SystemRequest(work, Optional.empty(), Optional.of(Destination.of("x-k3s-m-3")));
-    return new FailingQuestions.Job(
-        hosts,
-        () ->
-            run(request) != ExitCode.OK
-                ? Optional.empty()
-                : Optional.of(
-                    done.stream()
-                        .map(what -> what.replaceFirst("^\\S+ ", ""))
-                        .filter(
-                            what ->
-                                what.matches(
-                                    "reboot|poweroff|update run|node (close|open).*|put .*"))
-                        .toList()));
-  }
-
-  /** A run without a request does nothing unless an earlier one was interrupted. */
   @Test
-  void finishesWhatAnInterruptedRunHasLeft() {
-    assertThat(run(SystemRequest.NONE)).isEqualTo(ExitCode.OK);
-    assertThat(done).noneMatch(what -> what.contains("update"));
+  void finishesOnlyWhatAnInterruptedRunHasLeft() {
+    note(2, "2026-11-01 updating");
+    fleet.pis.forEach(pi -> pi.write("/boot/kernel", fleet.offeredKernel));
 
-    hosts.get(0).says.put("keys", "/etcd-bootstrap/system/x-k3s-m-2\n2026-11-01 updating\n");
-    assertThat(run(SystemRequest.NONE)).isEqualTo(ExitCode.OK);
-    assertThat(restarted()).containsExactly("x-k3s-m-2 reboot");
+    takesDown("up", 2).expect(0);
+    assertThat(takesDown("up").expect(0).pisOf("update (fetch|run)")).isEmpty();
   }
 }

@@ -5,12 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.etcdbootstrap.core.k3s.LocalVolume;
 import io.github.etcdbootstrap.core.port.HostFailure;
-import io.github.etcdbootstrap.owner.up.FakeRemote;
+import io.github.etcdbootstrap.owner.up.ReachedHosts;
 import io.github.etcdbootstrap.owner.up.RecordedProgress;
 import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
-import java.util.ArrayList;
+import io.github.etcdbootstrap.owner.up.model.ModelFleet;
+import io.github.etcdbootstrap.owner.up.model.ModelFleets;
+import io.github.etcdbootstrap.owner.up.model.ModelPi;
 import java.util.List;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,25 +21,21 @@ class LastCopyTest {
   private static final List<LocalVolume> PHOTOS =
       List.of(new LocalVolume("x-k3s-m-3", "home/photos", "/storage/pvc-1_home_photos", false));
 
-  /** The fake host knows a command by its last word. */
   private static final String COPY = "k3s-volumes copy-now";
 
   private final RecordedProgress view = new RecordedProgress();
-  private final List<String> done = new ArrayList<>();
-  private final FakeRemote host = new FakeRemote(3, done);
-
-  @BeforeEach
-  void copyVolumes() {
-    host.look.add("sum " + "0".repeat(64) + "  /etc/periodic/hourly/k3s-volumes");
-  }
+  private final ModelFleet fleet = ModelFleets.servers(3);
+  private final List<String> done = ReachedHosts.changesIn(fleet);
+  private final ModelPi host = fleet.pi(3);
 
   private void make(List<LocalVolume> volumes) {
     new LastCopy(host.reached()).make(view, volumes, VolumeSettings.DEFAULT);
   }
 
-  private void report(String fields) {
-    host.says.put(
-        COPY,
+  private void report(int exit, String fields) {
+    host.answer(
+        COPY + ".*",
+        exit,
         """
         {"written":null,"trouble":"","volumes":[{"claim":"home/photos","good":"2027-01-02T02:10:00Z",%s}]}
         """
@@ -47,7 +44,7 @@ class LastCopyTest {
 
   @Test
   void aNewCopyThatWasReadIsEnough() {
-    report("\"made\":true,\"read\":true");
+    report(0, "\"made\":true,\"read\":true");
     make(PHOTOS);
     assertThat(done)
         .containsExactly("x-k3s-m-3 " + COPY + " --read /storage/pvc-1_home_photos home/photos");
@@ -70,7 +67,7 @@ class LastCopyTest {
           "folder":"/storage/pvc-2","read":true  | the Pi gave no report about it
           """)
   void noOtherCopyIsEnough(String fields, String said) {
-    report(fields);
+    report(0, fields);
     assertThatThrownBy(() -> make(PHOTOS))
         .isInstanceOf(HostFailure.class)
         .hasMessageContaining("home/photos: " + said);
@@ -78,8 +75,7 @@ class LastCopyTest {
 
   @Test
   void theReportOfARunThatFailedDoesNotCount() {
-    report("\"made\":true,\"read\":true");
-    host.exits.put(COPY, 1);
+    report(1, "\"made\":true,\"read\":true");
     assertThatThrownBy(() -> make(PHOTOS)).hasMessageContaining("no good last copy");
   }
 
@@ -97,7 +93,7 @@ class LastCopyTest {
   void namesVolumesThatNothingCopies() {
     SuggestedCommand next = new SuggestedCommand("");
     assertThat(new LastCopy(host.reached()).problem(PHOTOS, next)).isEmpty();
-    host.look.removeIf(line -> line.startsWith("sum "));
+    host.delete("/etc/periodic/hourly/k3s-volumes");
     assertThat(new LastCopy(host.reached()).problem(PHOTOS, next).orElseThrow().toString())
         .contains("home/photos", "etcd-bootstrap up --volume-copies on");
   }

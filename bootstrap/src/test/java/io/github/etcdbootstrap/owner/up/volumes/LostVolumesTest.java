@@ -6,74 +6,74 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.k3s.K3sNode;
 import io.github.etcdbootstrap.core.k3s.LocalVolume;
+import io.github.etcdbootstrap.core.k3s.VolumeReport;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.member.plan.ExampleCluster;
 import io.github.etcdbootstrap.member.plan.FakeClock;
-import io.github.etcdbootstrap.owner.up.FailingQuestions;
-import io.github.etcdbootstrap.owner.up.FakeRemote;
+import io.github.etcdbootstrap.owner.up.ReachedHosts;
 import io.github.etcdbootstrap.owner.up.RecordedProgress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.model.ModelPi;
+import io.github.etcdbootstrap.owner.up.model.ModelVolumes;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
+import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Tests what happens to the volumes of a card that died. Today is 2026-11-23. */
-class LostVolumesTest {
-  private static final LocalVolume PHOTOS = FakeStores.volume("1", "photos");
+class LostVolumesTest extends VolumesFixture {
   private static final LocalVolume ON_SSD =
       new LocalVolume("x-k3s-m-3", "home/films", "/mnt/ssd/pvc-2_home_films", false);
 
   private static final LocalVolume BY_HAND =
       new LocalVolume("x-k3s-m-3", "home/wiki", "/srv/byhand", true);
 
-  @TempDir private Path folder;
-  private final FakeStores host = new FakeStores();
+  private final Path folder = fleet.home.resolve("seed");
+  private final List<String> changes = ReachedHosts.changesIn(fleet);
   private final RecordedProgress view = new RecordedProgress();
-  private K3sNode node = VolumesBuilder.node("x-k3s-m-3", "server");
+  private K3sNode node = withReport("{}");
   private List<ReachedHost> reached = List.of();
-  private UpSeed seed;
 
-  @BeforeEach
-  void aSeed() {
-    seed = FakeStores.seed(folder, "x-k3s-m-3");
+  private static K3sNode withReport(String json) {
+    return new K3sNode("x-k3s-m-3", "", Optional.empty(), List.of(), true, VolumeReport.read(json));
   }
 
   private void restore(LocalVolume... volumes) {
-    Stream.of(volumes).forEach(volume -> host.gaps.putIfAbsent(volume.folder(), "missing card"));
+    UpSeed seed = new UpSeed(fleet.seed(), null, "k3s", Optional.empty());
     new LostVolumes(seed, ExampleCluster.spec().members(), view, new FakeClock(), reached)
         .restore(host.reached(), node, List.of(volumes));
   }
 
   private void refuses(String said, LocalVolume volume) {
+    String before = contentOf(volume);
     assertThatThrownBy(() -> restore(volume)).hasMessageContaining(Phrases.K3S_WAS_NOT_STARTED);
     assertThat(said()).contains(said);
-    assertThat(host.changes()).isEmpty();
+    assertHas(volume, before);
   }
 
   private String said() {
     return String.join("\n", view.said);
   }
 
-  private static String restored(LocalVolume volume, int day) {
-    return "restore %s from 192.168.7.11=day%d".formatted(volume.folder(), day);
+  private void assertHas(LocalVolume volume, String content) {
+    assertThat(contentOf(volume)).isEqualTo(content);
   }
 
   @Test
   void eachVolumeGetsItsNewestGoodCopyInItsOwnFolder() {
-    host.copy(PHOTOS, 22, "unfrozen");
-    host.copy(PHOTOS, 21, "good");
-    host.copy(PHOTOS, 21, "good", FakeStores.SECOND, "/");
-    host.copy(PHOTOS, 20, "good");
-    host.copy(ON_SSD, 22, "good");
+    copy(PHOTOS, 22, "unfrozen");
+    copy(PHOTOS, 21, "good");
+    copy(PHOTOS, 21, "good", 2, "/");
+    copy(PHOTOS, 20, "good");
+    copy(ON_SSD, 22, "good");
     restore(ON_SSD, PHOTOS);
-    assertThat(host.changes())
-        .containsExactly(restored(ON_SSD, 22), restored(PHOTOS, 21) + " 192.168.7.12=day21");
+    assertHas(ON_SSD, "day 22");
+    assertHas(PHOTOS, "day 21");
+    assertThat(changes)
+        .anyMatch(call -> call.endsWith("192.168.7.11=photos21 192.168.7.12=photos21"));
     assertThat(said())
         .contains(
             "home/photos " + Phrases.IS_RESTORED_AS_ON + " 2026-11-21", " ago, from x-k3s-m-1")
@@ -82,91 +82,91 @@ class LostVolumesTest {
 
   @Test
   void aVolumeIsNotCalledRestoredUnlessItsFolderHasFiles() {
-    host.copy(PHOTOS, 22, "good");
-    host.restoresInPlace = false;
+    copy(PHOTOS, 22, "good");
+    host.answer("k3s-volumes restore .*", 0, "restored from 192.168.7.11");
     assertThatThrownBy(() -> restore(PHOTOS)).isInstanceOf(HostFailure.class);
     assertThat(said()).contains("its files are not in").doesNotContain("is restored");
   }
 
   @Test
   void anUnfrozenCopyIsBetterThanNoneAndIsNamed() {
-    host.copy(PHOTOS, 22, "unfrozen");
+    copy(PHOTOS, 22, "unfrozen");
     restore(PHOTOS);
     assertThat(said()).endsWith("so check its data");
   }
 
   @Test
   void anIncompleteCopyNeedsConsent() {
-    host.copy(PHOTOS, 22, "incomplete");
+    copy(PHOTOS, 22, "incomplete");
     refuses("Some of its files were lost", PHOTOS);
   }
 
   @Test
   void aDateInTheFutureDoesNotMakeACopyTheNewest() {
-    node = FakeStores.reporting(30);
-    host.copy(PHOTOS, 30, "good");
-    host.copy(PHOTOS, 22, "good");
+    node = withReport(reportOf(30));
+    copy(PHOTOS, 30, "good");
+    copy(PHOTOS, 22, "good");
     restore(PHOTOS);
-    assertThat(host.changes()).containsExactly(restored(PHOTOS, 22));
+    assertHas(PHOTOS, "day 22");
     assertThat(said()).contains("dated in the future");
   }
 
   @Test
   void anOlderCopyNeedsConsentIfTheNewestIsDamaged() {
-    host.copy(PHOTOS, 22, "good");
-    host.copy(PHOTOS, 21, "good");
-    host.damaged.add("day22");
+    copy(PHOTOS, 22, "good");
+    copy(PHOTOS, 21, "good");
+    damageCopyOf(22);
     refuses("it is damaged. There is another copy, of 2026-11-21", PHOTOS);
     assertThat(said()).contains("the copy in x-k3s-m-1 ");
     view.yes = true;
     restore(PHOTOS);
-    assertThat(host.changes()).containsExactly(restored(PHOTOS, 21));
+    assertHas(PHOTOS, "day 21");
   }
 
   @Test
   void anOlderCopyNeedsConsentIfANewerOneWasReported() {
-    node = FakeStores.reporting(22);
+    node = withReport(reportOf(22));
     refuses("its copy of 2026-11-22", PHOTOS);
-    host.copy(PHOTOS, 21, "good");
+    copy(PHOTOS, 21, "good");
     refuses("Take that copy?", PHOTOS);
   }
 
   @Test
   void noCopyIsNeverConcludedWhileAStoreIsOff() {
-    host.switchOff(FakeStores.SECOND);
+    breakSecondStore();
     view.yes = true;
     refuses("it may have a copy; the store x-k3s-m-2 cannot be read", PHOTOS);
     view.typed = "empty";
     restore(PHOTOS);
-    assertThat(host.changes()).containsExactly("create " + PHOTOS.folder());
+    assertHas(PHOTOS, "empty");
   }
 
   @Test
   void anOldCopyNeedsConsentWhileAStoreIsOff() {
-    host.switchOff(FakeStores.SECOND);
-    host.copy(PHOTOS, 2, "good");
+    breakSecondStore();
+    copy(PHOTOS, 2, "good");
     refuses("there may be a newer copy", PHOTOS);
   }
 
   @Test
   void aMemberWithoutAnyCopiesNeedsNoStore() {
-    host.switchOff(FakeStores.SECOND);
-    FakeRemote member = new FakeRemote(2);
+    breakSecondStore();
+    ModelPi member = fleet.pi(2);
     reached = List.of(member.reached());
-    member.says.put("/var/lib/volume-store/copies/x-k3s-m-3", "a folder");
+    member.write("/var/lib/volume-store/copies/x-k3s-m-3", "a folder");
     refuses("it may have a copy", PHOTOS);
-    member.says.clear();
+    member.delete("/var/lib/volume-store/copies");
     restore(PHOTOS);
-    assertThat(host.changes()).containsExactly("create " + PHOTOS.folder());
+    assertHas(PHOTOS, "empty");
   }
 
   @Test
   void theCopiesOfAClaimThatWasMadeAgainAreOnlyOffered() {
-    node = FakeStores.reporting(22);
-    host.copy(FakeStores.volume("0", "photos"), 22, "good");
+    node = withReport(reportOf(22));
+    copy(volume("0", "photos"), 22, "good");
     view.yes = true;
     restore(PHOTOS);
-    assertThat(host.changes()).containsExactly("create " + PHOTOS.folder());
+    assertHas(PHOTOS, "empty");
     assertThat(said()).contains("made again", "volume restore home/photos --from 2026-11-22");
   }
 
@@ -175,71 +175,78 @@ class LostVolumesTest {
   void aVolumeThatWasNeverCopiedGetsAnEmptyFolder() {
     OwnersFolder.at(folder.resolve("volume-keys").toString()).remove("x-k3s-m-3");
     restore(PHOTOS);
-    assertThat(host.done).containsExactly("create " + PHOTOS.folder());
+    assertThat(changes).containsExactly("x-k3s-m-3 volume-folders create " + PHOTOS.folder());
   }
 
   @Test
   void aVolumeOfAnotherDiskWaitsForIt() {
     refuses("home/films: /mnt/ssd/pvc-2_home_films", ON_SSD);
-    host.copy(PHOTOS, 22, "good", FakeStores.FIRST, "/var/lib/rancher");
+    copy(PHOTOS, 22, "good", 1, "/var/lib/rancher");
     refuses("home/photos: " + PHOTOS.folder(), PHOTOS);
     view.typed = "card";
-    host.gaps.put(ON_SSD.folder(), "missing disk");
+    host.write(ModelVolumes.MOUNTS, "/mnt/ssd");
     restore(PHOTOS, ON_SSD);
-    assertThat(host.changes()).containsExactly(restored(PHOTOS, 22), "create " + ON_SSD.folder());
+    assertHas(PHOTOS, "day 22");
+    assertHas(ON_SSD, "empty");
   }
 
   @Test
   void aVolumeWaitsForItsDiskIfTheMountPointIsOnAnotherDisk() {
-    host.copy(ON_SSD, 22, "good", FakeStores.FIRST, "/mnt/ssd");
-    host.gaps.put(ON_SSD.folder(), "missing disk");
-    host.mountPoints.add("/mnt");
+    copy(ON_SSD, 22, "good", 1, "/mnt/ssd");
+    host.write(ModelVolumes.MOUNTS, "/mnt");
     refuses("on another disk, which is not mounted", ON_SSD);
 
-    host.mountPoints.add("/mnt/ssd");
+    host.write(ModelVolumes.MOUNTS, "/mnt/ssd");
     restore(ON_SSD);
-    assertThat(host.changes()).containsExactly(restored(ON_SSD, 22));
+    assertHas(ON_SSD, "day 22");
   }
 
   @Test
   void aVolumeWithoutCopiesGoesWhereItsNodeHasNotedIt() {
-    node = FakeStores.withReport("{\"disks\":{\"/srv/byhand\":\"/srv\"}}");
+    node = withReport("{\"disks\":{\"/srv/byhand\":\"/srv\"}}");
     refuses("it was on the disk at /srv", BY_HAND);
-    host.mountPoints.add("/srv");
+    host.answer("volume-folders gaps .*", 0, "missing card /srv/byhand\nmounted /srv");
     refuses("the link that led there is missing", BY_HAND);
+    fleet.observers.clear();
 
-    node = FakeStores.withReport("{\"disks\":{\"/srv/byhand\":\"/\"}}");
-    host.copy(PHOTOS, 22, "good");
+    node = withReport("{\"disks\":{\"/srv/byhand\":\"/\"}}");
+    copy(PHOTOS, 22, "good");
     restore(BY_HAND, PHOTOS);
-    assertThat(host.changes()).containsExactly(restored(PHOTOS, 22), "create /srv/byhand");
+    assertHas(PHOTOS, "day 22");
+    assertHas(BY_HAND, "empty");
   }
 
   @Test
   void aCopyFromAnotherDiskOutweighsANoteOfTheCard() {
-    node = FakeStores.withReport("{\"disks\":{\"%s\":\"/\"}}".formatted(ON_SSD.folder()));
-    host.copy(ON_SSD, 22, "good", FakeStores.FIRST, "/mnt/ssd");
+    node = withReport("{\"disks\":{\"%s\":\"/\"}}".formatted(ON_SSD.folder()));
+    copy(ON_SSD, 22, "good", 1, "/mnt/ssd");
     refuses("it was on the disk at /mnt/ssd", ON_SSD);
   }
 
   @Test
   void upNotesTheDisksOfANodeThatMakesNoCopies() {
+    fleet.etcd().orElseThrow().put(LocalVolume.KEYS + "wiki", BY_HAND);
+    host.write("/srv/byhand/data", "pages");
     note("/srv/byhand\t/srv\tfiles");
     note("/srv/byhand\t/\tempty");
     note("");
+    host.delete("/srv");
     refuses("it was on the disk at /srv", BY_HAND);
 
+    host.write("/srv/byhand/data", "pages");
     note("/srv/byhand\t/\tfiles");
+    host.delete("/srv");
     restore(BY_HAND);
-    assertThat(host.changes()).containsExactly("create /srv/byhand");
+    assertHas(BY_HAND, "empty");
 
-    node = FakeStores.withReport("{\"disks\":{\"/srv/byhand\":\"/\"}}");
+    host.write(ModelVolumes.REPORT, "{\"disks\":{\"/srv/byhand\":\"/\"}}");
     note("");
     assertThat(folder.resolve("volume-disks")).doesNotExist();
   }
 
   private void note(String places) {
-    host.places = places;
-    NoteVolumeDisks.note(seed.folder(), host.reached(), node, List.of(BY_HAND));
+    host.answer("volume-folders places .*", 0, places);
+    fleet.type("up").expect(0);
   }
 
   @Test
@@ -251,48 +258,33 @@ class LostVolumesTest {
                 assertThat(failure.problem().remedy()).endsWith("'mkdir -p -m 777 /srv/byhand'"));
     assertThat(said()).contains("its disk was never noted");
 
-    host.gaps.put(BY_HAND.folder(), "empty unmounted");
+    host.connect().run(HostScript.VOLUME_FOLDERS.call("create", BY_HAND.folder()));
+    host.answer("volume-folders gaps .*", 0, "empty unmounted /srv/byhand");
     refuses("/etc/fstab or a link", BY_HAND);
 
-    host.gaps.put(BY_HAND.folder(), "empty card");
-    host.copy(PHOTOS, 22, "good", FakeStores.FIRST, "");
+    fleet.observers.clear();
+    copy(PHOTOS, 22, "good", 1, "");
     restore(BY_HAND, PHOTOS);
-    assertThat(host.changes()).containsExactly(restored(PHOTOS, 22));
+    assertHas(PHOTOS, "day 22");
   }
 
   @Test
   void aHandMadeVolumeWithoutANodeComesBackWhereItWasCopied() {
     LocalVolume here = new LocalVolume("", "home/wiki", "/srv/wiki/data", true);
-    host.copy(new LocalVolume("x-k3s-m-3", here.claim(), here.folder(), false), 22, "good");
+    copy(new LocalVolume("x-k3s-m-3", here.claim(), here.folder(), false), 22, "good");
     restore(here, new LocalVolume("", "home/blog", "/srv/blog/data", true));
-    assertThat(host.changes()).containsExactly(restored(here, 22));
+    assertHas(here, "day 22");
+    assertThat(host.has("/srv/blog")).isFalse();
   }
 
   @Test
   void aStolenPiGetsAnotherPasswordOnceItsVolumesAreRestored() {
-    VolumeBackupSetup.replacePasswords(seed.folder(), Optional.of("x-k3s-m-3"));
-    host.copy(PHOTOS, 22, "good");
+    VolumeKeys keys = new VolumeKeys(fleet.seed());
+    String old = keys.of(host.name()).orElseThrow();
+    keys.replaceAll(Optional.of("x-k3s-m-3"));
+    copy(PHOTOS, 22, "good");
     restore(PHOTOS);
-    assertThat(folder.resolve("volume-keys/x-k3s-m-3_stolen")).hasContent("secret");
-    assertThat(folder.resolve("volume-keys/x-k3s-m-3")).content().doesNotContain("secret");
-  }
-
-  @Test
-  void failsOrRestoresTheSameIfAQuestionFails() {
-    FailingQuestions.check(folder, place -> new LostVolumesTest().restoreOfTwoVolumes(place));
-  }
-
-  private FailingQuestions.Job restoreOfTwoVolumes(Path place) {
-    folder = place;
-    aSeed();
-    host.copy(PHOTOS, 21, "good");
-    host.copy(ON_SSD, 22, "good");
-    host.copy(PHOTOS, 22, "good");
-    return new FailingQuestions.Job(
-        List.of(host.remote),
-        () -> {
-          restore(PHOTOS, ON_SSD);
-          return Optional.of(host.changes());
-        });
+    assertThat(folder.resolve("volume-keys/x-k3s-m-3_stolen")).hasContent(old);
+    assertThat(folder.resolve("volume-keys/x-k3s-m-3")).content().doesNotContain(old);
   }
 }

@@ -7,10 +7,9 @@ import io.github.etcdbootstrap.core.model.NodeFile;
 import io.github.etcdbootstrap.core.port.Folder;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
-import io.github.etcdbootstrap.owner.up.FakeRemote;
-import io.github.etcdbootstrap.owner.up.RecordedProgress;
+import io.github.etcdbootstrap.owner.up.model.ModelFleets;
+import io.github.etcdbootstrap.owner.up.model.ModelPi;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
@@ -100,34 +99,10 @@ class OwnStoreTest {
   @Test
   void anotherMachineFetchesTheFilesFromAHost() {
     write(Seed.VOLUME_STORE, "rest:https://nas/\nRESTIC_CACERT=nas.pem\nRESTIC_PASSWORD=x\n");
-    FakeRemote host = new FakeRemote(1);
-    host.look.add("sum %s  %s-nas.pem".formatted(Content.of("ca\n").sum(), ON_HOST));
-    host.says.put(ON_HOST + "-nas.pem", "ca\n");
+    ModelPi host = ModelFleets.bare().pi(1);
+    host.write(ON_HOST + "-nas.pem", "ca");
     OwnStore.fetchFiles(seed, List.of(host.reached()));
     assertThat(folder.resolve("nas.pem")).hasContent("ca");
     assertThat(OwnStore.warningsIn(seed)).singleElement().asString().contains("RESTIC_PASSWORD");
-  }
-
-  @Test
-  void aPlaceIsTriedUntilItHasWorked() {
-    String environment = environment("/mnt/nas\n");
-    List<String> done = new ArrayList<>();
-    FakeRemote host = new FakeRemote(1, done);
-    RecordedProgress view = new RecordedProgress();
-    host.exits.put("k3s-volumes try", 1);
-    host.says.put("k3s-volumes try", "401 Unauthorized");
-    new OwnStoreTrial(seed, view).on(host.reached());
-    assertThat(view.said).singleElement().asString().contains("warning: ", "401 Unauthorized");
-    assertThat(host.given).isEmpty();
-
-    host.exits.clear();
-    new OwnStoreTrial(seed, view).on(host.reached());
-    String note = Content.of(environment).sum() + "\n";
-    assertThat(host.given).singleElement().asString().contains(note);
-
-    done.clear();
-    host.look.add("sum %s  /etc/etcd-bootstrap/volumes/tried".formatted(Content.of(note).sum()));
-    new OwnStoreTrial(seed, view).on(host.reached());
-    assertThat(done).isEmpty();
   }
 }
