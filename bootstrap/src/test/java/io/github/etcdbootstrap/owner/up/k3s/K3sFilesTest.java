@@ -9,10 +9,11 @@ import io.github.etcdbootstrap.core.k3s.K3sVersion;
 import io.github.etcdbootstrap.core.model.Sha256;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.text.BadInput;
-import io.github.etcdbootstrap.owner.up.FakeRemote;
 import io.github.etcdbootstrap.owner.up.ReachedHosts;
 import io.github.etcdbootstrap.owner.up.RecordedProgress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.model.ModelFleets;
+import io.github.etcdbootstrap.owner.up.model.ModelPi;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -80,8 +81,8 @@ class K3sFilesTest {
     file("install.sh", "#!/bin/sh\n");
     file("k3s-arm64", "program");
     file("k3s-airgap-images-arm64.tar.zst", "images");
-    FakeRemote agent = new FakeRemote(4);
-    agent.says.put("k3s-version", "k3s version v1.36.0+k3s1 (1234)\ngo version go1.26");
+    ModelPi agent = ModelFleets.bare().pi(4);
+    agent.answer("k3s-version file.*", 0, "k3s version v1.36.0+k3s1 (1234)\ngo version go1.26");
     K3sFiles files = new K3sFiles(OwnersFolder.at(folder.toString()));
 
     assertThatThrownBy(() -> copyToAgent(files, agent, "v1.35.1+k3s1"))
@@ -90,7 +91,7 @@ class K3sFilesTest {
     assertThatCode(() -> copyToAgent(files, agent, "v1.36.0+k3s1")).doesNotThrowAnyException();
   }
 
-  private static void copyToAgent(K3sFiles files, FakeRemote agent, String servers) {
+  private static void copyToAgent(K3sFiles files, ModelPi agent, String servers) {
     files.copyToAgent(
         agent.reached(),
         InstallLine.USUAL,

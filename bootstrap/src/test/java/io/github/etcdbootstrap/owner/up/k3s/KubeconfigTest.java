@@ -1,18 +1,21 @@
 package io.github.etcdbootstrap.owner.up.k3s;
 
+import static io.github.etcdbootstrap.owner.up.k3s.K3sFleets.members;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.Mockito.mock;
 
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
-import io.github.etcdbootstrap.owner.up.FakeRemote;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.model.ModelFleet;
+import io.github.etcdbootstrap.owner.up.model.ModelFleets;
+import io.github.etcdbootstrap.owner.up.model.ModelK3s;
+import io.github.etcdbootstrap.owner.up.model.ModelPi;
 import io.github.etcdbootstrap.owner.up.ssh.RemoteHost;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -42,10 +45,11 @@ class KubeconfigTest {
       """;
 
   @TempDir private Path seed;
-  private final List<FakeRemote> hosts = FakeRemote.hosts(3, new ArrayList<>());
+  private final ModelFleet fleet = ModelFleets.servers(3);
 
   @BeforeEach
-  void aCluster() throws IOException {
+  void aClusterWhoseServersAreStopped() throws IOException {
+    members(fleet).forEach(pi -> pi.k3s().stop());
     Files.writeString(
         seed.resolve("cluster.yml"), "cluster: home\nmembers: {x-k3s-m-1: 192.168.7.11}\n");
   }
@@ -54,17 +58,31 @@ class KubeconfigTest {
     return new Kubeconfig(OwnersFolder.at(seed.toString()));
   }
 
+  private List<ReachedHost> reached() {
+    return members(fleet).stream().map(ModelPi::reached).toList();
+  }
+
+  private void start(int server) {
+    fleet.pi(server).k3s().start();
+    fleet.rest();
+    fleet
+        .pi(server)
+        .write(
+            ModelK3s.SETTINGS + "/k3s.yaml",
+            ModelK3s.kubeconfig("key").replace("users:", "preferences: {}\nusers:"));
+  }
+
   private String text() throws IOException {
     return Files.readString(seed.resolve("kubeconfig"));
   }
 
   @Test
   void namesAServerThatAnswers() throws IOException {
-    List<ReachedHost> all = FakeRemote.reached(hosts);
+    List<ReachedHost> all = reached();
     assertThat(kubeconfig().update(all)).isEmpty();
 
-    hosts.get(1).answerAsK3s("key");
-    hosts.get(2).answerAsK3s("key");
+    start(2);
+    start(3);
     assertThat(kubeconfig().update(all)).contains(all.get(1));
     assertThat(text()).contains("https://192.168.7.12:6443\n");
     assertThat(Files.getPosixFilePermissions(seed.resolve("kubeconfig")))
@@ -73,14 +91,14 @@ class KubeconfigTest {
 
   @Test
   void changesTheServerOnlyWhenItIsDown() throws IOException {
-    List<ReachedHost> all = FakeRemote.reached(hosts);
-    hosts.get(1).answerAsK3s("key");
+    List<ReachedHost> all = reached();
+    start(2);
     kubeconfig().update(all);
 
-    hosts.get(0).answerAsK3s("key");
+    start(1);
     assertThat(kubeconfig().update(all)).contains(all.get(1));
 
-    hosts.get(1).says.remove("netstat");
+    fleet.pi(2).k3s().stop();
     assertThat(kubeconfig().update(all)).contains(all.get(0));
     assertThat(text()).contains("https://192.168.7.11:6443\n").doesNotContain("192.168.7.12");
   }
@@ -88,8 +106,8 @@ class KubeconfigTest {
   /** Otherwise kubectl would lose this cluster when it merges the file with another one. */
   @Test
   void aNewFileHasTheNameOfTheCluster() throws IOException {
-    hosts.get(0).answerAsK3s("key");
-    kubeconfig().update(FakeRemote.reached(hosts));
+    start(1);
+    kubeconfig().update(reached());
 
     assertThat(text())
         .isEqualTo(
@@ -118,8 +136,8 @@ class KubeconfigTest {
   @Test
   void anExistingFileKeepsItsContextAndWhatItsOwnerHasAdded() throws IOException {
     Files.writeString(seed.resolve("kubeconfig"), EARLIER);
-    hosts.get(0).answerAsK3s("key");
-    kubeconfig().update(FakeRemote.reached(hosts));
+    start(1);
+    kubeconfig().update(reached());
 
     String updated = text();
     assertThat(updated)
@@ -138,21 +156,21 @@ class KubeconfigTest {
             """)
         .contains("client-key-data: key\n")
         .doesNotContain("old");
-    kubeconfig().update(FakeRemote.reached(hosts));
+    kubeconfig().update(reached());
     assertThat(text()).isEqualTo(updated);
 
     String work = "- {name: default, cluster: {server: https://work.example:6443}}\n";
     Files.writeString(
         seed.resolve("kubeconfig"), updated.replace("clusters:\n", "clusters:\n" + work));
-    kubeconfig().update(FakeRemote.reached(hosts));
+    kubeconfig().update(reached());
     assertThat(text()).contains("https://work.example:6443", "https://192.168.7.11:6443");
   }
 
   @Test
   void keepsAFileThatCannotBeReadBesideTheNewOne() throws IOException {
     Files.writeString(seed.resolve("kubeconfig"), "{");
-    hosts.get(0).answerAsK3s("key");
-    assertThat(kubeconfig().update(FakeRemote.reached(hosts))).isPresent();
+    start(1);
+    assertThat(kubeconfig().update(reached())).isPresent();
     assertThat(text()).contains("current-context: home\n");
     assertThat(seed.resolve("kubeconfig.old")).hasContent("{");
   }
@@ -160,7 +178,7 @@ class KubeconfigTest {
   /** The result of the run still has to be printed. */
   @Test
   void skipsAServerThatDoesNotAnswer() {
-    ReachedHost first = hosts.get(0).reached();
+    ReachedHost first = fleet.pi(1).reached();
     RemoteHost silent =
         mock(
             RemoteHost.class,

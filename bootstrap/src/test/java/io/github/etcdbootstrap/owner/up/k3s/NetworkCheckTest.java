@@ -4,18 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.text.Problem;
-import io.github.etcdbootstrap.owner.up.FakeRemote;
 import io.github.etcdbootstrap.owner.up.host.K3sNodes;
+import io.github.etcdbootstrap.owner.up.model.ModelFleets;
+import io.github.etcdbootstrap.owner.up.model.ModelPi;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Some shared connections of laptops and some routers use the network of K3s' pods. */
 class NetworkCheckTest {
-  private final FakeRemote host = new FakeRemote(1);
+  private final ModelPi host = ModelFleets.bare().pi(1);
 
   private List<Problem> problems(String address, String... typed) {
-    host.look.removeIf(line -> line.startsWith("address "));
-    host.look.add("address " + address);
+    host.reported = List.of("address " + address);
     return new NetworkCheck(List.of(typed), K3sNodes.NONE).problems(host.reached());
   }
 
@@ -42,7 +42,7 @@ class NetworkCheckTest {
     assertThat(problems("192.168.7.11 eth0 24")).isEmpty();
     assertThat(problems("10.42.0.11 eth0 24", "--cluster-cidr=10.52.0.0/16")).isEmpty();
     assertThat(problems("10.42.0.1 cni0 24")).as("K3s' own interface").isEmpty();
-    host.says.put("config.yaml", "cluster-cidr: 10.52.0.0/16\n");
+    host.write(K3sFleets.CONFIG, "cluster-cidr: 10.52.0.0/16\n");
     assertThat(problems("10.42.0.11 eth0 24")).isEmpty();
   }
 }
