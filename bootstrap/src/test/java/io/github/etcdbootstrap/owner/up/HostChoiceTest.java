@@ -3,12 +3,15 @@ package io.github.etcdbootstrap.owner.up;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.etcdbootstrap.core.model.Content;
+import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.host.SeedRevision;
 import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
+import io.github.etcdbootstrap.owner.up.model.ModelFleets;
+import io.github.etcdbootstrap.owner.up.model.ModelPi;
 import io.github.etcdbootstrap.owner.up.seed.SshLogins;
 import io.github.etcdbootstrap.owner.up.seed.TypedCommand;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
@@ -36,7 +39,7 @@ class HostChoiceTest {
   @TempDir private Path folder;
 
   /** The hosts by their ssh login. */
-  private final Map<String, FakeRemote> there = new TreeMap<>();
+  private final Map<String, ModelPi> there = new TreeMap<>();
 
   /** The hosts of each survey. */
   private final List<String> looks = new ArrayList<>();
@@ -45,7 +48,7 @@ class HostChoiceTest {
   void on() throws IOException {
     Files.writeString(folder.resolve("cluster.yml"), INVENTORY);
     for (int host = 1; host <= 3; host++) {
-      there.put("root@192.168.7.1" + host, new FakeRemote(host));
+      there.put("root@192.168.7.1" + host, ModelFleets.bare().pi(host));
     }
   }
 
@@ -54,7 +57,7 @@ class HostChoiceTest {
     return new HostSurvey(
         hosts.stream()
             .filter(to -> there.containsKey(to.login()))
-            .map(to -> ReachedHost.of(to, there.get(to.login())))
+            .map(to -> ReachedHost.of(to, there.get(to.login()).connect()))
             .toList(),
         hosts.stream()
             .filter(to -> !there.containsKey(to.login()))
@@ -88,9 +91,11 @@ class HostChoiceTest {
   @Test
   void connectsToMembersThatOnlyTheHostsKnow() {
     String newer = INVENTORY.replace("}", ", x-k3s-m-3: 192.168.7.13}");
-    FakeRemote host = there.get("root@192.168.7.12");
-    host.seed.put("cluster.yml", Content.of(newer));
-    host.seed.put(SeedRevision.FILE, SeedRevision.NONE.next(Map.of()).next(host.seed).toContent());
+    ModelPi host = there.get("root@192.168.7.12");
+    SeedRevision revision =
+        SeedRevision.NONE.next(Map.of()).next(Map.of("cluster.yml", Content.of(newer)));
+    host.write(Layout.PRIVATE_SEED + "/cluster.yml", newer.strip());
+    host.write(Layout.PRIVATE_SEED + "/" + SeedRevision.FILE, revision.toContent().text());
     assertThat(visit().hosts()).hasSize(3);
     assertThat(looks).containsExactly("root@192.168.7.11 root@192.168.7.12", "root@192.168.7.13");
   }

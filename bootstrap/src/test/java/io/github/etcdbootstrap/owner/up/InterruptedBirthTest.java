@@ -14,12 +14,13 @@ import io.github.etcdbootstrap.owner.seed.SeedMaker;
 import io.github.etcdbootstrap.owner.up.host.HostFiles;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.model.ModelFleets;
+import io.github.etcdbootstrap.owner.up.model.ModelPi;
 import io.github.etcdbootstrap.owner.up.seed.Inventory;
 import io.github.etcdbootstrap.owner.up.seed.PreflightResult;
 import io.github.etcdbootstrap.owner.up.seed.SeedChanges;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
@@ -32,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class InterruptedBirthTest {
   @TempDir private Path top;
-  private final List<FakeRemote> hosts = FakeRemote.hosts(3, new ArrayList<>());
+  private final List<ModelPi> hosts = ModelFleets.bare().pis.subList(0, 3);
   private OwnersFolder folder;
 
   @BeforeEach
@@ -50,7 +51,7 @@ class InterruptedBirthTest {
   /** Runs `up` until this number of hosts have their files. Returns the token of its birth. */
   private String up(int given) {
     UpSeed seed = seed();
-    List<ReachedHost> reached = FakeRemote.reached(hosts);
+    List<ReachedHost> reached = ReachedHosts.of(hosts);
     assertThat(PreflightResult.otherClusters(reached, seed)).isEmpty();
     Optional<Content> inventory =
         seed.spec().isEmpty() ? Optional.of(seed.inventory(reached)) : Optional.empty();
@@ -60,16 +61,14 @@ class InterruptedBirthTest {
     seed.history().collect(reached, "2026-01-01T00:00:00Z");
     for (int i = 0; i < given; i++) {
       ReachedHost host = reached.get(i);
-      hosts
-          .get(i)
-          .take(
-              HostFiles.of(
-                  host,
-                  Inventory.memberOf(spec, host),
-                  spec,
-                  folder.asSeed(),
-                  Optional.empty(),
-                  Optional.empty()));
+      host.receive(
+          HostFiles.of(
+              host,
+              Inventory.memberOf(spec, host),
+              spec,
+              folder.asSeed(),
+              Optional.empty(),
+              Optional.empty()));
     }
     return seed.history().token();
   }
@@ -81,7 +80,7 @@ class InterruptedBirthTest {
   @Test
   void aBirthThatOnlySomeHostsHaveStays() {
     String token = birth().token();
-    hosts.get(2).seed.clear();
+    hosts.get(2).newCard();
     assertThat(up(3)).isEqualTo(token);
     assertThat(folder.names()).noneMatch(Birth::isEarlierFile);
   }
@@ -93,13 +92,14 @@ class InterruptedBirthTest {
     Content corrected =
         Content.of(folder.read(ClusterSpec.FILE).orElseThrow().text().replace("7.13", "7.33"));
     folder.replace(ClusterSpec.FILE, corrected, Folder.Access.ALL);
-    hosts.get(2).look.replaceAll(line -> line.replace("7.13", "7.33"));
+    hosts.get(2).address = "192.168.7.33";
 
     assertThat(up(1)).isNotEqualTo(first);
     String last = up(3);
 
     assertThat(birth().matches(seed().spec().orElseThrow())).isTrue();
-    assertThat(hosts).allMatch(host -> host.seed.get(Birth.FILE).text().contains(last));
+    assertThat(hosts)
+        .allMatch(host -> OwnersMachine.seedOn(host).get(Birth.FILE).text().contains(last));
     assertThat(up(3)).isEqualTo(last);
   }
 
@@ -108,7 +108,7 @@ class InterruptedBirthTest {
   void theOthersWaitForNobodyWhoseCardIsDead() {
     String first = birth().token();
     seed().history().recordStart();
-    hosts.get(2).seed.clear();
+    hosts.get(2).newCard();
 
     String second = up(3);
     assertThat(second).isNotEqualTo(first);
@@ -124,8 +124,8 @@ class InterruptedBirthTest {
     Birth first = birth();
     seed().history().recordStart();
     Founder met = first.founders().get(0);
-    hosts.get(0).look.add("file " + Mark.fileName(met.name().value(), met.id(), Mark.State.MET));
-    hosts.get(2).seed.clear();
+    hosts.get(0).report("file " + Mark.fileName(met.name().value(), met.id(), Mark.State.MET));
+    hosts.get(2).newCard();
 
     assertThat(up(3)).isEqualTo(first.token());
   }
@@ -135,7 +135,7 @@ class InterruptedBirthTest {
   void aBirthOnNewCardsDoesNotShowThatNobodyHasStarted() {
     String first = birth().token();
     seed().history().recordStart();
-    hosts.forEach(host -> host.seed.clear());
+    hosts.forEach(host -> host.newCard());
     assertThat(up(3)).isEqualTo(first);
     assertThat(up(3)).isEqualTo(first);
   }

@@ -11,6 +11,7 @@ import io.github.etcdbootstrap.owner.seed.SeedMaker;
 import io.github.etcdbootstrap.owner.up.host.HostFiles;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.model.ModelPi;
 import io.github.etcdbootstrap.owner.up.seed.Inventory;
 import io.github.etcdbootstrap.owner.up.seed.PreflightResult;
 import io.github.etcdbootstrap.owner.up.seed.SeedChanges;
@@ -21,6 +22,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -58,9 +60,9 @@ final class OwnersMachine {
   }
 
   /** Merges and updates the seed like an `up` that reaches these hosts. */
-  void up(List<FakeRemote> remotes) {
+  void up(List<ModelPi> remotes) {
     UpSeed seed = seed();
-    List<ReachedHost> reached = FakeRemote.reached(remotes);
+    List<ReachedHost> reached = ReachedHosts.of(remotes);
     SeedSync.NewerSeed newer = seed.sync().newer(reached);
     if (!newer.isEmpty()) {
       newer.apply();
@@ -79,9 +81,10 @@ final class OwnersMachine {
     var read = own().asSeed();
     for (int i = 0; i < remotes.size(); i++) {
       Member self = Inventory.memberOf(spec, reached.get(i));
-      remotes
+      reached
           .get(i)
-          .take(HostFiles.of(reached.get(i), self, spec, read, Optional.empty(), Optional.empty()));
+          .receive(
+              HostFiles.of(reached.get(i), self, spec, read, Optional.empty(), Optional.empty()));
     }
   }
 
@@ -130,5 +133,10 @@ final class OwnersMachine {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** Returns a Pi's copy of the seed, by the names of its files. */
+  static Map<String, Content> seedOn(ModelPi pi) {
+    return pi.reached().seedFiles();
   }
 }

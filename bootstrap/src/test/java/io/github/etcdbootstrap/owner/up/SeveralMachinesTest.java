@@ -12,6 +12,8 @@ import io.github.etcdbootstrap.core.seed.PreparedCards;
 import io.github.etcdbootstrap.core.seed.SpareCards;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.owner.seed.CaRotation;
+import io.github.etcdbootstrap.owner.up.model.ModelFleets;
+import io.github.etcdbootstrap.owner.up.model.ModelPi;
 import io.github.etcdbootstrap.owner.up.seed.SeedSync;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -36,7 +38,7 @@ class SeveralMachinesTest {
   private static final int HOSTS = 6;
 
   @TempDir private Path top;
-  private final List<FakeRemote> hosts = FakeRemote.hosts(HOSTS, new ArrayList<>());
+  private final List<ModelPi> hosts = ModelFleets.bare().pis.subList(0, HOSTS);
 
   /** How many of the hosts the cluster lists as members. */
   private int members;
@@ -64,13 +66,11 @@ class SeveralMachinesTest {
             .mapToObj(
                 "1, started, x-k3s-m-%1$d, https://192.168.7.1%1$d:2380, , false\n"::formatted)
             .reduce("", String::concat);
-    hosts.subList(0, members).stream()
-        .filter(host -> !host.says.containsKey("members"))
-        .forEach(FakeRemote::healthy);
-    hosts.forEach(host -> host.says.put("members", list));
+    hosts.subList(0, members).forEach(ReachedHosts::reportHealthy);
+    hosts.forEach(host -> host.answer("etcdctl member list", 0, list));
   }
 
-  private List<FakeRemote> all() {
+  private List<ModelPi> all() {
     return hosts.subList(0, members);
   }
 
@@ -79,7 +79,7 @@ class SeveralMachinesTest {
     for (OwnersMachine machine : List.of(first, second)) {
       machine.files().forEach(file -> state.put(file.toString(), content(file)));
     }
-    hosts.forEach(host -> state.put("host " + state.size(), Map.copyOf(host.seed)));
+    hosts.forEach(host -> state.put("host " + state.size(), host.state()));
     return state;
   }
 
@@ -146,7 +146,7 @@ class SeveralMachinesTest {
   @Test
   void issuesLostCertificatesOnlyForANewCard() {
     second.up(hosts.subList(0, 2));
-    hosts.get(2).seed.clear();
+    hosts.get(2).newCard();
     assertThatThrownBy(() -> second.up(all()))
         .isInstanceOf(BadInput.class)
         .hasMessageContaining("ca-key.pem");
@@ -171,18 +171,19 @@ class SeveralMachinesTest {
   /** Its old card may be in other hands. The client's keys are on all cards. */
   @Test
   void aNewCardGetsOtherKeysThanTheOldOne() {
-    Map<String, Content> old = Map.copyOf(hosts.get(2).seed);
-    Map<String, Content> other = Map.copyOf(hosts.get(1).seed);
-    hosts.get(2).seed.clear();
+    Map<String, Content> old = OwnersMachine.seedOn(hosts.get(2));
+    Map<String, Content> other = OwnersMachine.seedOn(hosts.get(1));
+    hosts.get(2).newCard();
 
     first.up(all());
 
-    Map<String, Content> given = hosts.get(2).seed;
+    Map<String, Content> given = OwnersMachine.seedOn(hosts.get(2));
     assertThat(given.keySet()).containsAll(old.keySet());
     assertThat(given.keySet().stream().filter(file -> !given.get(file).equals(old.get(file))))
         .contains("x-k3s-m-3-key.pem", "x-k3s-m-3-server-key.pem")
         .doesNotContain("client-key.pem", "ca.pem");
-    assertThat(hosts.get(1).seed).containsEntry("x-k3s-m-2.pem", other.get("x-k3s-m-2.pem"));
+    assertThat(OwnersMachine.seedOn(hosts.get(1)))
+        .containsEntry("x-k3s-m-2.pem", other.get("x-k3s-m-2.pem"));
     isSettled();
   }
 
@@ -239,7 +240,7 @@ class SeveralMachinesTest {
     }
     isSettled();
     hosts.forEach(
-        host -> assertThat(host.seed.keySet()).noneMatch(name -> name.contains("conflict")));
+        host -> assertThat(host.state().keySet()).noneMatch(name -> name.contains("conflict")));
   }
 
   @Test
@@ -288,7 +289,7 @@ class SeveralMachinesTest {
 
     second.lose("alert");
     second.up(all());
-    assertThat(hosts.get(0).seed).doesNotContainKey("alert");
+    assertThat(OwnersMachine.seedOn(hosts.get(0))).doesNotContainKey("alert");
   }
 
   /** The other machine neither continues nor undoes the change, even with an old seed. */
@@ -318,13 +319,13 @@ class SeveralMachinesTest {
   @Test
   void takesNothingFromAnotherCluster() {
     OwnersMachine other = new OwnersMachine(top.resolve("other"));
-    List<FakeRemote> others = hosts.subList(3, 5);
+    List<ModelPi> others = hosts.subList(3, 5);
     other.up(others);
     String before = other.read("cluster.yml");
     first.write("cluster.yml", first.read("cluster.yml") + "manage-hosts: true\n");
     first.up(all());
     first.up(all());
-    assertThat(other.seed().sync().newer(FakeRemote.reached(all())))
+    assertThat(other.seed().sync().newer(ReachedHosts.of(all())))
         .matches(SeedSync.NewerSeed::isEmpty);
     assertThat(other.read("cluster.yml")).isEqualTo(before);
     assertThatThrownBy(() -> second.up(List.of(hosts.get(0), hosts.get(3))))

@@ -11,7 +11,8 @@ import io.github.etcdbootstrap.core.model.Ownership;
 import io.github.etcdbootstrap.core.model.Sha256;
 import io.github.etcdbootstrap.core.seed.ClusterFile;
 import io.github.etcdbootstrap.member.plan.FakeSeed;
-import io.github.etcdbootstrap.owner.up.FakeRemote;
+import io.github.etcdbootstrap.owner.up.model.ModelFleets;
+import io.github.etcdbootstrap.owner.up.model.ModelPi;
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -21,9 +22,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-public class HostFilesTest {
+class HostFilesTest {
   private static final String SEED = "/etc/etcd-bootstrap/seed/";
-  public static final BootFiles PROGRAM =
+  private static final BootFiles PROGRAM =
       new BootFiles(
           Content.of("jar"),
           Content.of("launcher"),
@@ -31,7 +32,7 @@ public class HostFilesTest {
           Content.of("service"),
           Content.of("settings"));
 
-  private final FakeRemote host = new FakeRemote(1);
+  private final ModelPi host = ModelFleets.bare().pi(1);
   private final FakeSeed seed = new FakeSeed();
 
   @BeforeEach
@@ -60,9 +61,7 @@ public class HostFilesTest {
   }
 
   private void give(HostFiles files) {
-    for (NodeFile file : files.missing()) {
-      host.look.add("sum " + Sha256.of(file.content().bytes()) + "  " + file.path());
-    }
+    host.reached().receive(files);
   }
 
   @Test
@@ -102,8 +101,8 @@ public class HostFilesTest {
   void removesObsoleteFilesButKeepsTheOwners() {
     give(files());
     String sum = "sum " + Sha256.of(new byte[0]) + "  ";
-    host.look.add(sum + SEED + "conf.yml.in");
-    host.look.add(sum + SEED + "notes.txt");
+    host.report(sum + SEED + "conf.yml.in");
+    host.report(sum + SEED + "notes.txt");
     assertThat(files().obsolete()).containsExactly(SEED + "conf.yml.in");
   }
 
@@ -167,7 +166,7 @@ public class HostFilesTest {
   /** The next boot would run an older program with the script that is on the card. */
   @Test
   void updatesTheBootScriptOfABakedCard() {
-    host.look.add("sum " + Sha256.of(new byte[0]) + "  /etc/init.d/etcd-bootstrap");
+    host.report("sum " + Sha256.of(new byte[0]) + "  /etc/init.d/etcd-bootstrap");
     assertThat(paths(files()))
         .contains("/etc/init.d/etcd-bootstrap", "/usr/local/lib/etcd-bootstrap/at-boot");
   }

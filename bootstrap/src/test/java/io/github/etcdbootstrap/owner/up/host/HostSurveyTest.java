@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.text.Problem;
-import io.github.etcdbootstrap.owner.up.FakeRemote;
+import io.github.etcdbootstrap.owner.up.ReachedHosts;
 import io.github.etcdbootstrap.owner.up.RecordedProgress;
+import io.github.etcdbootstrap.owner.up.model.ModelFleet;
+import io.github.etcdbootstrap.owner.up.model.ModelFleets;
+import io.github.etcdbootstrap.owner.up.model.ModelPi;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -18,13 +20,13 @@ import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
 class HostSurveyTest {
-  private final List<String> done = new ArrayList<>();
+  private final ModelFleet fleet = ModelFleets.bare();
+  private final List<String> done = ReachedHosts.changesIn(fleet);
   private final RecordedProgress progress = new RecordedProgress();
-  private final List<FakeRemote> hosts = FakeRemote.hosts(3, done);
+  private final List<ModelPi> hosts = fleet.pis.subList(0, 3);
 
   private boolean take() {
-    List<ReachedHost> reached =
-        hosts.stream().map(FakeRemote::reached).collect(Collectors.toList());
+    List<ReachedHost> reached = hosts.stream().map(ModelPi::reached).collect(Collectors.toList());
     Collections.reverse(reached);
     HostSurvey survey = new HostSurvey(reached, List.of());
     return !survey.locked(progress).equals(survey);
@@ -53,10 +55,10 @@ class HostSurveyTest {
 
   @Test
   void saysThatItWaitsForAnotherUp() {
-    hosts.get(1).says.put("lock", "busy\nlocked\n");
+    hosts.get(1).answer("lock.*", 0, "busy\nlocked\n");
     assertThat(take()).isTrue();
     assertThat(progress.said)
         .containsExactly(
-            "x-k3s-m-2: " + Phrases.WAITING_FOR_ANOTHER_UP_TO_FINISH + " (0:00 min of 24 h)");
+            "192.168.7.12: " + Phrases.WAITING_FOR_ANOTHER_UP_TO_FINISH + " (0:00 min of 24 h)");
   }
 }

@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.etcdbootstrap.core.host.Commands;
-import io.github.etcdbootstrap.owner.up.FakeRemote;
+import io.github.etcdbootstrap.owner.up.model.ModelFleets;
+import io.github.etcdbootstrap.owner.up.model.ModelPi;
 import io.github.etcdbootstrap.owner.up.ssh.NoAnswer;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -20,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class K3sNodesTest {
   @TempDir private Path folder;
-  private final FakeRemote host = new FakeRemote(1);
+  private final ModelPi host = ModelFleets.bare().pi(1);
 
   /** Returns etcdctl's answer with copies of an object, which an unknown field makes larger. */
   private static String answer(String object, int count, int kilobytes) throws IOException {
@@ -43,8 +44,9 @@ class K3sNodesTest {
     ReachedHost reached = host.reached();
     Path file = Files.writeString(folder.resolve("answer"), answer);
     String line = "cat %s; exit %d".formatted(file, exit);
-    host.onQuestion =
-        (asked, usual) -> new Commands(Commands.PATH).run(Duration.ofMinutes(1), "sh", "-c", line);
+    Commands.Outcome printed =
+        new Commands(Commands.PATH).run(Duration.ofMinutes(1), "sh", "-c", line);
+    host.answer("etcdctl .*", printed.exit(), printed.out());
     return reached;
   }
 

@@ -2,9 +2,8 @@ package io.github.etcdbootstrap.owner.up.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.etcdbootstrap.owner.up.FakeRemote;
+import io.github.etcdbootstrap.owner.up.model.ModelFleets;
 import java.time.Duration;
-import java.util.ArrayList;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -14,7 +13,6 @@ class OwnersTimeZoneTest {
   void isWrittenAsTheVariableTz(int minutes, String text, boolean isNeeded) {
     OwnersTimeZone zone = new OwnersTimeZone(Duration.ofMinutes(minutes));
     assertThat(zone.file().content().text()).isEqualTo(text + "\n");
-    assertThat(zone.isMissingOn(new FakeRemote(1, new ArrayList<>()).reached()))
-        .isEqualTo(isNeeded);
+    assertThat(zone.isMissingOn(ModelFleets.bare().pi(1).reached())).isEqualTo(isNeeded);
   }
 }

@@ -9,7 +9,8 @@ import io.github.etcdbootstrap.core.model.IpAddress;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Problem;
-import io.github.etcdbootstrap.owner.up.FakeRemote;
+import io.github.etcdbootstrap.owner.up.model.ModelFleets;
+import io.github.etcdbootstrap.owner.up.model.ModelPi;
 import io.github.etcdbootstrap.owner.up.seed.Inventory;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import java.util.List;
@@ -17,15 +18,14 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class ReachedHostTest {
-  private static FakeRemote host(int number) {
-    return new FakeRemote(number);
+  private static ModelPi host(int number) {
+    return ModelFleets.bare().pi(number);
   }
 
   @Test
   void reportsAllProblems() {
-    FakeRemote host = host(1);
-    host.look.clear();
-    host.look.addAll(List.of("user 1000", "name pi", "machine armv7l", "root tmpfs", "free 9000"));
+    ModelPi host = host(1);
+    host.answer("look", 0, "user 1000\nname pi\nmachine armv7l\nroot tmpfs\nfree 9000");
     assertThat(host.reached().problems())
         .extracting(Problem::cause)
         .allMatch(cause -> cause.startsWith("pi: "))
@@ -37,8 +37,8 @@ class ReachedHostTest {
   /** The kernel may start although files are missing. */
   @Test
   void reportsAnInterruptedInstallationOfAlpine() {
-    FakeRemote host = host(1);
-    host.look.addAll(List.of("root ext4", "cut yes"));
+    ModelPi host = host(1);
+    host.report("root ext4", "cut yes");
     assertThat(host.reached().problems())
         .singleElement()
         .extracting(Problem::remedy)
@@ -50,19 +50,19 @@ class ReachedHostTest {
   /** Behind a router, the host is reached by an address that is not its own. */
   @Test
   void usesAnAddressOfItsOwn() {
-    FakeRemote host = host(1);
-    host.look.remove("reached 192.168.7.11");
-    host.look.add("reached 127.0.0.1");
+    ModelPi host = host(1);
+
+    host.report("reached 127.0.0.1");
     assertThat(host.reached().report().address()).contains(new IpAddress("192.168.7.11"));
   }
 
   /** The same login would later lead to another host. */
   @Test
   void refusesTheAddressThatK3sServersShare() {
-    FakeRemote host = host(1);
-    host.look.add("shared 192.168.7.50");
+    ModelPi host = host(1);
+    host.report("shared 192.168.7.50");
     assertThat(host.reached().report().address()).contains(new IpAddress("192.168.7.11"));
-    host.look.replaceAll(line -> line.replace("reached 192.168.7.11", "reached 192.168.7.50"));
+    host.report("reached 192.168.7.50");
     assertThatThrownBy(host::reached)
         .isInstanceOf(HostFailure.class)
         .hasMessageContaining(Phrases.ADDRESS_MOVES_BETWEEN_SERVERS);
@@ -71,13 +71,13 @@ class ReachedHostTest {
   /** An IPv6 address may change, so it is only used if the owner typed it. */
   @Test
   void prefersIpv4IfReachedByName() {
-    FakeRemote host = host(1);
-    host.look.remove("reached 192.168.7.11");
-    host.look.addAll(List.of("reached 2001:db8::7", "address 2001:db8::7"));
+    ModelPi host = host(1);
+
+    host.report("reached 2001:db8::7", "address 2001:db8::7");
     assertThat(host.reached().address()).contains(new IpAddress("192.168.7.11"));
-    assertThat(ReachedHost.of(Destination.of("root@2001:db8::7"), host).address())
+    assertThat(ReachedHost.of(Destination.of("root@2001:db8::7"), host.connect()).address())
         .contains(new IpAddress("2001:db8::7"));
-    host.look.remove("address 192.168.7.11");
+    host.unreported = "address .*";
     assertThat(host.reached().address()).contains(new IpAddress("2001:db8::7"));
   }
 
@@ -90,8 +90,8 @@ class ReachedHostTest {
 
   @Test
   void rejectsDefaultAndDuplicateNames() {
-    FakeRemote unnamed = host(1);
-    unnamed.look.replaceAll(line -> line.startsWith("name ") ? "name alpine" : line);
+    ModelPi unnamed = host(1);
+    unnamed.write("/etc/hostname", "alpine");
     BadInput wrong =
         catchThrowableOfType(
             BadInput.class,

@@ -61,8 +61,9 @@ final class ModelLook {
   }
 
   private void machine() {
-    report.append(
-        "user 0\nmachine aarch64\nopenrc yes\napk yes\nfree 9000000\nsystem Alpine Linux v3.22\n");
+    report.append("user 0\nmachine aarch64\nfree 9000000\nsystem Alpine Linux v3.22\n");
+    say("openrc", "yes");
+    say("apk", "yes");
     say("name", pi.name());
     say("clock", pi.fleet.now().minus(pi.behind).getEpochSecond());
     say("boot", pi.boots);

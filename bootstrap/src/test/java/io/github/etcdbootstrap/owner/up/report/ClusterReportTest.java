@@ -4,8 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.text.Problem;
-import io.github.etcdbootstrap.owner.up.FakeRemote;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
+import io.github.etcdbootstrap.owner.up.model.ModelFleets;
+import io.github.etcdbootstrap.owner.up.model.ModelPi;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import java.nio.file.Path;
 import java.util.List;
@@ -15,9 +16,10 @@ import org.junit.jupiter.api.io.TempDir;
 class ClusterReportTest {
   @Test
   void hasAllHostsAndNamesThoseThatAreOff(@TempDir Path seed) {
-    FakeRemote one = new FakeRemote(1);
-    one.says.put(
-        "report",
+    ModelPi one = ModelFleets.bare().pi(1);
+    one.answer(
+        "report.*",
+        0,
         """
         Welcome to Alpine!
         part hardware
@@ -50,7 +52,7 @@ class ClusterReportTest {
             switch it on
 
 
-            # x-k3s-m-1 (root@x-k3s-m-1)
+            # x-k3s-m-1 (root@192.168.7.11)
 
             ## hardware
             Raspberry Pi 5

@@ -8,8 +8,9 @@ import io.github.etcdbootstrap.core.model.EtcdId;
 import io.github.etcdbootstrap.core.model.Mark;
 import io.github.etcdbootstrap.core.seed.ClusterFile;
 import io.github.etcdbootstrap.member.plan.FakeSeed;
-import io.github.etcdbootstrap.owner.up.FakeRemote;
 import io.github.etcdbootstrap.owner.up.host.HostFiles;
+import io.github.etcdbootstrap.owner.up.model.ModelFleets;
+import io.github.etcdbootstrap.owner.up.model.ModelPi;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -29,8 +30,8 @@ class MembershipHistoryTest {
           WHEN,
           "test");
 
-  private final FakeRemote first = new FakeRemote(1);
-  private final FakeRemote second = new FakeRemote(2);
+  private final ModelPi first = ModelFleets.bare().pi(1);
+  private final ModelPi second = ModelFleets.bare().pi(2);
 
   @BeforeEach
   void born() {
@@ -49,9 +50,9 @@ class MembershipHistoryTest {
   @Test
   void collectsTheMarksOfAllCards() {
     String name = mark(0, Mark.State.STARTED);
-    first.look.add("file " + name);
-    first.look.add("line token: \"" + birth.token() + "\"");
-    first.look.add("file data-disk");
+    first.report("file " + name);
+    first.report("line token: \"" + birth.token() + "\"");
+    first.report("file data-disk");
     gather();
     assertThat(HostFiles.marks(seed)).containsOnlyKeys(name);
     assertThat(seed.files.get("members/" + name).text())
@@ -87,8 +88,8 @@ class MembershipHistoryTest {
   private void addMark(String token) {
     Mark.Details details = new Mark.Details(token, birth.clusterId(), "card", WHEN);
     Mark mark = Mark.of("x-k3s-m-1", new EtcdId(token.length()), Mark.State.INTENDED, details);
-    first.look.add("file " + mark.fileName());
-    mark.toContent().text().lines().forEach(line -> first.look.add("line " + line));
+    first.report("file " + mark.fileName());
+    mark.toContent().text().lines().forEach(line -> first.report("line " + line));
   }
 
   /** A laptop that was off during a restore only knows the earlier birth. */
@@ -96,11 +97,11 @@ class MembershipHistoryTest {
   void adoptsTheBirthOfARestoredCluster() {
     Birth restored =
         Birth.observed("edge-2", birth.founders().subList(0, 1), birth.clusterId(), WHEN, "a");
-    second.look.add("file birth.yml");
-    restored.toContent().text().lines().forEach(line -> second.look.add("line " + line));
+    second.report("file birth.yml");
+    restored.toContent().text().lines().forEach(line -> second.report("line " + line));
     assertThat(records.restoredBirth(List.of(first.reached(), second.reached()))).isEmpty();
 
-    second.look.add("earlier " + birth.token());
+    second.report("earlier " + birth.token());
     Birth found = records.restoredBirth(List.of(first.reached(), second.reached())).orElseThrow();
     records.adopt(found);
 
@@ -115,7 +116,7 @@ class MembershipHistoryTest {
     gather();
     assertThat(HostFiles.marks(seed)).isEmpty();
     records.recordStart();
-    first.look.add("token " + birth.token());
+    first.report("token " + birth.token());
     gather();
     assertThat(HostFiles.marks(seed)).containsOnlyKeys(mark(1, Mark.State.INTENDED));
   }

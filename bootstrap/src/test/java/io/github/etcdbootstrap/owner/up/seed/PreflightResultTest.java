@@ -9,17 +9,19 @@ import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.core.text.TimeFormat;
-import io.github.etcdbootstrap.owner.up.FakeRemote;
+import io.github.etcdbootstrap.owner.up.ReachedHosts;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
+import io.github.etcdbootstrap.owner.up.model.ModelFleet;
+import io.github.etcdbootstrap.owner.up.model.ModelFleets;
+import io.github.etcdbootstrap.owner.up.model.ModelPi;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -28,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the problems that `up` reports before it changes anything. */
 class PreflightResultTest {
-  private static final Instant NOW = Instant.ofEpochSecond(1_800_000_000);
+  private static final Instant NOW = ModelFleet.START;
   private static final String BOOT = "boot 5a0c8d7e";
 
   private static final TypedCommand LINE =
@@ -40,10 +42,10 @@ class PreflightResultTest {
 
   @TempDir private Path folder;
 
-  private final List<FakeRemote> hosts = FakeRemote.hosts(3, new ArrayList<>());
+  private final List<ModelPi> hosts = ModelFleets.bare().pis.subList(0, 3);
 
   private HostSurvey survey() {
-    return new HostSurvey(FakeRemote.reached(hosts), List.of());
+    return new HostSurvey(ReachedHosts.of(hosts), List.of());
   }
 
   private UpSeed seed() {
@@ -69,9 +71,9 @@ class PreflightResultTest {
   void anotherSourceAddressStopsANewClusterButNoRepair() throws IOException {
     hosts
         .get(1)
-        .says
-        .put(
-            "routes",
+        .answer(
+            "network (?!ports).*",
+            0,
             """
             route 192.168.7.11 192.168.7.11 dev wlan0 src 192.168.7.112
             2: eth0    inet 192.168.7.12/24 scope global eth0
@@ -81,7 +83,7 @@ class PreflightResultTest {
     assertThat(problems(survey())).singleElement().asString().startsWith(cause);
 
     inventory("192.168.7.11", "192.168.7.12", "192.168.7.13");
-    hosts.forEach(FakeRemote::healthy);
+    hosts.forEach(ReachedHosts::reportHealthy);
     assertThat(PreflightResult.of(survey(), seed(), LINE, NOW).warnings(seed()))
         .singleElement()
         .asString()
@@ -90,11 +92,11 @@ class PreflightResultTest {
 
   @Test
   void reportsAPortThatIsInUse() {
-    hosts.get(0).look.add("listener 0.0.0.0:2379 812/nginx:");
-    hosts.get(1).look.add("listener ::ffff:192.168.7.12:2380 9/nc");
+    hosts.get(0).report("listener 0.0.0.0:2379 812/nginx:");
+    hosts.get(1).report("listener ::ffff:192.168.7.12:2380 9/nc");
     // Other addresses, etcd itself, and this program while it waits are no conflict.
-    hosts.get(1).look.add("listener 172.17.0.1:2379 9/nc");
-    hosts.get(2).look.addAll(List.of("listener :::2379 77/etcd", "listener :::2380 78/java"));
+    hosts.get(1).report("listener 172.17.0.1:2379 9/nc");
+    hosts.get(2).report("listener :::2379 77/etcd", "listener :::2380 78/java");
     assertThat(problems(survey()))
         .hasSize(2)
         .anyMatch(w -> w.startsWith("x-k3s-m-1: port 2379,") && w.contains("nginx: (PID 812)"))
@@ -103,8 +105,8 @@ class PreflightResultTest {
 
   @Test
   void ignoresPortsIfTheUserIsNotRoot() {
-    hosts.get(0).look.replaceAll(line -> line.equals("user 0") ? "user 1000" : line);
-    hosts.get(0).look.add("listener :::2379 -");
+    hosts.get(0).report("user 1000");
+    hosts.get(0).report("listener :::2379 -");
     assertThat(problems(survey()))
         .singleElement()
         .asString()
@@ -113,25 +115,24 @@ class PreflightResultTest {
 
   @Test
   void reportsAClockThatIsAhead() {
-    hosts.get(1).look.replaceAll(line -> line.replaceFirst("^clock .*", "clock 1863000000"));
-    hosts.get(1).look.add("keeper ntpd");
+    hosts.get(1).report("clock 1863000000");
+    hosts.get(1).report("keeper ntpd");
     assertThat(problems(survey()))
         .containsExactly(
             "x-k3s-m-2: its clock says "
                 + TimeFormat.date(Instant.parse("2029-01-13T12:00:00Z"))
                 + ", and this machine's "
-                + TimeFormat.date(Instant.parse("2027-01-15T08:00:00Z"))
-                + "\n  if this machine's is right: ssh root@x-k3s-m-2 'date -u"
-                + " -s @1800000000; rc-service ntpd restart'; otherwise set this machine's");
+                + TimeFormat.date(NOW)
+                + "\n  if this machine's is right: ssh root@192.168.7.12 'date -u"
+                + " -s @1799582400; rc-service ntpd restart'; otherwise set this machine's");
   }
 
   /** A clock that is not synchronized is only behind after a boot, and is set. */
   @Test
   void reportsAWrongClockOnThisMachine() {
-    hosts.forEach(
-        host -> host.look.replaceAll(l -> l.replaceFirst("^clock .*", "clock 1700000000")));
+    hosts.forEach(host -> host.report("clock 1700000000"));
     assertThat(problems(survey())).isEmpty();
-    hosts.get(2).look.add("synchronized /sbin/adjtimex");
+    hosts.get(2).report("synchronized /sbin/adjtimex");
     assertThat(problems(survey()))
         .singleElement()
         .asString()
@@ -149,20 +150,20 @@ class PreflightResultTest {
 
   @Test
   void reportsAMissingFirstMember() throws IOException {
-    HostSurvey survey = FakeRemote.survey(hosts, 2);
+    HostSurvey survey = ReachedHosts.survey(hosts, 2);
     assertThat(problems(survey))
         .containsExactly(
             "is off\n  look",
             "no cluster was started: its first members have to start together\n"
                 + "  run the same command again once all of them answer; or start with the other"
                 + " two, neither of which may fail until there is a third: etcd-bootstrap up --etcd"
-                + " 3.5.36 --cluster 'my k3s' root@x-k3s-m-1 root@x-k3s-m-2");
-    hosts.get(0).look.add(0, "root tmpfs");
-    assertThat(problems(FakeRemote.survey(hosts, 1)).get(1))
+                + " 3.5.36 --cluster 'my k3s' root@192.168.7.11 root@192.168.7.12");
+    hosts.get(0).report("root tmpfs");
+    assertThat(problems(ReachedHosts.survey(hosts, 1)).get(1))
         .startsWith("no card was erased, " + Phrases.NO_CLUSTER_WAS_STARTED + ": ")
         .endsWith(
             "; or start with the other one alone, and add more later: etcd-bootstrap up"
-                + " --etcd 3.5.36 --cluster 'my k3s' root@x-k3s-m-1");
+                + " --etcd 3.5.36 --cluster 'my k3s' root@192.168.7.11");
     // None can be left out once the seed lists the members.
     inventory("192.168.7.11", "192.168.7.12", "192.168.7.13");
     assertThat(problems(survey).get(1))
@@ -172,12 +173,12 @@ class PreflightResultTest {
   @Test
   void reportsSwappedAddresses() throws IOException {
     inventory("192.168.7.11", "192.168.7.12", "192.168.7.13");
-    hosts.forEach(FakeRemote::healthy);
-    hosts.get(0).look.add("peer \"https://192.168.7.11:2380\"");
-    hosts.get(1).look.add("peer \"https://192.168.7.13:2380\"");
-    hosts.get(2).look.add("peer \"https://192.168.7.14:2380\"");
+    hosts.forEach(ReachedHosts::reportHealthy);
+    hosts.get(0).report("peer \"https://192.168.7.11:2380\"");
+    hosts.get(1).report("peer \"https://192.168.7.13:2380\"");
+    hosts.get(2).report("peer \"https://192.168.7.14:2380\"");
     assertThat(problems(survey())).isEmpty();
-    hosts.get(2).look.add(0, "peer \"https://192.168.7.12:2380\"");
+    hosts.get(2).reported = List.of("etcd runs", "peer \"https://192.168.7.12:2380\"");
     assertThat(problems(survey()))
         .singleElement()
         .asString()
@@ -190,7 +191,7 @@ class PreflightResultTest {
   /** Containers on one machine have the same boot ID, but different addresses. */
   @Test
   void rejectsAMachineThatIsNamedTwice() {
-    hosts.forEach(host -> host.look.add(BOOT));
+    hosts.forEach(host -> host.report(BOOT));
     assertThat(survey().distinct(false).hosts()).hasSize(3);
     List<ReachedHost> twice =
         Stream.concat(survey().hosts().stream(), Stream.of(hosts.get(1).reached())).toList();
@@ -202,7 +203,7 @@ class PreflightResultTest {
 
   @Test
   void reportsTheBuiltInEtcdOfK3s() {
-    hosts.get(0).look.add("k3s-etcd /mnt/k3s/server/db/etcd");
+    hosts.get(0).report("k3s-etcd /mnt/k3s/server/db/etcd");
     assertThat(problems(survey()))
         .singleElement()
         .asString()
@@ -212,14 +213,16 @@ class PreflightResultTest {
   /** On a member that has run, the command `k3s` handles it. */
   @Test
   void reportsAK3sAgentOnANewHost() {
-    hosts.get(0).look.add("k3s-agent /etc/init.d/k3s-agent https://192.168.7.2:6443");
-    hosts.get(1).healthy().look.add("k3s-agent /etc/init.d/k3s-agent ");
+    hosts.get(0).report("k3s-agent /etc/init.d/k3s-agent https://192.168.7.2:6443");
+    ReachedHosts.reportHealthy(hosts.get(1));
+    hosts.get(1).report("k3s-agent /etc/init.d/k3s-agent ");
     assertThat(problems(survey()))
         .filteredOn(wrong -> wrong.contains("agent"))
         .singleElement()
         .asString()
         .startsWith("x-k3s-m-1: K3s runs here as an agent of https://192.168.7.2:6443, ")
-        .endsWith(": k3s-agent-uninstall.sh; or leave this Pi out   # there: ssh root@x-k3s-m-1");
+        .endsWith(
+            ": k3s-agent-uninstall.sh; or leave this Pi out   # there: ssh root@192.168.7.11");
   }
 
   private String newInventory() {

@@ -8,9 +8,10 @@ import io.github.etcdbootstrap.core.model.MemberName;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.seed.PreparedCards;
 import io.github.etcdbootstrap.member.plan.ExampleCluster;
-import io.github.etcdbootstrap.owner.up.FakeRemote;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
+import io.github.etcdbootstrap.owner.up.model.ModelFleets;
+import io.github.etcdbootstrap.owner.up.model.ModelPi;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import java.nio.file.Path;
 import java.util.List;
@@ -36,9 +37,9 @@ class PreparedHostsTest {
 
   @Test
   void namesAnotherLinuxAndWhatToDo() {
-    FakeRemote pi = new FakeRemote(1);
-    pi.look.remove("openrc yes");
-    pi.look.add("system Debian GNU/Linux 12 (bookworm)");
+    ModelPi pi = ModelFleets.bare().pi(1);
+    pi.unreported = "openrc yes";
+    pi.report("system Debian GNU/Linux 12 (bookworm)");
     ReachedHost host = pi.reached();
     assertThat(host.problems())
         .singleElement()

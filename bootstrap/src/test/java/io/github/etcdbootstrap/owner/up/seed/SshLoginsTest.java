@@ -6,8 +6,8 @@ import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.seed.ClusterFile;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
-import io.github.etcdbootstrap.owner.up.FakeRemote;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.model.ModelFleets;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,7 +32,7 @@ class SshLoginsTest {
   }
 
   private void reached(int host, String by) {
-    ReachedHost reached = new FakeRemote(host).reached();
+    ReachedHost reached = ModelFleets.bare().pi(host).reached();
     ways.save(
         spec("192.168.7.11"),
         List.of(new ReachedHost(Destination.of(by), reached.remote(), reached.report())));

@@ -9,9 +9,11 @@ import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.seed.PreparedCards;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.member.plan.FakeClock;
-import io.github.etcdbootstrap.owner.up.FakeRemote;
+import io.github.etcdbootstrap.owner.up.ReachedHosts;
 import io.github.etcdbootstrap.owner.up.RecordedProgress;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
+import io.github.etcdbootstrap.owner.up.model.ModelFleets;
+import io.github.etcdbootstrap.owner.up.model.ModelPi;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,7 +30,7 @@ class StartingHostsTest {
 
   private final RecordedProgress view = new RecordedProgress();
   private final FakeClock clock = new FakeClock();
-  private final List<FakeRemote> hosts = FakeRemote.hosts(3, new ArrayList<>());
+  private final List<ModelPi> hosts = ModelFleets.bare().pis.subList(0, 3);
 
   private final List<HostSurvey> looks = new ArrayList<>();
 
@@ -37,7 +39,7 @@ class StartingHostsTest {
   private HostSurvey survey(boolean mayBeStarting) {
     HostSurvey.Missing missing =
         new HostSurvey.Missing(LATE, new Problem("does not answer", ""), mayBeStarting);
-    return new HostSurvey(FakeRemote.reached(hosts.subList(0, 2)), List.of(missing));
+    return new HostSurvey(ReachedHosts.of(hosts.subList(0, 2)), List.of(missing));
   }
 
   private HostSurvey await(boolean mayBeStarting) {
@@ -48,7 +50,7 @@ class StartingHostsTest {
             survey(mayBeStarting),
             before -> {
               looks.add(before);
-              return started ? new HostSurvey(FakeRemote.reached(hosts), List.of()) : before;
+              return started ? new HostSurvey(ReachedHosts.of(hosts), List.of()) : before;
             });
   }
 
@@ -80,14 +82,14 @@ class StartingHostsTest {
   @Test
   void doesNotWaitForOtherProblems() {
     assertThat(await(false).missing()).hasSize(1);
-    hosts.get(0).look.add("listener :::2379 812/nginx");
+    hosts.get(0).report("listener :::2379 812/nginx");
     assertThat(await(true).missing()).hasSize(1);
     assertThat(looks).isEmpty();
   }
 
   @Test
   void waitsInARunningClusterOnlyBeforeInstallingACard() {
-    hosts.forEach(FakeRemote::healthy);
+    hosts.forEach(ReachedHosts::reportHealthy);
     await(true);
     assertThat(looks).isEmpty();
 
@@ -99,7 +101,7 @@ class StartingHostsTest {
     assertThat(looks).hasSize(1);
 
     cards.markUsed("0123");
-    hosts.get(1).look.add(0, "root tmpfs");
+    hosts.get(1).report("root tmpfs");
     await(true);
     assertThat(looks).hasSize(2);
   }
