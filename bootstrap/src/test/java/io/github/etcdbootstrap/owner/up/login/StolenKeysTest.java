@@ -1,5 +1,8 @@
 package io.github.etcdbootstrap.owner.up.login;
 
+import static io.github.etcdbootstrap.owner.up.k3s.K3sFleets.inSeed;
+import static io.github.etcdbootstrap.owner.up.k3s.K3sFleets.members;
+import static io.github.etcdbootstrap.owner.up.k3s.K3sFleets.saveInSeed;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.etcdbootstrap.Phrases;
@@ -8,44 +11,37 @@ import io.github.etcdbootstrap.core.model.IpAddress;
 import io.github.etcdbootstrap.core.model.LoginKey;
 import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.model.MemberName;
-import io.github.etcdbootstrap.core.seed.OwnersFolder;
+import io.github.etcdbootstrap.core.port.ExitCode;
+import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.seed.PreparedCards;
-import io.github.etcdbootstrap.owner.up.FakeRemote;
-import io.github.etcdbootstrap.owner.up.RecordedProgress;
-import java.io.IOException;
+import io.github.etcdbootstrap.core.text.Unchecked;
+import io.github.etcdbootstrap.owner.up.model.ModelFleet;
+import io.github.etcdbootstrap.owner.up.model.ModelFleets;
+import io.github.etcdbootstrap.owner.up.model.ModelPi;
+import io.github.etcdbootstrap.owner.up.model.ModelRun;
+import io.github.etcdbootstrap.owner.up.model.ModelSystem;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-/** Takes the keys of stolen machines off three hosts. */
+/** Takes the ssh keys of stolen machines off the Pis. */
 class StolenKeysTest {
-  @TempDir private Path top;
-  private final List<String> done = new ArrayList<>();
-  private final RecordedProgress view = new RecordedProgress();
-  private final List<FakeRemote> hosts = FakeRemote.hosts(3, done);
-  private StolenKeys keys;
-  private String own;
-  private String phone;
+  private static final String LOCK_OUT = "cluster lock-out";
+
+  private final ModelFleet fleet = ModelFleets.etcd(3);
+  private final String own = make("id_rsa", "jan@laptop");
+  private final String phone = make("phone", "jan@phone");
 
   /** This machine has a key in the place that ssh tries first, and none in the second one. */
   @BeforeEach
-  void hostsWithTwoKeys() throws IOException {
-    keys = new StolenKeys(OwnersFolder.at(top.resolve("seed").toString()), view, true);
-    Files.createDirectory(top.resolve("seed"));
-    own = make("id_rsa", "jan@laptop");
-    phone = make("phone", "jan@phone");
-    for (FakeRemote host : hosts) {
-      host.logins.addAll(List.of(own, phone));
-      host.identities = List.of(top.resolve("id_rsa"), top.resolve("id_ed25519"));
-    }
+  void hostsWithTwoKeys() {
+    fleet.pis.forEach(pi -> pi.write(ModelSystem.LOGINS, own + "\n" + phone));
+    fleet.identities = List.of(fleet.home + "/id_rsa", fleet.home + "/id_ed25519");
   }
 
-  private String make(String file, String comment) throws IOException {
+  private String make(String file, String comment) {
     new Commands(Commands.PATH)
         .run(
             Duration.ofSeconds(30),
@@ -57,111 +53,89 @@ class StolenKeysTest {
             "-C",
             comment,
             "-f",
-            top.resolve(file).toString())
+            fleet.home + "/" + file)
         .orFail("install openssh-client");
-    return Files.readString(top.resolve(file + ".pub")).strip();
+    return publicKey(file);
   }
 
-  private boolean ask(String... answers) {
-    view.answers.addAll(List.of(answers));
-    return keys.ask(FakeRemote.reached(hosts));
+  private String publicKey(String file) {
+    return Unchecked.of(() -> Files.readString(fleet.home.resolve(file + ".pub"))).strip();
   }
 
-  @Test
-  void removesTheKeysThatTheOwnerNames() {
-    assertThat(ask("yes", "3", "2")).isTrue();
-
-    assertThat(view.said)
-        .contains(
-            """
-            These ssh keys can log in to your Pis:
-              1  jan@laptop, on all Pis; you are using it now
-              2  jan@phone, on all Pis
-            Which of them were stolen? Type their numbers, or press Enter for none:\
-            """);
-    assertThat(hosts).allMatch(host -> host.logins.equals(List.of(own)));
+  private void assertAllLetIn(String... keys) {
+    assertThat(members(fleet))
+        .map(pi -> pi.read(ModelSystem.LOGINS))
+        .containsOnly(String.join("\n", keys));
   }
 
-  @Test
-  void namesPreparedCardsThatLetInAStolenKey() {
-    PreparedCards cards = new PreparedCards(OwnersFolder.at(top.resolve("seed").toString()));
-    issue(cards, 5, own);
-    issue(cards, 6, phone);
-    ask("2");
-    assertThat(view.said)
-        .filteredOn(said -> said.contains("was prepared for"))
-        .singleElement()
-        .asString()
-        .contains("x-k3s-m-6 may accept a stolen ssh key", "card x-k3s-m-6");
-  }
-
-  private static void issue(PreparedCards cards, int host, String login) {
-    Member member =
-        new Member(new MemberName("x-k3s-m-" + host), new IpAddress("192.168.7.1" + host));
+  private void prepareCard(ModelPi pi, String login) {
+    Member member = new Member(new MemberName(pi.name()), new IpAddress(pi.address));
     String fingerprint = LoginKey.read(login).orElseThrow().fingerprint();
-    cards.issue(new PreparedCards.Card(member, "0123", List.of(fingerprint)), "ssh-ed25519 A");
+    new PreparedCards(fleet.seed())
+        .issue(new PreparedCards.Card(member, "0123", List.of(fingerprint)), "ssh-ed25519 A");
+    pi.cutPower();
+  }
+
+  @Test
+  void removesTheKeysThatTheOwnerNamesAndNamesPreparedCardsWithThem() {
+    prepareCard(fleet.pi(5), own);
+    prepareCard(fleet.pi(6), phone);
+
+    fleet
+        .type(LOCK_OUT, "yes", "all", "3", "2")
+        .expect(0)
+        .says(
+            "1  jan@laptop, on all Pis; you are using it now\n  2  jan@phone, on all Pis\n",
+            "x-k3s-m-6 may accept a stolen ssh key",
+            "card x-k3s-m-6")
+        .neverSays("x-k3s-m-5 may accept");
+
+    assertAllLetIn(own);
   }
 
   @Test
   void removesNothingIfNoneWasStolen() {
-    assertThat(ask("")).isTrue();
-    assertThat(done).isEmpty();
-    assertThat(keys.all()).isEmpty();
-  }
+    fleet.type(LOCK_OUT, "yes", "").expect(0);
 
-  /** The host was off, or its card was prepared before the theft. */
-  @Test
-  void removesThemLaterFromOtherHosts() {
-    FakeRemote off = new FakeRemote(4);
-    off.logins.addAll(List.of(phone, own));
-    off.identities = hosts.get(0).identities;
-    ask("2");
-
-    assertThat(keys.removeFrom(List.of(off.reached()))).isTrue();
-
-    assertThat(off.logins).containsExactly(own);
+    assertAllLetIn(own, phone);
+    assertThat(inSeed(fleet, Seed.STOLEN_SSH_KEYS)).isEmpty();
   }
 
   @Test
-  void letsInANewKeyFirstIfTheOwnersWasStolenToo() throws IOException {
-    assertThat(ask("1 2", "")).isTrue();
+  void letsInANewKeyFirstIfTheOwnersWasStolenTooAndAlsoOnALaterHost() {
+    ModelRun run = fleet.type(LOCK_OUT, "yes", "1 2", "").expect(0);
 
-    String made = Files.readString(top.resolve("id_ed25519.pub")).strip();
-    assertThat(hosts).allMatch(host -> host.logins.equals(List.of(made)));
-    assertThat(done)
-        .containsSubsequence("x-k3s-m-3 lets in an ssh key", "x-k3s-m-1 removes ssh keys");
+    assertThat(run.calls("keys (add|remove)"))
+        .map(call -> call.split(" ")[2])
+        .startsWith("add")
+        .isSorted();
+    assertAllLetIn(publicKey("id_ed25519"));
 
-    FakeRemote off = new FakeRemote(4);
-    off.logins.add(own);
-    off.identities = hosts.get(0).identities;
-    List<FakeRemote> all = new ArrayList<>(hosts);
-    all.add(off);
-    assertThat(keys.removeFrom(FakeRemote.reached(all))).isTrue();
-    assertThat(off.logins).containsExactly(made);
+    fleet.type("up --yes " + fleet.pi(4).login()).expect(0);
+    assertThat(fleet.pi(4).read(ModelSystem.LOGINS)).isEqualTo(publicKey("id_ed25519"));
   }
 
   /** ssh does not find the key that the owner has named. */
   @Test
-  void removesNoKeyWhileAHostWouldBeClosed() throws IOException {
+  void removesNoKeyWhileAHostWouldBeClosed() {
     String other = make("other", "jan@other");
-    assertThat(ask("1", top.resolve("other.pub").toString())).isFalse();
 
-    assertThat(view.said).last().asString().contains("jan@other", "IdentityFile");
-    assertThat(hosts).allMatch(host -> host.logins.equals(List.of(own, phone, other)));
-    assertThat(keys.all()).isEmpty();
+    fleet
+        .type(LOCK_OUT, "yes", "1", fleet.home + "/other.pub")
+        .expect(ExitCode.REFUSED)
+        .says("jan@other", "IdentityFile");
+
+    assertAllLetIn(own, phone, other);
+    assertThat(inSeed(fleet, Seed.STOLEN_SSH_KEYS)).isEmpty();
   }
 
   @Test
   void asksForNoKeyWithoutATerminal() {
-    ask("2");
-    hosts.forEach(host -> host.logins.add(0, phone));
-    hosts.forEach(host -> host.identities = List.of(top.resolve("phone")));
-    StolenKeys later = new StolenKeys(OwnersFolder.at(top.resolve("seed").toString()), view, false);
+    saveInSeed(fleet, Seed.STOLEN_SSH_KEYS, own);
 
-    assertThat(later.removeFrom(FakeRemote.reached(hosts))).isFalse();
+    fleet.type("up").expect(ExitCode.CHANGES_PENDING).says(Phrases.RUN_UP_ON_TERMINAL);
 
-    assertThat(view.said).last().asString().contains(Phrases.RUN_UP_ON_TERMINAL);
-    assertThat(hosts).allMatch(host -> host.logins.contains(phone));
-    assertThat(later.all()).extracting(LoginKey::toString).containsExactly("jan@phone");
+    assertAllLetIn(own, phone);
+    assertThat(inSeed(fleet, Seed.STOLEN_SSH_KEYS)).isEqualTo(own);
   }
 }

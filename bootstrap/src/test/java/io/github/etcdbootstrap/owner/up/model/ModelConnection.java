@@ -226,11 +226,19 @@ final class ModelConnection implements RemoteHost {
   @Override
   public Optional<String> newLogin(Optional<String> identity) {
     requireOpen();
-    return LoginKey.read(TestMedium.LOGIN).map(LoginKey::fingerprint);
+    return Stream.concat(identity.stream(), identities().stream())
+        .map(file -> Path.of(file + ".pub"))
+        .filter(Files::exists)
+        .map(file -> Unchecked.of(() -> Files.readString(file)).strip())
+        .filter(pi.read(ModelSystem.LOGINS)::contains)
+        .findFirst()
+        .or(() -> Optional.of(TestMedium.LOGIN))
+        .flatMap(LoginKey::read)
+        .map(LoginKey::fingerprint);
   }
 
   @Override
   public List<String> identities() {
-    return List.of();
+    return pi.fleet.identities;
   }
 }

@@ -49,6 +49,11 @@ public final class ModelFleet implements Clock {
   public final List<ModelPi> pis = new ArrayList<>();
   public final List<Observer> observers = new CopyOnWriteArrayList<>();
 
+  /**
+   * The files in which the owner's ssh looks for keys. Without any, it has the key of the cards.
+   */
+  public List<String> identities = List.of();
+
   /** The kernel that the package mirror offers. */
   public String offeredKernel = "6.1-rpi";
 

@@ -3,8 +3,9 @@ package io.github.etcdbootstrap.owner.up.stolen;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
-import io.github.etcdbootstrap.owner.up.FakeRemote;
 import io.github.etcdbootstrap.owner.up.k3s.AgentToken;
+import io.github.etcdbootstrap.owner.up.model.ModelFleets;
+import io.github.etcdbootstrap.owner.up.model.ModelPi;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -17,13 +18,13 @@ class AgentTokenRotationTest {
   private static final String IN_USE = "/var/lib/rancher/k3s/server/agent-token";
 
   @TempDir private Path folder;
-  private final FakeRemote server = new FakeRemote(1);
+  private final ModelPi server = ModelFleets.bare().pi(1);
   private AgentTokenRotation rotation;
 
   @BeforeEach
   void aServerWithATokenForAgents() {
     rotation = new AgentTokenRotation(OwnersFolder.at(folder.toString()));
-    server.says.put(IN_USE, "K10x::node:edge\n");
+    server.write(IN_USE, "K10x::node:edge\n");
   }
 
   /** The installer of K3s writes each argument on a line of its own. */
@@ -47,25 +48,26 @@ class AgentTokenRotationTest {
 
   @Test
   void replacesTheTokenWhereItIsSet() {
-    server.says.put("/etc/rancher/k3s/config.yaml", "agent-token-file: /root/token");
-    server.says.put("/root/token", "edge");
+    server.write("/etc/rancher/k3s/config.yaml", "agent-token-file: /root/token");
+    server.write("/root/token", "edge");
 
     AgentToken next = rotation.next(List.of(server.reached())).orElseThrow();
     rotation.set(next, server.reached());
 
-    assertThat(server.given).singleElement().asString().contains("root/token", next.text());
+    assertThat(server.read("/root/token")).isEqualTo(next.text());
+    assertThat(server.has(AgentToken.SETTINGS.value())).isFalse();
     assertThat(rotation.next(List.of(server.reached()))).as("after an interruption").contains(next);
   }
 
   @Test
   void setsItAnywayIfItIsNotFound() {
     rotation.set(new AgentToken("new"), server.reached());
-    assertThat(server.given).singleElement().asString().contains("agent-token.yaml");
+    assertThat(server.read(AgentToken.SETTINGS.value())).isEqualTo("agent-token: \"new\"");
   }
 
   @Test
   void doesNothingIfAgentsUseTheTokenOfTheServers() {
-    server.says.put(IN_USE, "K10x::server:a");
+    server.write(IN_USE, "K10x::server:a");
     assertThat(rotation.next(List.of(server.reached()))).isEmpty();
   }
 }
