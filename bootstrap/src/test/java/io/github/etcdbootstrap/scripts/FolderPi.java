@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.etcdbootstrap.core.host.CommandInput;
 import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.host.OutputListener;
-import io.github.etcdbootstrap.owner.up.FakeRemote;
-import io.github.etcdbootstrap.owner.up.host.ReachedHost;
-import io.github.etcdbootstrap.owner.up.ssh.Destination;
+import io.github.etcdbootstrap.core.text.Unchecked;
+import io.github.etcdbootstrap.owner.up.model.ModelFleet;
+import io.github.etcdbootstrap.owner.up.model.ModelPi;
 import io.github.etcdbootstrap.owner.up.ssh.HostCall;
-import io.github.etcdbootstrap.owner.up.ssh.RemoteHost;
+import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,11 +20,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A Pi whose card is a folder, on which the scripts for the owner's settings really run. Beside the
- * card are `mirror`, with a folder for each package, and `disks`, with one for each disk that is
- * plugged in. The script `start-NAME` runs when that service starts.
+ * A Pi whose card is a folder, on which the scripts for the owner's settings really run. A Pi in
+ * memory answers all others. Beside the card are `mirror`, with a folder for each package, and
+ * `disks`, with one for each disk that is plugged in. The script `start-NAME` runs when that
+ * service starts.
  */
-public final class FolderPi implements RemoteHost {
+public final class FolderPi implements ModelFleet.Observer {
   private static final String ALPINE =
       """
       mkdir -p mirror/alpine-base disks; cd mirror/alpine-base
@@ -50,10 +51,9 @@ public final class FolderPi implements RemoteHost {
 
   private static final String ID = "etc/etcd-bootstrap/settings-id";
 
-  /** Answers all that has nothing to do with settings. */
-  public final FakeRemote machine = new FakeRemote(1).healthy();
+  public String mac = "dc:a6:32:00:00:01";
 
-  /** Each call that this Pi has got. */
+  /** The calls of those scripts. */
   public final List<HostCall> calls = new ArrayList<>();
 
   private final Path folder;
@@ -77,8 +77,7 @@ public final class FolderPi implements RemoteHost {
       command(
           "stat", applets + "/stat \"$@\" | sed -E 's|^(node( [^ ]+){4}) [^ ]+|\\1 root:root|'");
     }
-    machine.look.add("mac dc:a6:32:00:00:01");
-    machine.look.replaceAll(line -> line.replaceFirst("clock .*", "clock 9000000000"));
+
     card = folder;
     shell(ALPINE);
     insertNewCard();
@@ -117,45 +116,29 @@ public final class FolderPi implements RemoteHost {
     shell("cat /proc/sys/kernel/random/uuid >proc/sys/kernel/random/boot_id");
   }
 
-  public ReachedHost reached() {
-    machine.look.removeIf(line -> line.startsWith("settings-id "));
-    machine.look.add("settings-id " + shell("cat %s 2>/dev/null || true".formatted(ID)));
-    return ReachedHost.of(Destination.of("root@x-k3s-m-1"), this);
-  }
-
   private Commands.Outcome runInCard(CommandInput input, String line) {
     return new Commands(bin + ":" + applets, Map.of("SETTINGS_ROOT", card.toString()))
         .run(Duration.ofMinutes(2), input, OutputListener.NONE, "sh", "-c", line);
   }
 
   @Override
-  public Commands.Outcome run(HostCall call) {
-    calls.add(call);
-    return switch (call.script()) {
-      case PACK_SETTINGS, UNPACK_SETTINGS ->
-          runInCard(call.input(), call.script().line(call.arguments()));
-      case UNPACK_FILES -> runInCard(call.input(), "tar -xf - -C \"$SETTINGS_ROOT\"");
-      default -> machine.run(call);
-    };
+  public Optional<Commands.Outcome> before(ModelPi pi, HostCall call) {
+    if (call.script() == HostScript.PACK_SETTINGS || call.script() == HostScript.UNPACK_SETTINGS) {
+      calls.add(call);
+      return Optional.of(runInCard(call.input(), call.script().line(call.arguments())));
+    }
+    String id = Files.exists(path(ID)) ? Unchecked.of(() -> Files.readString(path(ID))) : "";
+    pi.delete("/" + ID);
+    pi.unreported = "mac .*";
+    pi.reported = List.of("mac " + mac, "settings-id " + id);
+    return Optional.empty();
   }
 
+  /** Passes on an ID that the card has just got. */
   @Override
-  public String rootCommand() {
-    return machine.rootCommand();
-  }
-
-  @Override
-  public boolean needsPassword() {
-    return false;
-  }
-
-  @Override
-  public Optional<String> newLogin(Optional<String> identity) {
-    return machine.newLogin(identity);
-  }
-
-  @Override
-  public List<String> identities() {
-    return machine.identities();
+  public void after(ModelPi pi, HostCall call) {
+    if (call.script() == HostScript.UNPACK_FILES && pi.has("/" + ID)) {
+      shell("mkdir -p etc/etcd-bootstrap; echo %s >%s".formatted(pi.read("/" + ID), ID));
+    }
   }
 }

@@ -1,7 +1,10 @@
 package io.github.etcdbootstrap.owner.up.model;
 
 import io.github.etcdbootstrap.core.host.Commands;
+import io.github.etcdbootstrap.core.model.BootFiles;
+import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.port.Clock;
+import io.github.etcdbootstrap.core.program.Program;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.owner.up.ssh.HostCall;
 import java.nio.file.Path;
@@ -20,6 +23,7 @@ import java.util.stream.Stream;
 public final class ModelFleet implements Clock {
   public static final Instant START = Instant.parse("2027-01-10T12:00:00Z");
   private static final int PIS = 6;
+  private static final BootFiles PROGRAM = Program.bootFiles(Content.of("the JAR"));
 
   /** Watches what a command does. It may also let something go wrong. */
   public interface Observer {
@@ -54,6 +58,9 @@ public final class ModelFleet implements Clock {
    */
   public List<String> identities = List.of();
 
+  /** The build of this program that the owner runs. */
+  public BootFiles program = PROGRAM;
+
   /** The kernel that the package mirror offers. */
   public String offeredKernel = "6.1-rpi";
 
@@ -79,6 +86,7 @@ public final class ModelFleet implements Clock {
     other.clusters.forEach((token, cluster) -> clusters.put(token, cluster.copyFor(this)));
     snapshots.addAll(other.snapshots);
     offeredKernel = other.offeredKernel;
+    program = other.program;
     passed = other.passed;
     serial = other.serial;
   }

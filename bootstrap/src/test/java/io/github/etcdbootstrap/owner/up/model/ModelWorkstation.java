@@ -6,7 +6,6 @@ import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.port.Clock;
 import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.HostFailure;
-import io.github.etcdbootstrap.core.program.Program;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.status.Overview;
 import io.github.etcdbootstrap.core.text.BadInput;
@@ -27,7 +26,6 @@ import java.util.stream.Collectors;
 
 /** The owner's machine during one command, which goes through the program's own parser. */
 final class ModelWorkstation implements Workstation, RemoteHosts, ModelFleet.Observer {
-  private static final BootFiles PROGRAM = Program.bootFiles(Content.of("the JAR"));
 
   private final ModelFleet fleet;
   private final ModelScreen view;
@@ -111,7 +109,7 @@ final class ModelWorkstation implements Workstation, RemoteHosts, ModelFleet.Obs
 
   @Override
   public BootFiles program() {
-    return PROGRAM;
+    return fleet.program;
   }
 
   @Override

@@ -5,7 +5,8 @@ import static io.github.etcdbootstrap.owner.up.settings.OwnersRuns.lacking;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.etcdbootstrap.core.model.ChronySettings;
-import io.github.etcdbootstrap.owner.up.ssh.HostScript;
+import io.github.etcdbootstrap.core.model.Content;
+import io.github.etcdbootstrap.core.program.Program;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -76,11 +77,11 @@ class FetchSettingsTest extends OnFolderPi {
         .contains(Files.readAllLines(owner.copy("old-card/not-kept")));
   }
 
-  /** Runs `up`, and counts the calls besides the look that all steps share. */
+  /** Runs `up`, and counts the calls for the settings. */
   private long callsOfUp() {
     pi.calls.clear();
     owner.up();
-    return pi.calls.stream().filter(call -> call.script() != HostScript.LOOK).count();
+    return pi.calls.size();
   }
 
   @Test
@@ -121,7 +122,7 @@ class FetchSettingsTest extends OnFolderPi {
     assertThat(saved).hasContent("one");
     pi.shell("sed -i '$d' ../seed/pi-settings/*/fingerprint");
     assertThat(callsOfUp()).isGreaterThan(1);
-    owner.build = "newer";
+    owner.fleet.program = Program.bootFiles(Content.of("newer"));
     assertThat(callsOfUp()).isGreaterThan(1);
   }
 
@@ -265,7 +266,7 @@ class FetchSettingsTest extends OnFolderPi {
     owner.up();
     assertThat(owner.copy("previous/files/etc/msmtprc")).hasContent("one");
     pi.insertNewCard();
-    new OwnersRuns(folder.resolve("other laptop"), pi).up();
+    new OwnersRuns(folder.resolve("other-laptop"), pi).up();
 
     assertThat(owner.up()).contains("another machine has set up its new card", "old-card");
     assertThat(pi.path("etc/msmtprc")).doesNotExist();

@@ -25,7 +25,7 @@ abstract class OnFolderPi {
   @BeforeEach
   void aPiWithItsCard() throws Exception {
     pi = new FolderPi(folder);
-    owner = new OwnersRuns(folder.resolve("seed"), pi);
+    owner = new OwnersRuns(folder, pi);
   }
 
   String mode(String path) {

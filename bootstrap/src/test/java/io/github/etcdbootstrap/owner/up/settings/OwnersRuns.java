@@ -1,49 +1,49 @@
 package io.github.etcdbootstrap.owner.up.settings;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
-import io.github.etcdbootstrap.core.model.BootFiles;
 import io.github.etcdbootstrap.core.model.Content;
-import io.github.etcdbootstrap.core.program.SystemClock;
+import io.github.etcdbootstrap.core.port.Folder;
+import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
-import io.github.etcdbootstrap.owner.seed.SeedMaker;
-import io.github.etcdbootstrap.owner.up.RecordedProgress;
-import io.github.etcdbootstrap.owner.up.TestContext;
-import io.github.etcdbootstrap.owner.up.host.HostResult;
-import io.github.etcdbootstrap.owner.up.host.HostSurvey;
-import io.github.etcdbootstrap.owner.up.host.ReachedHost;
-import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
-import io.github.etcdbootstrap.owner.up.seed.TypedCommand;
-import io.github.etcdbootstrap.owner.up.seed.UpSeed;
-import io.github.etcdbootstrap.owner.up.step.Fleet;
-import io.github.etcdbootstrap.owner.up.step.UpContext;
+import io.github.etcdbootstrap.owner.up.model.ModelFleet;
+import io.github.etcdbootstrap.owner.up.model.ModelFleets;
+import io.github.etcdbootstrap.owner.up.model.ModelHome;
+import io.github.etcdbootstrap.owner.up.model.ModelRun;
 import io.github.etcdbootstrap.scripts.FolderPi;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Runs the two steps of `up` for the settings of a Pi in a folder. */
+/** Runs `up` on a cluster whose only member is a Pi in a folder. */
 final class OwnersRuns {
-  final RecordedProgress view = new RecordedProgress();
-  boolean isTerminal;
-  String build = "first";
+  /** The shapes of the lines that `up` prints although there are no settings. */
+  private static final Set<String> USUAL =
+      Stream.of("up", "up --plan")
+          .flatMap(line -> ModelFleets.etcd(1).type(line).out().lines())
+          .map(OwnersRuns::shape)
+          .collect(Collectors.toSet());
+
+  final ModelFleet fleet;
 
   private final Path seed;
   private final FolderPi pi;
 
-  OwnersRuns(Path seed, FolderPi pi) throws IOException {
-    this.seed = Files.createDirectories(seed);
+  OwnersRuns(Path home, FolderPi pi) throws IOException {
+    this.fleet = ModelFleets.etcd(1).copyInto(Files.createDirectories(home));
+    this.seed = home.resolve("seed");
     this.pi = pi;
-    Files.writeString(seed.resolve("k3s-token"), "current-token\n");
+    fleet.observers.add(pi);
+    ModelHome.delete(seed.resolve("pi-settings"));
+    fleet.seed().replace(Seed.K3S_TOKEN, Content.of("current-token\n"), Folder.Access.OWNER_ALONE);
   }
 
   OwnersFolder seed() {
-    return OwnersFolder.at(seed.toString());
+    return fleet.seed();
   }
 
   void list(String... lines) throws IOException {
@@ -55,14 +55,8 @@ final class OwnersRuns {
   }
 
   /** Restores and fetches, and returns what that says. */
-  String up() {
-    view.said.clear();
-    assertThat(new RestoreSettings(context(), new SystemClock()).run(fleet()).exit())
-        .as("%s", view.said)
-        .isZero();
-    new FetchSettings(context(), new SystemClock()).run(fleet());
-    view.summary().show(view::say);
-    return String.join("\n", view.said).replace(seed.toString(), "seed");
+  String up(String... answers) {
+    return String.join("\n", unusual(fleet.type("up", answers).expect(0)));
   }
 
   String upWithNewCard() throws IOException {
@@ -71,29 +65,19 @@ final class OwnersRuns {
   }
 
   List<String> plan() {
-    return new RestoreSettings(context(), new SystemClock())
-        .plan(fleet())
-        .and(new FetchSettings(context(), new SystemClock()).plan(fleet()))
-        .lines();
+    return unusual(fleet.type("up --plan"));
   }
 
-  private Fleet fleet() {
-    ReachedHost host = pi.reached();
-    return Fleet.unknown()
-        .with(new HostSurvey(List.of(host), List.of()))
-        .with(List.of(HostResult.of(host, 0)));
+  private static List<String> unusual(ModelRun run) {
+    return run.out()
+        .replace("~/", "")
+        .lines()
+        .filter(line -> !USUAL.contains(shape(line)) && !line.endsWith("is not modelled"))
+        .toList();
   }
 
-  private UpContext context() {
-    Content none = Content.of("");
-    return TestContext.of(
-        new UpSeed(
-            seed(), SeedMaker.quiet(seed(), seed(), new SystemClock()), "k3s", Optional.empty()),
-        new TypedCommand(List.of(), List.of(), Duration.ZERO, new SuggestedCommand("")),
-        (to, mayAsk) -> pi,
-        new BootFiles(Content.of(build), none, none, none, none),
-        view,
-        isTerminal);
+  private static String shape(String line) {
+    return line.replace("~/", "").replaceAll("\\d+", "0");
   }
 
   /** Returns the lines below the title that has this text. */

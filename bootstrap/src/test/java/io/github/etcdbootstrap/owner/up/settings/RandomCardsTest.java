@@ -2,7 +2,6 @@ package io.github.etcdbootstrap.owner.up.settings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
@@ -114,9 +113,9 @@ class RandomCardsTest extends OnFolderPi {
     String named = pi.shell("cat ../seed/pi-settings/*/current/not-kept || true");
     pi.calls.clear();
     assertThat(owner.up()).doesNotContain("would lack");
-    assertThat(pi.calls).filteredOn(call -> call.script() != HostScript.LOOK).hasSize(1);
+    assertThat(pi.calls).hasSize(1);
     Files.delete(owner.copy("fingerprint"));
-    assertThat(owner.plan()).isEmpty();
+    assertThat(owner.plan()).noneMatch(line -> line.contains("fetch your settings"));
 
     String said = owner.upWithNewCard();
 

@@ -307,7 +307,7 @@ class RestoreSettingsTest extends OnFolderPi {
     owner.up();
     pi.reboot();
     owner.up();
-    pi.machine.look.replaceAll(line -> line.replace("00:00:01", "00:00:02"));
+    pi.mac = "dc:a6:32:00:00:02";
 
     assertThat(owner.upWithNewCard())
         .contains(
@@ -347,9 +347,7 @@ class RestoreSettingsTest extends OnFolderPi {
 
     owner.upWithNewCard();
     assertThat(pi.path("etc/msmtprc")).doesNotExist();
-    owner.isTerminal = true;
-    owner.view.yes = answer;
-    assertThat(owner.up()).doesNotContain("warning");
+    assertThat(owner.up(answer ? "yes" : "no")).doesNotContain("warning");
     assertThat(Files.exists(pi.path("etc/msmtprc"))).isEqualTo(answer);
     assertThat(owner.up()).isEmpty();
   }

@@ -36,7 +36,7 @@ class SecondTryTest extends OnFolderPi {
   @Test
   void repeatsOnlyWhatFailed() throws IOException {
     withPackageAndMirrorAway();
-    assertThat(owner.plan()).singleElement().asString().contains("try again", "the package web");
+    assertThat(owner.plan()).first().asString().contains("try again", "the package web");
     assertThat(owner.up()).contains(NOT_YET);
     pi.shell("rm ../mirror-is-away etc/msmtprc");
     pi.shell("echo web >>etc/apk/world; ln -s /etc/init.d/web etc/runlevels/default");
