@@ -164,6 +164,24 @@ class K3sNeedsScriptTest {
     assertThat(start("openrc-run.sh")).isEqualTo("started");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "etc/init.d/k3s, command_args=\"server --default-local-storage-path /srv/volumes\"",
+    "etc/rancher/k3s/config.yaml, '  \"default-local-storage-path\":\t/srv/volumes/ # SSD'",
+    "etc/etcd-bootstrap/volumes/settings, storage /srv/volumes"
+  })
+  void aMissingDiskOfTheVolumesKeepsK3sFromStartingButNotFromStopping(String file, String setting)
+      throws IOException {
+    host.put(LOG, "");
+    host.put("etc/fstab", "LABEL=ssd /srv ext4 nofail");
+    host.put(file, setting + "\n");
+    assertThat(start("openrc-run.sh")).contains("a disk for /srv,").doesNotContain("started");
+
+    Path stopping = Files.createDirectories(host.root.resolve("run/openrc/stopping"));
+    Files.createSymbolicLink(stopping.resolve("k3s"), Path.of("/etc/init.d/k3s"));
+    assertThat(start("openrc-run.sh")).isEqualTo("started");
+  }
+
   @Test
   void aLinkToADiskThatIsAwayKeepsK3sFromStarting() throws IOException {
     host.put(LOG, "");

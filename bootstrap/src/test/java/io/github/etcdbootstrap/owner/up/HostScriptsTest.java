@@ -37,6 +37,8 @@ class HostScriptsTest {
   static Stream<Map<String, String>> settings() {
     return Stream.of(
         Map.of(CONFIG, "data-dir: @/mnt/k3s"),
+        Map.of(CONFIG, "---\n  data-dir:\t&ssd @/mnt/k3s"),
+        Map.of(CONFIG, "{\n\t\"data-dir\": \"@/mnt/k3s\",\n\t\"debug\": true\n}"),
         Map.of(CONFIG, "# data-dir: @/mnt/old\ndata-dir: '@/mnt/k3s/' # faster\n"),
         Map.of(CONFIG, "\uFEFFdata-dir: \"@/mnt/k3s\"\r\ndebug: true\r\n"),
         Map.of(
@@ -86,8 +88,7 @@ class HostScriptsTest {
     assertThat(run(HostScript.K3S_FOLDER).out()).isEqualTo(root + "/mnt/k3s");
     assertThat(run(HostScript.LOOK).out())
         .contains("k3s-service %s %s/mnt/k3s\n".formatted(service, root));
-    assertThat(run(HostScript.REMOVE, "volumes").out())
-        .matches("volume \\d+ pvc-1_home_photos\nend .");
+    assertThat(run(HostScript.REMOVE, "volumes").out()).matches("volume \\d+ pvc-1_home_photos");
     if (!files.containsKey(AGENT)) {
       assertThat(new ServerSettings(host).dataDir()).hasToString("/mnt/k3s/server");
     }
