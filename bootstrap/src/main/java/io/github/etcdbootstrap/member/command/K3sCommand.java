@@ -15,6 +15,7 @@ import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.port.RefusedChange;
 import io.github.etcdbootstrap.core.program.Program;
 import io.github.etcdbootstrap.core.release.PinnedReleases;
+import io.github.etcdbootstrap.core.seed.FilesForUp;
 import io.github.etcdbootstrap.core.text.Enumeration;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.member.facts.Facts;
@@ -102,6 +103,7 @@ public final class K3sCommand extends MemberCommand implements Callable<Integer>
       throw new HostFailure(missingDisk.get());
     }
     show(console, alpine.left());
+    FilesForUp.warning(session.world().seed()).ifPresent(console::warning);
     OpenToken.warning(session.world().host()).ifPresent(console::warning);
     MemberName self = session.config().self().name();
     Optional<String> aside = own.flatMap(any -> setup.aside());

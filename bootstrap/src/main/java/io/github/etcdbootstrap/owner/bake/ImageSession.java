@@ -21,6 +21,7 @@ import io.github.etcdbootstrap.core.port.World;
 import io.github.etcdbootstrap.core.program.Program;
 import io.github.etcdbootstrap.core.program.SystemClock;
 import io.github.etcdbootstrap.core.release.ReleaseDownload;
+import io.github.etcdbootstrap.core.seed.FilesForUp;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.InputProblems;
@@ -189,6 +190,7 @@ public record ImageSession(
             : wrongs
                 .collect(() -> member(spec.get(), request.name().get()))
                 .flatMap(self -> configs.of(self, wrongs));
+    FilesForUp.warning(seed).ifPresent(warnings::add);
     configs.leftOut().ifPresent(warnings::add);
     configs.versionNotes().summary().ifPresent(words -> warnings.add("a newer etcd " + words));
     return config;
