@@ -62,7 +62,8 @@ public record ExposedSecrets(Host host, List<HostPath> files) {
             seed.names().stream().filter(Seed::isSecret).map(seed::nameOf).map(HostPath::of),
             named.stream().map(folder::child),
             host.list(next).stream().filter(Seed::isSecret).map(next::child),
-            Stream.of(snapshots).filter(there -> !host.list(there).isEmpty()))
+            Stream.of(snapshots)
+                .filter(there -> isOpen(host.look(there)) && !host.list(there).isEmpty()))
         .flatMap(paths -> paths);
   }
 

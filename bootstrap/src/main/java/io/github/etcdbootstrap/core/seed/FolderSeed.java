@@ -148,7 +148,7 @@ public final class FolderSeed implements Seed {
   private List<String> names(String name, Path listed) {
     try (Stream<Path> entries = Files.list(listed)) {
       return entries
-          .filter(FolderSeed::canBeNamed)
+          .filter(entry -> canBeNamed(entry) && !SeedFiles.isLeftOut(entry))
           .map(entry -> entry.getFileName().toString())
           .filter(SeedFiles::isName)
           .flatMap(file -> Stream.of(file, name.isEmpty() ? MisnamedFiles.correctName(file) : file))

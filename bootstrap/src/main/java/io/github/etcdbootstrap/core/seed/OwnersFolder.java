@@ -6,7 +6,9 @@ import io.github.etcdbootstrap.core.port.Folder;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.SafeText;
+import io.github.etcdbootstrap.core.text.Shell;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -19,8 +21,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-/** A folder on the owner's machine, where the program does not run as root. */
+/** A folder on the owner's machine. What root writes there gets {@link FolderOwner its owner}. */
 public final class OwnersFolder implements Folder {
   private static final Set<PosixFilePermission> PRIVATE =
       PosixFilePermissions.fromString("rwx------");
@@ -134,12 +137,8 @@ public final class OwnersFolder implements Folder {
   public void make(Access access) {
     files.requireWritable();
     try {
-      Files.createDirectories(folder.getParent());
-      if (!Files.isDirectory(folder)) {
-        // Unlike createDirectory, this succeeds if another thread has just created the folder.
-        Files.createDirectories(
-            folder, PosixFilePermissions.asFileAttribute(access == Access.ALL ? PUBLIC : PRIVATE));
-      }
+      FolderOwner.createFolders(
+          folder, PosixFilePermissions.asFileAttribute(access == Access.ALL ? PUBLIC : PRIVATE));
       if (access == Access.OWNER_ALONE && !Files.getPosixFilePermissions(folder).equals(PRIVATE)) {
         Files.setPosixFilePermissions(folder, PRIVATE);
       }
@@ -227,10 +226,29 @@ public final class OwnersFolder implements Folder {
     names().stream().filter(LEFTOVER.asMatchPredicate()).forEach(this::remove);
   }
 
+  /** Returns a warning if this user may not read the folder, or a file in it. */
+  public Optional<String> unreadableFiles() {
+    String warning =
+        "%s has files that this user may not read, which are left out: sudo chown -R \"$USER\" %s";
+    return hasUnreadable()
+        ? Optional.of(warning.formatted(place(), Shell.quote(place())))
+        : Optional.empty();
+  }
+
+  private boolean hasUnreadable() {
+    try (Stream<Path> entries = Files.list(folder)) {
+      return entries.anyMatch(SeedFiles::isDenied);
+    } catch (IOException e) {
+      return e instanceof AccessDeniedException;
+    }
+  }
+
   /** Returns the files in the folder; none if it does not exist yet. */
   @Override
   public List<String> names() {
-    return Files.isDirectory(folder) ? asSeed().list("") : List.of();
+    return Files.isDirectory(folder) && !SeedFiles.isLeftOut(folder)
+        ? asSeed().list("")
+        : List.of();
   }
 
   /**

@@ -38,7 +38,7 @@ public final class SeedFailure {
     } else if (reason.contains("read-only")) {
       return "mount it writable (a stick with errors becomes read-only), then run again";
     } else if (reason.contains("permission")) {
-      return "run as root, or as its owner; an NFS share must be exported with no_root_squash";
+      return "run as its owner, or take it back with `sudo chown -R`; an NFS share must be exported with no_root_squash";
     } else if (reason.equals(READS_DIFFERENT)) {
       return "the stick or disk is failing: copy the seed to another one, then run again";
     }

@@ -3,11 +3,14 @@ package io.github.etcdbootstrap.core.seed;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.port.Folder;
+import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.text.BadInput;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.AccessMode;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -145,8 +148,26 @@ record SeedFiles(Path folder, HostPath shown, Linker linker, boolean mayWrite) {
     }
   }
 
+  /** Returns whether this belongs to snapshots that this user may not read. They stop no repair. */
+  static boolean isLeftOut(Path path) {
+    return (path.endsWith(Seed.SNAPSHOTS) || path.resolveSibling("").endsWith(Seed.SNAPSHOTS))
+        && isDenied(path);
+  }
+
+  static boolean isDenied(Path path) {
+    try {
+      path.getFileSystem().provider().checkAccess(path, AccessMode.READ);
+      return false;
+    } catch (IOException e) {
+      return e instanceof AccessDeniedException;
+    }
+  }
+
   private Optional<Path> existingPath(String name) {
     Path path = folder.resolve(checked(name));
+    if (isLeftOut(path)) {
+      return Optional.empty();
+    }
     try {
       Path real = path.toRealPath();
       if (!real.startsWith(folder.toRealPath())) {
@@ -280,6 +301,7 @@ record SeedFiles(Path folder, HostPath shown, Linker linker, boolean mayWrite) {
     String mode = access == Folder.Access.ALL ? "rw-r--r--" : "rw-------";
     var permissions = PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(mode));
     try (FileChannel file = FileChannel.open(temporary, NEW, permissions)) {
+      FolderOwner.inherit(temporary);
       ByteBuffer bytes = ByteBuffer.wrap(content.bytes());
       while (bytes.hasRemaining()) {
         file.write(bytes);
@@ -313,7 +335,7 @@ record SeedFiles(Path folder, HostPath shown, Linker linker, boolean mayWrite) {
   private void makeFolder(Path parent) throws IOException {
     if (!parent.equals(folder) && !Files.isDirectory(parent)) {
       try {
-        Files.createDirectory(parent);
+        FolderOwner.inherit(Files.createDirectory(parent));
       } catch (FileAlreadyExistsException e) {
         // Another host that has mounted the same seed was faster.
       }

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.github.etcdbootstrap.core.host.FileErrors;
 import io.github.etcdbootstrap.core.host.Sha256sum;
 import io.github.etcdbootstrap.core.model.Sha256;
+import io.github.etcdbootstrap.core.seed.FolderOwner;
 import io.github.etcdbootstrap.core.seed.OwnersFile;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.SafeText;
@@ -166,7 +167,7 @@ public final class AlpineTarball {
         (path, entry, content) -> {
           progress.accept((int) (100 * written.getAndAdd(entry.getSize() + CLUSTER) / total));
           Path target = folder.resolve(path);
-          Files.createDirectories(entry.isDirectory() ? target : target.getParent());
+          FolderOwner.createFolders(entry.isDirectory() ? target : target.getParent());
           if (entry.isLink()) {
             try (InputStream same =
                 Files.newInputStream(folder.resolve(inside(entry.getLinkName())))) {
@@ -186,7 +187,7 @@ public final class AlpineTarball {
     try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(target), BUFFER)) {
       content.transferTo(out);
     }
-    BootMedium.flush(target, StandardOpenOption.WRITE);
+    BootMedium.flush(FolderOwner.inherit(target), StandardOpenOption.WRITE);
   }
 
   private interface EntryAction {

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.github.etcdbootstrap.core.host.FileErrors;
 import io.github.etcdbootstrap.core.host.HostFolders;
 import io.github.etcdbootstrap.core.port.HostFailure;
+import io.github.etcdbootstrap.core.seed.FolderOwner;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.core.text.SafeText;
@@ -178,7 +179,7 @@ public final class BlankCard implements MountedCard {
   private void mark(AlpineTarball alpine) throws IOException {
     Set<String> names = begun();
     if (names.addAll(alpine.topNames())) {
-      Path marker = Files.write(folder.resolve(MARKER), names);
+      Path marker = FolderOwner.inherit(Files.write(folder.resolve(MARKER), names));
       BootMedium.flush(marker, StandardOpenOption.WRITE);
       BootMedium.flushNames(folder);
     }

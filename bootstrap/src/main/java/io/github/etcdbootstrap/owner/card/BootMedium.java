@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.owner.card;
 import io.github.etcdbootstrap.core.host.FileErrors;
 import io.github.etcdbootstrap.core.host.HostFolders;
 import io.github.etcdbootstrap.core.model.Content;
+import io.github.etcdbootstrap.core.seed.FolderOwner;
 import io.github.etcdbootstrap.core.text.BadInput;
 import java.io.IOException;
 import java.io.InputStream;
@@ -205,7 +206,8 @@ public record BootMedium(Path folder, String release) implements MountedCard {
     Path target = folder.resolve(overlay.host() + OVERLAY);
     Path temporary = folder.resolve(TEMPORARY);
     try {
-      Files.write(temporary, content.bytes());
+      Files.deleteIfExists(temporary);
+      FolderOwner.inherit(Files.write(temporary, content.bytes()));
       flush(temporary, StandardOpenOption.WRITE);
       if (!read(temporary).equals(content)) {
         throw new FileSystemException(

@@ -6,6 +6,7 @@ import io.github.etcdbootstrap.core.host.HostRoot;
 import io.github.etcdbootstrap.core.host.StagingFolder;
 import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.port.Staging;
+import io.github.etcdbootstrap.core.seed.FolderOwner;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -32,12 +33,15 @@ public final class FetchedTarball {
     AtomicFiles files = new AtomicFiles(new HostRoot(Path.of(folder)));
     Path kept = Path.of(folder, name);
     try (StagingFolder staging = new StagingFolder(HostPath.of("/fetched"), files)) {
+      FolderOwner.inherit(staging.file(name).getParent());
       download.into(staging);
       FileErrors.doing(
           "writing",
           kept,
           kept,
-          to -> Files.move(staging.file(name), to, StandardCopyOption.ATOMIC_MOVE));
+          to ->
+              Files.move(
+                  FolderOwner.inherit(staging.file(name)), to, StandardCopyOption.ATOMIC_MOVE));
     }
   }
 }

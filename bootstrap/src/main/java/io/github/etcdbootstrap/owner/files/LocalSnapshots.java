@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.owner.files;
 
 import io.github.etcdbootstrap.core.host.FileErrors;
 import io.github.etcdbootstrap.core.port.HostFailure;
+import io.github.etcdbootstrap.core.seed.FolderOwner;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,7 +49,7 @@ public final class LocalSnapshots {
         }
         saveToken.accept(summary.encrypted());
         long size = Files.size(temporary);
-        Files.move(temporary, kept, StandardCopyOption.ATOMIC_MOVE);
+        Files.move(FolderOwner.inherit(temporary), kept, StandardCopyOption.ATOMIC_MOVE);
         return size;
       } finally {
         Files.deleteIfExists(temporary);

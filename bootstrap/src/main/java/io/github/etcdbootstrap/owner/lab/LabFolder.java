@@ -19,6 +19,7 @@ import io.github.etcdbootstrap.core.port.RefusedChange;
 import io.github.etcdbootstrap.core.release.PinnedReleases;
 import io.github.etcdbootstrap.core.release.ReleaseDownload;
 import io.github.etcdbootstrap.core.seed.ClusterFile;
+import io.github.etcdbootstrap.core.seed.FolderOwner;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.SafeText;
@@ -85,6 +86,8 @@ public record LabFolder(Path folder, RunLock lock) implements AutoCloseable {
             .map(dir -> Path.of(OwnersFolder.at(dir).place()))
             .orElseGet(() -> ofUser(environment));
     try {
+      // The lab itself stays with the user who runs the programs in it.
+      FolderOwner.createFolders(named.resolveSibling(""));
       Files.createDirectories(named);
       Path folder = named.toRealPath();
       check(folder);

@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.owner.up.login;
 import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.host.FileErrors;
 import io.github.etcdbootstrap.core.model.LoginKey;
+import io.github.etcdbootstrap.core.seed.FolderOwner;
 import io.github.etcdbootstrap.core.seed.OwnersFile;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Problem;
@@ -104,7 +105,7 @@ record SpareKey(ReachedHost host, List<LoginKey> stolen) {
 
   private LoginKey make(Path file) {
     try {
-      Files.createDirectories(
+      FolderOwner.createFolders(
           file.getParent(),
           PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
     } catch (IOException e) {
@@ -113,6 +114,8 @@ record SpareKey(ReachedHost host, List<LoginKey> stolen) {
     Commands.ofUser(System.getenv())
         .run(SHORT, "ssh-keygen", "-q", "-t", type(file).orElseThrow(), "-N", "", "-f", "" + file)
         .orFail("generate a key with ssh-keygen, then run the same command again and name it");
+    FolderOwner.inherit(file);
+    FolderOwner.inherit(withPub(file));
     return read(file).orElseThrow();
   }
 
