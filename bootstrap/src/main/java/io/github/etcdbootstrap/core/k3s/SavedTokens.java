@@ -1,11 +1,15 @@
 package io.github.etcdbootstrap.core.k3s;
 
 import io.github.etcdbootstrap.core.model.Content;
+import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.Seed;
+import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.core.text.SavedText;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -65,6 +69,44 @@ public final class SavedTokens {
         .filter(token -> opens(token, encrypted))
         .findFirst()
         .map(Content::of);
+  }
+
+  /** Returns the texts of the tokens in a seed by their places. */
+  public static Map<String, String> in(Seed seed, Collection<String> encrypted) {
+    Map<String, String> tokens = new LinkedHashMap<>();
+    Stream.concat(Stream.of(Seed.K3S_TOKEN), of(seed).stream())
+        .forEach(
+            name ->
+                read(seed, name, encrypted).ifPresent(text -> tokens.put(seed.nameOf(name), text)));
+    return tokens;
+  }
+
+  /** Returns the path of the token that belongs beside a snapshot, which may be compressed. */
+  public static String beside(String snapshot) {
+    return snapshot.replaceFirst("\\.db(\\.[a-z]+)?$", "") + END;
+  }
+
+  /**
+   * Says where the token for a snapshot with K3s' data is.
+   *
+   * @param tokens the texts of the known tokens by their places
+   * @throws HostFailure if none of them decrypts that data
+   */
+  public static String describe(
+      String snapshot, Collection<String> encrypted, Map<String, String> tokens) {
+    return tokens.keySet().stream()
+        .filter(place -> opens(tokens.get(place), encrypted))
+        .findFirst()
+        .map(
+            place ->
+                "K3s' token is in %s: keep it with each copy".formatted(SafeText.text(place, 1000)))
+        .orElseThrow(
+            () ->
+                new HostFailure(
+                    "K3s' token for %s is neither beside it nor in the seed, and K3s cannot use the data without it"
+                        .formatted(snapshot),
+                    "save /var/lib/rancher/k3s/server/token of one of that cluster's servers as "
+                        + beside(snapshot)));
   }
 
   public static boolean opens(String token, Collection<String> encrypted) {

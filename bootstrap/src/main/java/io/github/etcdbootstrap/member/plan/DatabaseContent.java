@@ -1,5 +1,6 @@
 package io.github.etcdbootstrap.member.plan;
 
+import io.github.etcdbootstrap.core.k3s.SavedTokens;
 import io.github.etcdbootstrap.core.model.DatabaseState;
 import io.github.etcdbootstrap.core.model.FileNameTime;
 import io.github.etcdbootstrap.core.model.HostPath;
@@ -14,13 +15,19 @@ import java.util.Optional;
  * The content of a database or snapshot, as cron's snapshot script reads it.
  *
  * @param words its revision, number of keys and size, for people
+ * @param encrypted the names of the keys that are encrypted with K3s' token
  * @param proved whether a checksum proves that it is complete; a member's own database has none
  * @param state version, alarms and other things that a cluster restored from it would start with
  * @param when the time of K3s' last write, otherwise the time in the file's name. The time of the
  *     file itself is only that of copying it
  */
 public record DatabaseContent(
-    String words, boolean ofK3s, boolean proved, DatabaseState state, Optional<Instant> when) {
+    String words,
+    boolean ofK3s,
+    List<String> encrypted,
+    boolean proved,
+    DatabaseState state,
+    Optional<Instant> when) {
   /**
    * Reads a snapshot and checks its checksum, or reads a copy of a member's database.
    *
@@ -43,6 +50,7 @@ public record DatabaseContent(
     return new DatabaseContent(
         "revision %s, %s keys, %s".formatted(status[1], status[2], status[3]),
         output.contains("k3s"),
+        output.stream().filter(line -> line.startsWith(SavedTokens.ENCRYPTED)).toList(),
         !output.contains("unproved"),
         state,
         host.lastK3sWrite(file).or(() -> FileNameTime.of(file.name())));

@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.owner.command;
 import io.github.etcdbootstrap.core.command.CommonOptions;
 import io.github.etcdbootstrap.core.command.Console;
 import io.github.etcdbootstrap.core.conf.TemplateLint;
+import io.github.etcdbootstrap.core.k3s.SavedTokens;
 import io.github.etcdbootstrap.core.message.MembersTable;
 import io.github.etcdbootstrap.core.model.DatabaseState;
 import io.github.etcdbootstrap.core.port.Clock;
@@ -71,14 +72,19 @@ public final class OwnersSnapshots implements SnapshotCommand.OverSsh {
 
   @Override
   public SnapshotCommand.Listing list() {
-    return new AllSnapshotsListing(
-        cluster.withMembers((members, view) -> AllSnapshots.of(seed, members, now)));
+    return new AllSnapshotsListing(cluster.withMembers(this::all));
+  }
+
+  private AllSnapshots all(HostSurvey members, Progress view) {
+    seed.snapshots().folder().unreadableFiles().ifPresent(view::warning);
+    return AllSnapshots.of(seed, members, now);
   }
 
   /** Reads a snapshot as `cluster restore` would, from this machine or else from a Pi. */
   @Override
   public void check(Optional<String> file, Console console) {
-    RestoreChoice.Source source = read(file);
+    SnapshotReader.Read read = read(file);
+    RestoreChoice.Source source = read.source();
     ImportedDatabase database = source.database().orElseThrow();
     DatabaseState state = database.state();
     String name = SafeText.text(source.from(), LONGEST_PATH);
@@ -96,18 +102,20 @@ public final class OwnersSnapshots implements SnapshotCommand.OverSsh {
     Optional<Problem> obstacle = state.obstacle(name, cluster.spec().version(), quota);
     if (obstacle.isPresent()) {
       throw new HostFailure(obstacle.get());
+    } else if (!read.encrypted().isEmpty()) {
+      console.result("  " + SavedTokens.describe(name, read.encrypted(), read.tokens()) + "\n");
     }
   }
 
-  private RestoreChoice.Source read(Optional<String> file) {
+  private SnapshotReader.Read read(Optional<String> file) {
     SnapshotReader reader = new SnapshotReader(seed.snapshots(), next, now);
-    Optional<RestoreChoice.Source> here = file.flatMap(reader::onThisMachine);
+    Optional<SnapshotReader.Read> here = file.flatMap(reader::onThisMachine);
     if (here.isPresent()) {
       return here.get();
     }
     return cluster.withMembers(
         (members, view) -> {
-          AllSnapshots all = AllSnapshots.of(seed, members, now);
+          AllSnapshots all = all(members, view);
           new AllSnapshotsListing(all).warnings().forEach(view::warning);
           return reader.anywhere(file.orElseGet(() -> newest(all)), members.hosts());
         });

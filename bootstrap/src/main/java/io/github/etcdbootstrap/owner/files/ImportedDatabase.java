@@ -5,8 +5,10 @@ import io.github.etcdbootstrap.core.host.CommandInput;
 import io.github.etcdbootstrap.core.host.FileErrors;
 import io.github.etcdbootstrap.core.host.HostFolders;
 import io.github.etcdbootstrap.core.host.StoredState;
+import io.github.etcdbootstrap.core.k3s.SavedTokens;
 import io.github.etcdbootstrap.core.model.DatabaseState;
 import io.github.etcdbootstrap.core.model.FileNameTime;
+import io.github.etcdbootstrap.core.seed.FolderOwner;
 import io.github.etcdbootstrap.core.storage.BoltFile;
 import io.github.etcdbootstrap.core.storage.LastLease;
 import io.github.etcdbootstrap.core.text.BadInput;
@@ -21,6 +23,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -73,7 +76,7 @@ public record ImportedDatabase(
     try {
       try {
         ImportedDatabase read = read(from, BackupFile.unpack(from, part), part);
-        Files.move(part, copy, StandardCopyOption.ATOMIC_MOVE);
+        Files.move(FolderOwner.inherit(part), copy, StandardCopyOption.ATOMIC_MOVE);
         return read;
       } finally {
         Files.deleteIfExists(part);
@@ -130,6 +133,11 @@ public record ImportedDatabase(
     }
   }
 
+  /** Returns the names of the keys in a database that are encrypted with K3s' token. */
+  public static Set<String> encryptedKeys(String file) {
+    return FileErrors.reading(file, Path.of(file), SnapshotSummary::of).encrypted();
+  }
+
   /** Returns a file's content as the input of a command. */
   public static CommandInput input(String file) {
     return stdin -> Files.copy(Path.of(file), stdin);
@@ -137,14 +145,14 @@ public record ImportedDatabase(
 
   /** Copies K3s' token to another folder, if there is one next to the snapshot. */
   public static void copyToken(String snapshot, String folder) {
-    Path beside = Path.of(snapshot.replaceFirst("\\.db(\\.[a-z]+)?$", "") + ".k3s-token");
-    if (Files.isRegularFile(beside)) {
+    Path beside = Path.of(SavedTokens.beside(snapshot));
+    if (Files.isRegularFile(beside) && Files.isReadable(beside)) {
       Path copy = Path.of(folder).resolve(beside.getFileName());
       FileErrors.doing(
           "copying",
           beside,
           beside,
-          from -> Files.copy(from, copy, StandardCopyOption.REPLACE_EXISTING));
+          from -> FolderOwner.inherit(Files.copy(from, copy, StandardCopyOption.REPLACE_EXISTING)));
     }
   }
 }

@@ -103,6 +103,20 @@ class SnapshotCommandTest {
                 + " kB\n");
   }
 
+  @Test
+  void failsUnlessTheRightTokenOfK3sIsThere() {
+    String key = "/bootstrap/" + Content.of("swordfish").sum().toString().substring(0, 12);
+    sessions.world.host.snapshots = arguments -> List.of(STATUS, key, "k3s");
+    HostPath token = HostPath.of("/x.k3s-token");
+    sessions.world.host.write(new NodeFile(token, Content.of("another"), Ownership.root(0600)));
+    assertThat(sessions.run("snapshot", "check", "/x.db").err())
+        .startsWith("error: K3s' token for /x.db is neither beside it nor in the seed");
+
+    sessions.world.host.write(new NodeFile(token, Content.of("swordfish\n"), Ownership.root(0600)));
+    assertThat(sessions.run("snapshot", "check", "/x.db").out())
+        .contains("K3s' token is in /x.k3s-token");
+  }
+
   /** An intact snapshot may still not fit this etcd. */
   @Test
   void reportsWhatARestoreWouldRefuseOrLeaveOut() {
