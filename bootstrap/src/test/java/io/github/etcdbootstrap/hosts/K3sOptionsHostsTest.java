@@ -120,6 +120,7 @@ class K3sOptionsHostsTest extends K3sCardFixture {
     System.out.println(named);
     Matcher printed = Pattern.compile(" up (--k3s --k3s-extra-args .*)").matcher(named);
     assertThat(printed.find()).as(named).isTrue();
+    assertThat(status()).contains("--k3s-extra-args");
     List<String> done = List.of(process(1), process(2));
     System.out.println(laptop.up(printed.group(1), "--yes").expect(0).out());
 
@@ -130,7 +131,7 @@ class K3sOptionsHostsTest extends K3sCardFixture {
 
   @Test
   @Order(6)
-  void statusNotesAChangedConfigAndThenTheDifference() {
+  void statusNotesAChangedConfigUntilK3sHasReadIt() {
     laptop
         .hosts
         .shell(2, "sleep 3; echo 'tls-san: two.home.lan' >>/etc/rancher/k3s/config.yaml")
@@ -142,9 +143,7 @@ class K3sOptionsHostsTest extends K3sCardFixture {
     laptop.hosts.shell(2, "rc-service k3s restart").expect(0);
     Wait.until("K3s lists the option", Duration.ofMinutes(5), () -> listed(2).contains("two.home"));
 
-    assertThat(status())
-        .contains("--tls-san=two.home.lan on x-k3s-m-2", "--k3s-extra-args")
-        .doesNotContainPattern("config.yaml\\s");
+    assertThat(status()).doesNotContain("two.home.lan").doesNotContainPattern("config.yaml\\s");
   }
 
   private String status() {
@@ -193,6 +192,21 @@ class K3sOptionsHostsTest extends K3sCardFixture {
     usesMirror(2, "first.home.lan");
     assertThat(laptop.hosts.exec(1, "cat", REGISTRIES + ".before").out())
         .isEqualTo("mirrors: {}\n");
+  }
+
+  @Test
+  @Order(7)
+  void aQuotedBooleanInTheRegistriesReachesNoNodeAndStopsNoRepair() throws IOException {
+    Files.writeString(
+        laptop.seed("registries.yaml"),
+        "configs: {a.lan: {tls: {insecure_skip_verify: \"true\"}}}");
+    String before = process(1);
+    laptop.hosts.shell(3, "rc-service etcd stop").expect(0);
+
+    assertThat(laptop.up().expect(2).out()).contains("registries.yaml:1: `insecure_skip_verify`");
+
+    laptop.hosts.shell(3, "pidof etcd && ! grep -s a.lan " + REGISTRIES).expect(0);
+    assertThat(process(1)).isEqualTo(before);
   }
 
   /** The copy of the old card's settings has the earlier registries. */
