@@ -13,10 +13,12 @@ import io.github.etcdbootstrap.hosts.support.Result;
 import io.github.etcdbootstrap.hosts.support.TestCluster;
 import io.github.etcdbootstrap.hosts.support.TestFolder;
 import io.github.etcdbootstrap.hosts.support.TestHosts;
+import io.github.etcdbootstrap.hosts.support.UpsMachine;
 import io.github.etcdbootstrap.hosts.support.Wait;
 import io.github.etcdbootstrap.hosts.support.WriteLoad;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +36,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 @Tag("up")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Covers({"owner/up/system/", "sh/ssh/shutdown"})
+@Covers({"owner/up/system/", "sh/ssh/shutdown", "core/seed/FolderOwner"})
 class ShutdownHostsTest {
   private static final int AGENT = 4;
   private static final List<Integer> ALL = List.of(1, 2, 3, AGENT);
@@ -49,6 +51,7 @@ class ShutdownHostsTest {
   @AutoClose private final Messages messages = Messages.to(laptop.hosts);
   private final TestHosts hosts = laptop.hosts;
   private TestCluster cluster;
+  private UpsMachine ups;
 
   @BeforeAll
   void install() throws IOException {
@@ -65,6 +68,7 @@ class ShutdownHostsTest {
         .up("--k3s --yes --volume-copies off --alert-file address --agent", Laptop.login(AGENT))
         .expect(0);
     cluster = TestCluster.of(laptop, 3);
+    ups = new UpsMachine(laptop);
   }
 
   @Test
@@ -74,24 +78,49 @@ class ShutdownHostsTest {
     laptop.run("cluster shutdown").expect(REFUSED);
     Optional<EndingPods> pods =
         K3sOnLaptop.IS_REAL ? Optional.of(new EndingPods(hosts, 3, AGENT)) : Optional.empty();
+    if (pods.isEmpty()) {
+      EndingPods.imitateLoudPod(hosts, AGENT);
+    }
     try (WriteLoad load = WriteLoad.begin(cluster)) {
       hosts.shell(1, ". /etc/profile; etcdctl put written just-before").expect(0);
 
-      Result off = laptop.run("cluster shutdown --yes --grace 20 </dev/null").expect(0);
-      System.out.println(off);
+      Background<Result> second = Background.begin(ups::batteryRunsLow);
+      Result off = ups.batteryRunsLow().expect(0);
+      String printed = off.out() + second.end().expect(0).out();
+      System.out.println(printed);
+      assertThat(printed).doesNotContain(Phrases.NO_SNAPSHOT_WAS_SAVED);
       ALL.forEach(this::awaitOff);
       assertThat(TestFolder.list(laptop.seed("snapshots")))
           .anyMatch(file -> Laptop.text(file).contains("just-before"));
 
       switchOn(AGENT, 3, 2, 1);
       System.out.println(load.endAndFindAll());
-      pods.ifPresent(ended -> ended.haveEndedInOrderAndRunAgain(off.out()));
+      assertThat(EndingPods.hasLoudPodEnded(hosts, AGENT)).isTrue();
+      pods.ifPresent(ended -> ended.haveEndedInOrderAndRunAgain(printed));
+    }
+  }
+
+  @Test
+  @Order(2)
+  void theOwnerGoesOnAfterRootHasWrittenToTheSeed() {
+    ups.asRoot("rm -r /home/me/pis/seed/snapshots").expect(0);
+    Path saved = Path.of(laptop.run("snapshot save").expect(0).out().split(" ")[0]);
+    assertThat(ups.asRoot("find /home/me/pis/seed -user root").expect(0).out()).isEmpty();
+    assertThat(ups.run("snapshot check " + saved.getFileName()).expect(0).out())
+        .contains(".k3s-token");
+
+    // Earlier versions left the files to root, and the folder too if it was new.
+    for (String left : List.of("snapshots/*", "snapshots")) {
+      ups.asRoot("chown root /home/me/pis/seed/" + left).expect(0);
+      hosts.shell(1, "rc-service etcd stop").expect(0);
+      assertThat(ups.run("up").expect(0).out()).contains("chown");
+      ups.run("snapshot list").expect(0);
     }
   }
 
   /** The member that was off lacks the last writes, and is the first to come back. */
   @Test
-  @Order(2)
+  @Order(3)
   void nothingHoldsItUpAndTheOutdatedMemberComesBackFirst() throws IOException {
     try (WriteLoad load = WriteLoad.begin(cluster)) {
       hosts.powerCut(2);
@@ -99,6 +128,7 @@ class ShutdownHostsTest {
       // No file can be saved under this name.
       Files.createDirectories(laptop.seed("snapshots/.new/in-the-way"));
       Files.writeString(laptop.seed("volumes.yml"), "[ not yaml");
+      Files.writeString(laptop.seed("registries.yaml"), "[ not yaml");
       String stuck = "/usr/local/sbin/poweroff";
       hosts
           .shell(

@@ -51,6 +51,28 @@ public final class EndingPods {
   private static final String SLOW =
       "trap '/busybox sleep 8; /busybox nc -w 5 192.168.7.11 6443 </dev/null && note ends; exit' USR1";
 
+  /** Logs more while it ends than the pipes to containerd hold. */
+  private static final String LOUD =
+      "trap '/busybox yes | /busybox head -c 200000; note ends; exit' TERM";
+
+  /** Runs a container's script below a shim, with its output in a pipe that nobody reads. */
+  private static final String WITHOUT_CONTAINERD =
+      """
+      bundle=/run/k3s/containerd/io.containerd.runtime.v2.task/k8s.io/c1
+      pipe=/run/k3s/containerd/io.containerd.grpc.v1.cri/containers/c1/io/1/c1-stdout
+      mkdir -p $bundle $(dirname $pipe) && mkfifo $pipe && cd $bundle || exit
+      for pair in 'container-type":"container' 'sandbox-namespace":"default' 'sandbox-name":"loud'; do
+        echo "\\"io.kubernetes.cri.$pair\\""
+      done >config.json
+      cat >main <<'END'
+      note() { echo "loud $1" >>/root/pods; }
+      %s
+      echo $$ >init.pid
+      while :; do sleep 1; done
+      END
+      setsid sh -c 'printf containerd-shim >/proc/$$/comm; sh main; true' </dev/null 1<>$pipe 2>&1 &
+      """;
+
   private final TestHosts hosts;
   private final List<Integer> nodes;
 
@@ -60,7 +82,7 @@ public final class EndingPods {
     hosts.shell(host, IMAGE).expect(0);
   }
 
-  /** Starts three pods on each of these hosts, and waits until they run. */
+  /** Starts four pods on each of these hosts, and waits until they run. */
   public EndingPods(TestHosts hosts, Integer... nodes) {
     this.hosts = hosts;
     this.nodes = List.of(nodes);
@@ -68,11 +90,21 @@ public final class EndingPods {
       String node = TestHosts.name(host);
       String pods =
           POD.formatted("slow", node, "default", "usr1", SLOW)
+              + POD.formatted("loud", node, "default", "hello", LOUD)
               + POD.formatted("deaf", node, "default", "hello", "trap '' TERM")
               + POD.formatted("dns", node, "kube-system", "hello", "trap 'note ends; exit' TERM");
       hosts.shell(1, "k3s kubectl apply -f - <<'END'\n" + pods + "END\n").expect(0);
     }
-    this.nodes.forEach(host -> awaitLines(host, 3));
+    this.nodes.forEach(host -> awaitLines(host, 4));
+  }
+
+  /** Imitates the pod that logs much for the stand-in, which runs no containers. */
+  public static void imitateLoudPod(TestHosts hosts, int host) {
+    hosts.shell(host, WITHOUT_CONTAINERD.formatted(LOUD.replace("/busybox ", ""))).expect(0);
+  }
+
+  public static boolean hasLoudPodEnded(TestHosts hosts, int host) {
+    return hosts.exec(host, "cat", LOG).lines().contains("loud ends");
   }
 
   private List<String> awaitLines(int host, int count) {
@@ -90,10 +122,12 @@ public final class EndingPods {
    */
   public void haveEndedInOrderAndRunAgain(String printed) {
     for (int host : nodes) {
-      List<String> lines = awaitLines(host, 8);
-      assertThat(lines.subList(3, 5)).as("" + lines).containsExactly("slow ends", "dns ends");
-      assertThat(lines.subList(5, lines.size()))
-          .containsExactlyInAnyOrder("slow starts", "deaf starts", "dns starts");
+      List<String> lines = awaitLines(host, 11);
+      assertThat(lines.subList(4, 7))
+          .as("" + lines)
+          .containsExactly("loud ends", "slow ends", "dns ends");
+      assertThat(lines.subList(7, lines.size()))
+          .containsExactlyInAnyOrder("slow starts", "loud starts", "deaf starts", "dns starts");
       assertThat(printed).contains("default/deaf-" + TestHosts.name(host)).doesNotContain("/slow-");
     }
   }

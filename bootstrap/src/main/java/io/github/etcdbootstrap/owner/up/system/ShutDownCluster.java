@@ -7,9 +7,9 @@ import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.MessageText;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.owner.files.SingleRun;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
-import io.github.etcdbootstrap.owner.up.seed.SeedSnapshots;
 import io.github.etcdbootstrap.owner.up.ssh.HostTasks;
 import io.github.etcdbootstrap.owner.up.ssh.SshException;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -54,6 +55,23 @@ public record ShutDownCluster(UpContext context, Duration grace, boolean yes, Cl
 
   @Override
   public Fleet run(Fleet fleet) {
+    // A command that waits for the owner's answer must not hold up that of a UPS.
+    if (!yes) {
+      return shutDown(fleet);
+    }
+    String lock = context.seed().folder().nameOf(".shutdown");
+    return fleet.withExit(SingleRun.of(lock, this::awaitOther, () -> shutDown(fleet).exit()));
+  }
+
+  private boolean awaitOther(BooleanSupplier hasEnded) {
+    context
+        .view()
+        .say("Another shutdown of this cluster is running: this one ends with its exit code.");
+    return Deadline.in(clock, grace.plus(BACKUP_TIMEOUT).multipliedBy(2).plus(OFF_TIMEOUT))
+        .await(PAUSE, hasEnded);
+  }
+
+  private Fleet shutDown(Fleet fleet) {
     Progress view = context.view();
     ShutdownTargets targets = ShutdownTargets.find(context);
     view.end();
@@ -83,24 +101,37 @@ public record ShutDownCluster(UpContext context, Duration grace, boolean yes, Cl
         .formatted(names(targets.machines()));
   }
 
-  /** Returns what the owner has to know about the backup. */
+  /** Asks one member after the other for a snapshot, and returns what the owner has to know. */
   private String backUp(ShutdownTargets targets) {
-    SeedSnapshots here = context.seed().snapshots();
-    String failure = "warning: no snapshot was saved on this machine: ";
-    Optional<ReachedHost> member = targets.healthy();
-    if (member.isEmpty()) {
-      return failure + "no member of etcd is healthy";
+    String why = "etcd runs on no member";
+    // There is time for one more try after a member that hangs.
+    Deadline lastTry = Deadline.in(clock, BACKUP_TIMEOUT.plusSeconds(30));
+    for (ReachedHost member : targets.runningMembers()) {
+      context
+          .view()
+          .step(member.destination(), "saving a snapshot on this machine", BACKUP_TIMEOUT);
+      try {
+        Optional<String> file =
+            HostTasks.within(
+                BACKUP_TIMEOUT,
+                () -> context.seed().snapshots().create("saved", member, clock.now()));
+        if (file.isPresent()) {
+          return "A snapshot of etcd is in "
+              + file.get()
+              + (member.report().isHealthy()
+                  ? ""
+                  : ". It may lack the last writes, since %s was not healthy"
+                      .formatted(member.name()));
+        }
+        why = "it took more than %d s".formatted(BACKUP_TIMEOUT.toSeconds());
+      } catch (HostFailure | BadInput e) {
+        why = e.getMessage();
+      }
+      if (lastTry.isOver()) {
+        break;
+      }
     }
-    context
-        .view()
-        .step(member.get().destination(), "saving a snapshot on this machine", BACKUP_TIMEOUT);
-    try {
-      return HostTasks.within(BACKUP_TIMEOUT, () -> here.create("saved", member.get(), clock.now()))
-          .map("A snapshot of etcd is in "::concat)
-          .orElse(failure + "it took more than %d s".formatted(BACKUP_TIMEOUT.toSeconds()));
-    } catch (HostFailure | BadInput e) {
-      return failure + e.getMessage();
-    }
+    return "warning: no snapshot was saved on this machine: " + why;
   }
 
   /** Takes all machines through the same step at the same time. */

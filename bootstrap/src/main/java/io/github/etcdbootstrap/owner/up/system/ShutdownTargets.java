@@ -19,6 +19,7 @@ import io.github.etcdbootstrap.owner.up.ssh.HostTasks;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -166,7 +167,17 @@ record ShutdownTargets(List<Machine> machines, List<Problem> leftOut) {
   }
 
   /** Returns a member that had a quorum when it was asked. */
-  Optional<ReachedHost> healthy() {
+  private Optional<ReachedHost> healthy() {
     return hosts().stream().filter(host -> host.report().isHealthy()).findFirst();
+  }
+
+  /** Returns the members whose etcd answers: the healthy ones, then those with the newest data. */
+  List<ReachedHost> runningMembers() {
+    return hosts().stream()
+        .filter(host -> host.report().isHealthy() || host.report().dataRevision() > 0)
+        .sorted(
+            Comparator.comparing((ReachedHost host) -> !host.report().isHealthy())
+                .thenComparing(host -> -host.report().dataRevision()))
+        .toList();
   }
 }

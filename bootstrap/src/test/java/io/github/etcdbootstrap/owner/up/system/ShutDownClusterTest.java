@@ -7,10 +7,12 @@ import io.github.etcdbootstrap.core.host.CommandInput;
 import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.host.OutputListener;
 import io.github.etcdbootstrap.core.host.TestDatabase;
+import io.github.etcdbootstrap.core.port.Deadline;
 import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.program.SystemClock;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.member.plan.FakeClock;
+import io.github.etcdbootstrap.owner.files.SingleRun;
 import io.github.etcdbootstrap.owner.up.FakeRemote;
 import io.github.etcdbootstrap.owner.up.RecordedProgress;
 import io.github.etcdbootstrap.owner.up.TestContext;
@@ -34,6 +36,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
@@ -212,8 +215,35 @@ class ShutDownClusterTest {
   }
 
   @Test
+  void takesTheSnapshotFromAnyMemberThatCanGiveOne() {
+    pis.subList(0, 2).forEach(pi -> pi.remote.kept = new byte[100]);
+    pis.get(2).remote.look.removeIf(line -> line.startsWith("health"));
+    pis.get(2).remote.look.add("etcd_debugging_mvcc_current_revision 7");
+
+    assertThat(run()).isZero();
+    assertThat(said()).contains("may lack the last writes, since x-k3s-m-3 was not healthy");
+  }
+
+  @Test
+  void aSecondShutdownEndsAsTheFirstDoes() {
+    List<CompletableFuture<Integer>> second = new ArrayList<>();
+    SingleRun.of(
+        seed + "/.shutdown",
+        any -> false,
+        () -> {
+          second.add(HostTasks.start(this::run));
+          Deadline.in(new SystemClock(), Duration.ofMinutes(1))
+              .await(Duration.ofMillis(5), () -> !view.said.isEmpty());
+          return ExitCode.OK;
+        });
+
+    assertThat(second.get(0).join()).isZero();
+    assertThat(begun).isEmpty();
+  }
+
+  @Test
   void aBackupThatFailsIsOnlyAWarning() {
-    pis.get(0).remote.kept = new byte[100];
+    pis.forEach(pi -> pi.remote.kept = new byte[100]);
 
     assertThat(run()).isZero();
     assertThat(said()).contains("warning: " + Phrases.NO_SNAPSHOT_WAS_SAVED, "is incomplete");
