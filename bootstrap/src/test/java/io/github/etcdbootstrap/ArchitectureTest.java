@@ -125,7 +125,7 @@ class ArchitectureTest {
 
   @ArchTest
   static final ArchRule ownersFilesDependencies =
-      knowsOnly(OWNER_FILES, HOST, STORAGE, PORT, MODEL, TEXT);
+      knowsOnly(OWNER_FILES, HOST, SEED, STORAGE, PORT, MODEL, TEXT);
 
   @ArchTest
   static final ArchRule fleetStepsDependencies =

@@ -1,8 +1,12 @@
 package io.github.etcdbootstrap.core.k3s;
 
 import io.github.etcdbootstrap.core.model.Content;
+import io.github.etcdbootstrap.core.model.HostPath;
+import io.github.etcdbootstrap.core.port.Host;
 import io.github.etcdbootstrap.core.port.HostFailure;
+import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.Seed;
+import io.github.etcdbootstrap.core.port.World;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.core.text.SavedText;
 import java.util.Collection;
@@ -82,7 +86,7 @@ public final class SavedTokens {
   }
 
   /** Returns the path of the token that belongs beside a snapshot, which may be compressed. */
-  public static String beside(String snapshot) {
+  private static String beside(String snapshot) {
     return snapshot.replaceFirst("\\.db(\\.[a-z]+)?$", "") + END;
   }
 
@@ -107,6 +111,20 @@ public final class SavedTokens {
                         .formatted(snapshot),
                     "save /var/lib/rancher/k3s/server/token of one of that cluster's servers as "
                         + beside(snapshot)));
+  }
+
+  /** Does the same on a Pi, which also has the tokens of its own snapshots. */
+  public static String describe(World world, HostPath snapshot, List<String> encrypted) {
+    Host host = world.host();
+    Map<String, String> tokens = new LinkedHashMap<>();
+    Stream.concat(
+            Stream.of(HostPath.of(beside(snapshot.value()))),
+            among(host.list(Layout.SNAPSHOTS)).stream().map(Layout.SNAPSHOTS::child))
+        .forEach(
+            file ->
+                host.look(file).content().ifPresent(text -> tokens.put(file.value(), text.text())));
+    tokens.putAll(in(world.seed(), encrypted));
+    return describe(SafeText.text(snapshot.value(), 1000), encrypted, tokens);
   }
 
   public static boolean opens(String token, Collection<String> encrypted) {

@@ -13,7 +13,6 @@ import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.Host;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.Layout;
-import io.github.etcdbootstrap.core.port.World;
 import io.github.etcdbootstrap.core.program.Program;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Json;
@@ -24,14 +23,11 @@ import io.github.etcdbootstrap.member.plan.SavedSnapshot;
 import io.github.etcdbootstrap.member.plan.Session;
 import io.github.etcdbootstrap.member.wiring.Sessions;
 import java.time.temporal.ChronoUnit;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -170,22 +166,9 @@ public final class SnapshotCommand extends MemberCommand {
                   });
           if (!content.encrypted().isEmpty()) {
             console.result(
-                "  " + describeToken(session.world(), named, content.encrypted()) + "\n");
+                "  " + SavedTokens.describe(session.world(), named, content.encrypted()) + "\n");
           }
         });
-  }
-
-  private static String describeToken(World world, HostPath snapshot, List<String> encrypted) {
-    Host host = world.host();
-    Map<String, String> tokens = new LinkedHashMap<>();
-    Stream.concat(
-            Stream.of(HostPath.of(SavedTokens.beside(snapshot.value()))),
-            SavedTokens.among(host.list(Layout.SNAPSHOTS)).stream().map(Layout.SNAPSHOTS::child))
-        .forEach(
-            file ->
-                host.look(file).content().ifPresent(text -> tokens.put(file.value(), text.text())));
-    tokens.putAll(SavedTokens.in(world.seed(), encrypted));
-    return SavedTokens.describe(SafeText.text(snapshot.value(), 1000), encrypted, tokens);
   }
 
   private int withSession(BiConsumer<Session, MemberConsole> work) {

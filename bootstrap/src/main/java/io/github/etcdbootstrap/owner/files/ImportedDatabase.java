@@ -5,7 +5,6 @@ import io.github.etcdbootstrap.core.host.CommandInput;
 import io.github.etcdbootstrap.core.host.FileErrors;
 import io.github.etcdbootstrap.core.host.HostFolders;
 import io.github.etcdbootstrap.core.host.StoredState;
-import io.github.etcdbootstrap.core.k3s.SavedTokens;
 import io.github.etcdbootstrap.core.model.DatabaseState;
 import io.github.etcdbootstrap.core.model.FileNameTime;
 import io.github.etcdbootstrap.core.seed.FolderOwner;
@@ -145,7 +144,7 @@ public record ImportedDatabase(
 
   /** Copies K3s' token to another folder, if there is one next to the snapshot. */
   public static void copyToken(String snapshot, String folder) {
-    Path beside = Path.of(SavedTokens.beside(snapshot));
+    Path beside = Path.of(snapshot.replaceFirst("\\.db(\\.[a-z]+)?$", "") + ".k3s-token");
     if (Files.isRegularFile(beside) && Files.isReadable(beside)) {
       Path copy = Path.of(folder).resolve(beside.getFileName());
       FileErrors.doing(
