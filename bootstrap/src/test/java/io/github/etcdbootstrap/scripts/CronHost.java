@@ -2,11 +2,14 @@ package io.github.etcdbootstrap.scripts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.Retention;
 import io.github.etcdbootstrap.core.program.Program;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -158,6 +161,14 @@ final class CronHost {
     Files.createDirectories(file.getParent());
     Path written = Files.writeString(root.resolve("written"), text);
     Files.move(written, file, StandardCopyOption.ATOMIC_MOVE);
+  }
+
+  void putSnapshot(String path, String data) throws Exception {
+    put(path, data);
+    Files.write(
+        root.resolve(path),
+        HexFormat.of().parseHex(Content.of(data).sum().hex()),
+        StandardOpenOption.APPEND);
   }
 
   String text(String path) throws Exception {

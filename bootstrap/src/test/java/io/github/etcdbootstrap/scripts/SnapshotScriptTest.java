@@ -11,6 +11,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
 import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -86,6 +87,29 @@ class SnapshotScriptTest {
     assertThat(host.text(LOG).lines())
         .hasSize(1)
         .allMatch(line -> line.endsWith("snapshots: no snapshot is taken: the copy is incomplete"));
+  }
+
+  @Test
+  void aDamagedSnapshotIsNotTheNewestAndIsReplaced() throws Exception {
+    host.run();
+    host.now += 12 * HOUR;
+    host.revision++;
+    host.run();
+    List<String> taken = host.snapshots();
+    Path newest = root.resolve(SNAPSHOTS).resolve(taken.get(1));
+    Files.setLastModifiedTime(Files.writeString(newest, ""), FileTime.fromMillis(host.now * 1000));
+    host.put("no-quorum", "");
+    host.now += HOUR;
+    host.run();
+    host.run("damaged");
+    assertThat(host.text("out")).isEqualTo(taken.get(1) + "\n");
+    host.run("list");
+    assertThat(host.text("out")).containsSubsequence(taken);
+
+    Files.delete(root.resolve("no-quorum"));
+    host.run();
+    assertThat(host.snapshots()).hasSize(2).contains(taken.get(0)).doesNotContain(taken.get(1));
+    assertThat(host.text(LOG)).contains(taken.get(1) + " was damaged");
   }
 
   @Test
@@ -314,7 +338,7 @@ class SnapshotScriptTest {
         "echo read >>%s/reads; echo \"3a, $(head -c 1 \"$3\"), 1, 20 kB\"".formatted(root));
     for (String old : List.of("scheduled-20360101T000000Z 3", "scheduled-20270101T000000Z 7")) {
       String file = SNAPSHOTS + "/" + old.replaceAll(" .*", "");
-      host.put(file + ".db", old.replaceAll(".* ", ""));
+      host.putSnapshot(file + ".db", old.replaceAll(".* ", ""));
       Files.copy(
           root.resolve("var/lib/etcd-bootstrap/seed/birth.yml"), root.resolve(file + ".birth.yml"));
     }
@@ -326,7 +350,7 @@ class SnapshotScriptTest {
     assertThat(host.text("reads")).isEqualTo("read\nread\n");
 
     String repairs = SNAPSHOTS + "/snapshot-20270115T000000Z";
-    host.put(repairs + ".db", "9");
+    host.putSnapshot(repairs + ".db", "9");
     host.run("list");
     assertThat(host.text("out")).startsWith(root.resolve(repairs) + ".db\n");
     Files.delete(root.resolve(repairs + ".db"));

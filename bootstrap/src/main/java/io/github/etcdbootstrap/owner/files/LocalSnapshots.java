@@ -25,6 +25,15 @@ public final class LocalSnapshots {
     return FileErrors.reading(file, Path.of(file), Files::size);
   }
 
+  /** Reads a snapshot, and returns whether its checksum is right. */
+  public static boolean isWhole(String file) {
+    try {
+      return SnapshotSummary.of(Path.of(file)).isComplete();
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
   /**
    * Saves a snapshot in an existing folder.
    *

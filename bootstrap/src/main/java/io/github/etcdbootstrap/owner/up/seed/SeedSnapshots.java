@@ -15,6 +15,7 @@ import io.github.etcdbootstrap.owner.up.host.HostSnapshot;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -44,9 +45,18 @@ public record SeedSnapshots(OwnersFolder seed) {
     return newestFirst(now).stream().filter(HostSnapshot::isBackup).toList();
   }
 
-  /** Returns the newest backup, or any newest snapshot if there is no backup. */
+  /**
+   * Returns the newest backup, or any newest snapshot if there is no backup. A damaged one does not
+   * count.
+   */
   public Optional<HostSnapshot> newest(Instant now) {
-    return Stream.concat(fetched(now).stream(), newestFirst(now).stream()).findFirst();
+    return Stream.concat(fetched(now).stream(), newestFirst(now).stream())
+        .filter(this::isWhole)
+        .findFirst();
+  }
+
+  private boolean isWhole(HostSnapshot here) {
+    return LocalSnapshots.isWhole(folder().nameOf(here.file()));
   }
 
   /** Returns all snapshots. Those of clusters that were given up come last. */
@@ -142,9 +152,25 @@ public record SeedSnapshots(OwnersFolder seed) {
    */
   public void fetchNewest(List<ReachedHost> hosts, Instant now, Progress progress) {
     List<RemoteSnapshot> all = backupsOn(hosts);
-    for (RemoteSnapshot remote : newerThanHere(all, now)) {
+    List<RemoteSnapshot> untried = new ArrayList<>(all);
+    // If a host fails, or its snapshot is damaged, the newest of the other hosts is next.
+    for (List<RemoteSnapshot> next = newerThanHere(untried, now);
+        !next.isEmpty();
+        next = newerThanHere(untried, now)) {
+      RemoteSnapshot remote = next.get(0);
+      untried.remove(remote);
       progress.detail(remote.host.destination(), "copying its newest snapshot to this machine");
-      progress.say(fetch(remote, all, now));
+      try {
+        progress.say(fetch(remote, all, now));
+      } catch (HostFailure e) {
+        progress.say(
+            "warning: no snapshot was copied from %s: %s"
+                .formatted(remote.host.name(), e.problem().cause()));
+        untried.removeIf(
+            other ->
+                other.host.equals(remote.host)
+                    && other.snapshot.birth().equals(remote.snapshot.birth()));
+      }
       progress.idle(remote.host.destination(), "reached");
     }
   }
@@ -179,7 +205,7 @@ public record SeedSnapshots(OwnersFolder seed) {
             remote ->
                 fetched.stream()
                     .filter(here -> here.birth().equals(remote.snapshot.birth()))
-                    .allMatch(here -> isNewer(remote.snapshot, here, byData)))
+                    .allMatch(here -> isNewer(remote.snapshot, here, byData) || !isWhole(here)))
         .toList();
   }
 
@@ -188,16 +214,12 @@ public record SeedSnapshots(OwnersFolder seed) {
   }
 
   private String fetch(RemoteSnapshot newest, List<RemoteSnapshot> all, Instant now) {
-    try {
-      folder().make(Folder.Access.OWNER_ALONE);
-      long size = copy(newest, all);
-      removeSurplus(now);
-      return "Copied the snapshot of %s to %s (%s)"
-          .formatted(
-              TimeFormat.date(newest.snapshot.taken()), folder().place(), MembersTable.size(size));
-    } catch (HostFailure e) {
-      return "warning: no snapshot was copied to this machine: " + e.problem().cause();
-    }
+    folder().make(Folder.Access.OWNER_ALONE);
+    long size = copy(newest, all);
+    removeSurplus(now);
+    return "Copied the snapshot of %s to %s (%s)"
+        .formatted(
+            TimeFormat.date(newest.snapshot.taken()), folder().place(), MembersTable.size(size));
   }
 
   /** Copies the database last, so that a file with its name is always complete. */

@@ -180,6 +180,22 @@ class SeedSnapshotsTest {
   }
 
   @Test
+  void aDamagedSnapshotIsNotTheNewestOnAHostOrHere() throws IOException {
+    String whole = "scheduled-20270131T040000Z";
+    takes(1, whole, "7", "k3s-a");
+    takes(2, "scheduled-20270131T080000Z", "8", "k3s-a");
+    hosts.get(1).files.replaceAll((name, bytes) -> new byte[0]);
+    SeedSnapshots here = new SeedSnapshots(OwnersFolder.at(seed.toString()));
+    bring();
+    assertThat(here.newest(NOW).map(HostSnapshot::stem)).contains(whole);
+
+    Files.writeString(seed.resolve("snapshots/" + whole + ".db"), "");
+    assertThat(here.newest(NOW)).isEmpty();
+    bring();
+    assertThat(here.newest(NOW)).isPresent();
+  }
+
+  @Test
   void anIncompleteCopyReplacesNothing() throws IOException {
     takes(1, "scheduled-20270131T040000Z", "7", "k3s-a");
     bring();
@@ -196,7 +212,7 @@ class SeedSnapshotsTest {
           .first()
           .asString()
           .startsWith(
-              "warning: no snapshot was copied to this machine: the snapshot "
+              "warning: no snapshot was copied from x-k3s-m-1: the snapshot "
                   + next
                   + ".db is incomplete");
       assertThat(here()).containsAll(before);
