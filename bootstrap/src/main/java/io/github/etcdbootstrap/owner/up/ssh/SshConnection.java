@@ -92,9 +92,12 @@ final class SshConnection implements RemoteHost {
     this.onCommand = onCommand;
   }
 
-  void open(boolean isAsking) {
+  /**
+   * @param loginOptions options for the login alone, which override the others
+   */
+  void open(boolean isAsking, List<String> loginOptions) {
     mayAsk = isAsking;
-    ended = HostTasks.start(this::hold);
+    ended = HostTasks.start(() -> hold(loginOptions));
     CompletableFuture<Object> begun = CompletableFuture.anyOf(ready, ended);
     if (!mayAsk) {
       onCommand.accept(to, patience);
@@ -137,9 +140,10 @@ final class SshConnection implements RemoteHost {
     }
   }
 
-  private Commands.Outcome hold() {
+  private Commands.Outcome hold(List<String> loginOptions) {
     holder.complete(Thread.currentThread());
-    List<String> arguments = new ArrayList<>(options);
+    List<String> arguments = new ArrayList<>(loginOptions);
+    arguments.addAll(options);
     arguments.addAll(List.of("-T", "-M", "-S", socket, "-oBatchMode=" + (mayAsk ? "no" : "yes")));
     arguments.addAll(List.of(to.login(), HostScript.HOLD.line(List.of())));
     OutputListener listener =

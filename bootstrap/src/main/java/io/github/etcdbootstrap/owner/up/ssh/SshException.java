@@ -50,7 +50,8 @@ public final class SshException extends HostFailure {
   private static final Pattern KNOWN_AS = Pattern.compile("Host key for (\\S+) has changed");
 
   private static final Pattern KNOWN_IN = Pattern.compile("Offending .*key in (.+):\\d+");
-  private static final Pattern DEBUGGING = Pattern.compile("(?m)^debug\\d: .*\\R?");
+  private static final Pattern DEBUGGING =
+      Pattern.compile("(?m)^(debug\\d:|Authenticated to|Transferred:|Bytes per second:) .*\\R?");
   private static final String DEFAULT_FILE = "/.ssh/known_hosts";
 
   /**
@@ -75,9 +76,24 @@ public final class SshException extends HostFailure {
     NO_SERVER,
     /** The host takes keys, but none that ssh could use. */
     KEYS_REJECTED,
+    /** The host knows none of the keys that ssh has offered, and would take no password. */
+    KEYS_UNKNOWN,
+    OTHER_HOST_KEY,
     /** The host has rejected the login for another reason. */
     REJECTED,
     FURTHER;
+
+    /** Alpine's sshd offers a login by password to root too, but accepts none. */
+    static Reach ofFailedLogin(String methods, String trace) {
+      boolean takesPassword =
+          methods.matches(".*(password|keyboard).*") && !trace.contains(" as 'root'");
+      if (trace.contains("Offering public key")
+          && !trace.contains("Server accepts key")
+          && !takesPassword) {
+        return KEYS_UNKNOWN;
+      }
+      return methods.contains("publickey") ? KEYS_REJECTED : REJECTED;
+    }
 
     static Reach of(String cause) {
       if (SshException.NO_NETWORK.matcher(cause).find()) {
@@ -107,7 +123,8 @@ public final class SshException extends HostFailure {
           to,
           ": its host key has changed: it has a new card, or it is another machine",
           "if the card is new, remove the old key: " + removeKeyCommand(to, errors),
-          false);
+          false,
+          Reach.OTHER_HOST_KEY);
     } else if (errors.contains(UNKNOWN_KEY)) {
       return new SshException(
           to,
@@ -128,7 +145,7 @@ public final class SshException extends HostFailure {
                       loginRemedy(
                           to, Optional.ofNullable(failedLogin.group(1)).orElse("password"))),
           true,
-          failedLogin.group().contains("publickey") ? Reach.KEYS_REJECTED : Reach.REJECTED);
+          Reach.ofFailedLogin(failedLogin.group(), outcome.err()));
     } else if (errors.contains(TOO_MANY_KEYS)) {
       return new SshException(
           to,
@@ -255,7 +272,15 @@ public final class SshException extends HostFailure {
 
   /** Returns true if the host has rejected the login. sshd locks out a client that keeps trying. */
   public boolean isRejected() {
-    return reach == Reach.KEYS_REJECTED || reach == Reach.REJECTED;
+    return reach == Reach.KEYS_REJECTED || reach == Reach.KEYS_UNKNOWN || reach == Reach.REJECTED;
+  }
+
+  /**
+   * Returns true if the host's key has changed, or it knows none of this machine's. No prompt helps
+   * then.
+   */
+  public boolean hasOtherKeys() {
+    return reach == Reach.OTHER_HOST_KEY || reach == Reach.KEYS_UNKNOWN;
   }
 
   /** Returns true if the host may accept a key once its passphrase is typed. */
