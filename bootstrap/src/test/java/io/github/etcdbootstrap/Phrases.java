@@ -106,7 +106,7 @@ public final class Phrases {
   public static final String IDENTITY_OF_CLUSTER = "identity of cluster";
   public static final String IF_CLOCK_IS_WRONG = "if the clock is wrong, set it instead";
   public static final String IF_ONLY_POWER_OR_NETWORK_FAILED =
-      "If only power or network failed, fix that, then run";
+      "If only power or network failed, or an address has changed, fix that, then run";
   public static final String INCOMPATIBLE_KEY_USAGE = "incompatible key usage";
   public static final String INSTALLER_OF_K3S_IS_MISSING = "the installer of K3s is missing";
   public static final String INSTALLING_K3S_AGENT = "installing the K3s agent";

@@ -53,7 +53,7 @@ public record SilentMembers(List<String> names, int members) {
     return hasMajority()
         ? remedies(names, up, up, cards)
         : """
-        If only power or network failed, fix that, then run:
+        If only power or network failed, or an address has changed, fix that, then run:
           %1$s
         Only if too many cards are dead for a quorum, %2$s, and restore the newest data that is left:
           %3$s\
@@ -69,7 +69,7 @@ public record SilentMembers(List<String> names, int members) {
   public static String remedies(
       List<String> names, String up, String onNewCards, CardAdvice cards) {
     return """
-    If only power or network failed, fix that, then run:
+    If only power or network failed, or an address has changed, fix that, then run:
       %1$s
     If %2$s dead, %3$s, and run:
       %4$s\

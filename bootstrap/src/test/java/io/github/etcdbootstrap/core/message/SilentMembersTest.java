@@ -30,7 +30,7 @@ class SilentMembersTest {
                 .remedies(UP, RESTORE, new CardAdvice(List.of(), " --seed s")))
         .isEqualTo(
             """
-            If only power or network failed, fix that, then run:
+            If only power or network failed, or an address has changed, fix that, then run:
               etcd-bootstrap up --seed s
             If the card is dead, plug a blank card into this machine and run:
               etcd-bootstrap card a --seed s
