@@ -248,7 +248,7 @@ class AlertHostsTest {
                 + Phrases.DATABASE_IS_FULL
                 + ": "
                 + Phrases.NOTHING_CAN_BE_WRITTEN_TO_CLUSTER
-                + FIX);
+                + "\nTo see what to do, on your own machine: etcd-bootstrap status");
     String free =
         """
         . /etc/profile

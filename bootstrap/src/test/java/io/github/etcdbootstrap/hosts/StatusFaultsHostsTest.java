@@ -47,7 +47,10 @@ import org.junit.jupiter.api.TestMethodOrder;
   "core/status/",
   "member/status/",
   "sh/lib/disk-functions",
+  "sh/lib/k3s-start-functions",
   "sh/lib/service-functions",
+  "sh/lib/snapshot-functions",
+  "owner/up/FilesOfUp.java",
   "sh/status/"
 })
 class StatusFaultsHostsTest {

@@ -25,6 +25,7 @@ class AlertScriptTest {
   private static final String LOG = "var/log/etcd-bootstrap.log";
   private static final String UNSENT = "run/etcd-bootstrap/alert/unsent";
   private static final String FIX = "\nTo fix it, on the member: etcd-bootstrap";
+  private static final String ASK = "\nTo see what to do, on the member: etcd-bootstrap status";
 
   @TempDir private Path root;
   private AlertedCluster cluster;
@@ -91,7 +92,28 @@ class AlertScriptTest {
     cluster.put(2, "etc/init.d/volume-store", "x");
     cluster.runAll(2, 1, 3);
     assertThat(cluster.messages())
-        .containsExactly("k3s: volume-store does not run on x-k3s-m-2" + FIX);
+        .containsExactly("k3s: volume-store does not run on x-k3s-m-2" + ASK);
+  }
+
+  @Test
+  void reportsADatabaseNearItsQuotaAndAnEtcdThatKeepsExiting() throws Exception {
+    Path started = Files.createDirectories(cluster.of(2).resolve("run/openrc/started"));
+    Files.createSymbolicLink(started.resolve("cronie"), Path.of("x"));
+    Files.createSymbolicLink(started.resolve("etcd"), Path.of("x"));
+    cluster.put(2, "etc/init.d/etcd", "x");
+    cluster.put(2, "proc/77/status", "State:\tS\n");
+    cluster.put(2, "run/openrc/options/etcd/child_pid", "77");
+    cluster.put(2, "run/openrc/options/etcd/start_count", "9");
+    cluster.sender.command(
+        "wget",
+        "echo etcd_mvcc_db_total_size_in_bytes 9.1e+07; echo etcd_server_quota_backend_bytes 1e+08");
+
+    cluster.runAll(2);
+
+    assertThat(cluster.messages())
+        .containsExactly(
+            "k3s: etcd does not stay up on x-k3s-m-2\nthe database of x-k3s-m-2 is over 90 % of its quota"
+                + ASK);
   }
 
   /** The clock of these members says January 2027. */
@@ -105,7 +127,7 @@ class AlertScriptTest {
     cluster.runAll(1, 2, 3);
     assertThat(cluster.messages())
         .containsExactly(
-            "k3s: x-k3s-a-1: Alpine has had no updates since 2026-10-01: run `host update`" + FIX);
+            "k3s: x-k3s-a-1: Alpine has had no updates since 2026-10-01: run `host update`" + ASK);
   }
 
   /** Replacing a card may take some weeks. */
@@ -166,7 +188,7 @@ class AlertScriptTest {
     cluster.cutOff(2);
     cluster.runAll(1, 2, 3);
     assertThat(cluster.messages())
-        .containsExactly("k3s: x-k3s-m-2 does not reach the other members" + FIX);
+        .containsExactly("k3s: x-k3s-m-2 does not reach the other members" + ASK);
   }
 
   @Test
@@ -213,7 +235,7 @@ class AlertScriptTest {
                 + Phrases.DATABASE_IS_FULL
                 + ": "
                 + Phrases.NOTHING_CAN_BE_WRITTEN_TO_CLUSTER
-                + FIX);
+                + ASK);
     cluster.alarm("");
     cluster.runAll(3, 2, 1);
     assertThat(cluster.messages())
@@ -235,7 +257,7 @@ class AlertScriptTest {
     cluster.now += 6 * 3600;
     cluster.runAll(3, 2, 1);
     cluster.runAll(3, 2, 1);
-    assertThat(cluster.messages()).containsExactly("k3s: x-k3s-m-2: client.pem expires soon" + FIX);
+    assertThat(cluster.messages()).containsExactly("k3s: x-k3s-m-2: client.pem expires soon" + ASK);
 
     cluster.now += DAY / 2;
     cluster.reboot(1, 2, 3);
@@ -256,7 +278,7 @@ class AlertScriptTest {
         .singleElement()
         .asString()
         .startsWith("k3s: " + line + "100\n" + line + "101\n")
-        .endsWith("\nand 48 more" + FIX);
+        .endsWith("\nand 48 more" + ASK);
     Files.delete(cluster.of(2).resolve("var/lib/etcd-bootstrap/verified"));
     cluster.runAll(2);
     assertThat(cluster.messages())
@@ -283,7 +305,7 @@ class AlertScriptTest {
     assertThat(cluster.messages())
         .containsExactly(
             "k3s: x-k3s-m-2: the disk of / has become read-only: it is failing, so replace it"
-                + FIX);
+                + ASK);
   }
 
   /** The failure is logged once, without the address, which is a secret. */

@@ -11,7 +11,9 @@ import io.github.etcdbootstrap.core.status.VitalsFindings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -20,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests the rules for disks, services, power and heat. All lines of the kernel are made up from its
@@ -107,6 +110,80 @@ class VitalsScriptTest {
         .containsExactly("warning: sshd has crashed on pi\n  do: rc-service sshd restart");
     host.put("run/openrc/options/sshd/child_pid", "77\n");
     assertThat(problems()).singleElement().asString().contains("sshd does not run on pi");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3, 20, true", "0, 20, false", "3, 200, false", "3, -3600, false"})
+  void aServiceIsWellOnceItHasStayedUp(int restarts, int seconds, boolean keepsExiting)
+      throws IOException {
+    host.put("etc/init.d/etcd", "x");
+    Files.createDirectories(host.root.resolve("run/openrc/started"));
+    Files.createSymbolicLink(host.root.resolve("run/openrc/started/etcd"), Path.of("x"));
+    host.command("wget", "");
+    host.put("proc/77/status", "State:\tS\n");
+    host.put("run/openrc/options/etcd/start_count", "" + restarts);
+    Files.setLastModifiedTime(
+        host.put("run/openrc/options/etcd/child_pid", "77"),
+        FileTime.from(Instant.now().minusSeconds(seconds)));
+
+    assertThat(at(900).keepsExiting("etcd")).isEqualTo(keepsExiting);
+  }
+
+  @Test
+  void anEmptySnapshotIsNoBackup() throws IOException {
+    host.put("var/lib/etcd-bootstrap/snapshots/scheduled-20270101T000000Z.db", "");
+    Vitals vitals = at(900);
+
+    assertThat(vitals.has("backup")).isFalse();
+    assertThat(vitals.texts("damaged-backup")).containsExactly("scheduled-20270101T000000Z.db");
+  }
+
+  @Test
+  void aProblemOfVerifyEndsWhenItsFileChanges() throws IOException {
+    host.command("id", "echo 0");
+    host.put("etc/etcd/conf.yml", "data-dir: /var/lib/etcd\n");
+    Files.setLastModifiedTime(host.put("bad", "x"), FileTime.fromMillis(5000));
+    host.put("run/etcd-bootstrap/last-verify", "wrong\t/bad\t5 1\nmissing\t/gone\t\nslow\n");
+    assertThat(at(900).texts("verified")).containsExactly("wrong", "missing", "slow");
+
+    host.put("bad", "y");
+    host.put("gone", "");
+    assertThat(at(900).texts("verified")).containsExactly("slow");
+  }
+
+  @Test
+  void namesTheDiskOfEtcdIfItIsNotMounted() throws IOException {
+    host.put("etc/etcd/conf.yml", "data-dir: /mnt/ssd/etcd\n");
+    host.put(
+        "etc/fstab", "UUID=1 / ext4\n#UUID=2 /mnt ext4\nUUID=3 /mnt/s ext4\nUUID=4 /mnt/ssd/ ext4");
+    assertThat(problems())
+        .singleElement()
+        .asString()
+        .contains("the disk of /mnt/ssd is not mounted");
+
+    host.put("proc/mounts", "/dev/sda1 /mnt/ssd ext4 rw 0 0\n");
+    assertThat(problems()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "quiet\r\n",
+        "cgroup_enable=memory cgroup_disable=memory",
+        "quiet\ncgroup_enable=memory\n"
+      })
+  void thePrintedCommandTurnsTheMemoryCgroupOn(String cmdline) throws IOException {
+    host.command("id", "echo 0");
+    host.put("etc/init.d/k3s-agent", "#");
+    host.put("boot/cmdline.txt", cmdline);
+    Finding found =
+        new VitalsFindings(at(900), new OwnersCommands("", false))
+            .withCommand("k3s-blocked")
+            .findFirst()
+            .orElseThrow();
+
+    host.run(found.remedy().text().replace("/boot", host.root + "/boot"));
+    assertThat(at(900).has("k3s-blocked")).isFalse();
   }
 
   @Test

@@ -25,4 +25,12 @@ public record DatabaseSize(long file, long inUse) {
   public boolean fits(long quota) {
     return inUse < quota / 10 * 9;
   }
+
+  /**
+   * Returns whether the file has reached 90 % of this quota. The script etcd-alert has the same
+   * rule.
+   */
+  public boolean isNear(long quota) {
+    return file >= quota / 10 * 9;
+  }
 }

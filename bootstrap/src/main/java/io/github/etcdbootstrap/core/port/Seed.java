@@ -66,6 +66,9 @@ public interface Seed extends SmallFiles {
    */
   String SNAPSHOTS = "snapshots";
 
+  /** The revision of the seed. It has one once `up` has used it. */
+  String REVISION = "revision.yml";
+
   /**
    * The folder with a new certificate authority, and its certificates for all members, until they
    * are in use.

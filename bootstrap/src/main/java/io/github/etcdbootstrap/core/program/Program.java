@@ -59,6 +59,20 @@ public final class Program {
                 buildTime()));
   }
 
+  /**
+   * Returns the scripts by which an agent notices that another machine has its address, and that it
+   * is too hot.
+   */
+  public static List<NodeFile> agentScripts() {
+    return List.of(
+        new NodeFile(Layout.ADDRESS_CHECK, resource("/openrc/etcd-address"), PROGRAM),
+        new NodeFile(Layout.HEAT_SCRIPT, script("cron/pi-heat"), PROGRAM));
+  }
+
+  public static NodeFile launcher() {
+    return new NodeFile(Layout.LAUNCHER, resource("/packaging/etcd-bootstrap"), PROGRAM);
+  }
+
   public static NodeFile k3sNeedsScript() {
     return new NodeFile(Layout.K3S_NEEDS, script("bin/k3s-needs"), PROGRAM);
   }
@@ -96,7 +110,7 @@ public final class Program {
         files.add(new NodeFile(Layout.JAR, Content.of(Files.readAllBytes(running)), TEXT));
       }
       if (Files.isRegularFile(running) && (lacks || !Files.isExecutable(launcher))) {
-        files.add(new NodeFile(Layout.LAUNCHER, resource("/packaging/etcd-bootstrap"), PROGRAM));
+        files.add(launcher());
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -104,7 +118,7 @@ public final class Program {
     return files;
   }
 
-  static Instant buildTime() {
+  public static Instant buildTime() {
     return Instant.parse(resource(BUILT).text().strip());
   }
 

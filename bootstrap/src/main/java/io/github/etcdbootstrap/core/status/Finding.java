@@ -3,12 +3,13 @@ package io.github.etcdbootstrap.core.status;
 import io.github.etcdbootstrap.core.port.MessageText;
 import io.github.etcdbootstrap.core.text.Remedy;
 import java.util.Locale;
+import java.util.stream.Collectors;
 
 /**
  * Something that is wrong, unknown or worth knowing.
  *
  * @param text the cause; its first sentence has to make sense alone
- * @param remedy what to do, with one command; empty if there is nothing to do
+ * @param remedy what to do, with one command on each line; empty if there is nothing to do
  */
 public record Finding(Severity severity, String text, Remedy remedy) {
   public Finding(Severity severity, String text, CharSequence remedy) {
@@ -32,6 +33,11 @@ public record Finding(Severity severity, String text, Remedy remedy) {
     }
   }
 
+  /** Returns this finding, at least as grave as what it has caused. */
+  public Finding causing(Severity effect) {
+    return effect.compareTo(severity) < 0 ? new Finding(effect, text, remedy) : this;
+  }
+
   public boolean isProblem() {
     return severity != Severity.NOTE;
   }
@@ -47,6 +53,10 @@ public record Finding(Severity severity, String text, Remedy remedy) {
     return severity.label()
         + ": "
         + text
-        + (remedy.isEmpty() ? "" : "\n" + MessageText.toDo(remedy.text()));
+        + remedy
+            .text()
+            .lines()
+            .map(step -> "\n" + MessageText.toDo(step))
+            .collect(Collectors.joining());
   }
 }

@@ -16,6 +16,11 @@ public record OwnersCommands(String seed, boolean isOnPi) {
         : "etcd-bootstrap " + command + seed;
   }
 
+  /** Returns the command that writes the settings of a K3s server. */
+  public String setUpK3s() {
+    return isOnPi ? "etcd-bootstrap k3s" : of("up --k3s");
+  }
+
   /** Returns the command that repairs these members. */
   public String repair(List<String> names) {
     return isOnPi ? "run etcd-bootstrap on " + String.join(", ", names) : of("up");

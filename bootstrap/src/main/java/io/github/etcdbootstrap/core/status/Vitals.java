@@ -1,5 +1,6 @@
 package io.github.etcdbootstrap.core.status;
 
+import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.text.SafeText;
 import java.time.Duration;
 import java.time.Instant;
@@ -7,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -24,7 +26,7 @@ public record Vitals(String host, PiShell shell, List<String> lines) {
 
   private static final String END = "end .";
   private static final int LONGEST_TEXT = 500;
-  private static final int MOST_LINES = 1000;
+  private static final int MOST_LINES = 5000;
 
   /** Returns a listener for the script's lines that passes on each complete report. */
   public static Consumer<String> listener(String host, PiShell shell, Consumer<Vitals> receiver) {
@@ -116,6 +118,18 @@ public record Vitals(String host, PiShell shell, List<String> lines) {
   /** Returns true if K3s is installed, but does not run. */
   public boolean hasStoppedK3s() {
     return has("stopped");
+  }
+
+  /** Returns true if a supervised service has exited by itself within the last two minutes. */
+  public boolean keepsExiting(String service) {
+    return values("exiting").anyMatch(line -> line.startsWith(service + " "));
+  }
+
+  /**
+   * Returns the text of a file that the Pi has sent; empty if it has none. It may contain secrets.
+   */
+  public String textOf(HostPath file) {
+    return values("text " + file).map(line -> line + "\n").collect(Collectors.joining());
   }
 
   /** Returns false if the user who logged in cannot see backups, keys and the crontab. */

@@ -18,14 +18,30 @@ public record VitalsFindings(Vitals vitals, OwnersCommands commands) {
         .toList();
   }
 
+  /** Returns the disks that have failed. */
+  public List<Finding> failedDisks() {
+    return Stream.of(
+            vitals.texts("missing-disk").map(this::missingDisk),
+            vitals.texts("read-only-disk").map(this::readOnlyDisk),
+            vitals.texts("disk").map(line -> fullDisk(Severity.FAILURE, line)))
+        .flatMap(findings -> findings)
+        .toList();
+  }
+
+  /** Returns the warnings of a kind that the Pi sends with their commands. */
+  public Stream<Finding> withCommand(String kind) {
+    return vitals.texts(kind).map(line -> finding(Severity.WARNING, line, vitals.shell()::of));
+  }
+
   /** Returns all problems of the Pi. */
   public List<Finding> all() {
+    return Stream.concat(failedDisks().stream(), warnings().stream()).toList();
+  }
+
+  public List<Finding> warnings() {
     return Stream.of(
-            vitals.texts("disk").map(line -> disk(Severity.FAILURE, line)),
-            vitals.texts("low-disk").map(line -> disk(Severity.WARNING, line)),
-            vitals
-                .texts("service")
-                .map(line -> finding(Severity.WARNING, line, vitals.shell()::of)),
+            vitals.texts("low-disk").map(line -> fullDisk(Severity.WARNING, line)),
+            withCommand("service"),
             powerAndHeat().stream(),
             warning(
                 "backup-trouble",
@@ -40,20 +56,28 @@ public record VitalsFindings(Vitals vitals, OwnersCommands commands) {
     return vitals.host();
   }
 
-  private Finding disk(Severity severity, String line) {
-    String point = line.replaceFirst(".*? the disk of (\\S+) .*", "$1");
-    if (!line.contains("read-only")) {
-      String largest = "du -xm %s | sort -n | tail".formatted(Shell.quote(point));
-      return finding(
-          severity,
-          line,
-          advice -> advice + ". The largest folders: " + vitals.shell().of(largest));
-    }
+  private static String point(String line) {
+    return line.replaceFirst(".*? the disk of (\\S+).*", "$1");
+  }
+
+  private Finding fullDisk(Severity severity, String line) {
+    String largest = "du -xm %s | sort -n | tail".formatted(Shell.quote(point(line)));
+    return finding(
+        severity, line, advice -> advice + ". The largest folders: " + vitals.shell().of(largest));
+  }
+
+  private Finding missingDisk(String line) {
+    String mount = "mount %s && rc-service etcd restart".formatted(Shell.quote(point(line)));
+    return finding(
+        Severity.FAILURE, line, advice -> advice + ", then: " + vitals.shell().of(mount));
+  }
+
+  private Finding readOnlyDisk(String line) {
     String cure =
-        point.equals("/")
+        point(line).equals("/")
             ? ": " + commands.of("host replace-card " + name())
             : ", or check its cable; then: " + commands.of("host reboot " + name());
-    return finding(severity, line, advice -> advice + cure);
+    return finding(Severity.FAILURE, line, advice -> advice + cure);
   }
 
   private Stream<Finding> warning(String key, String form, String retry) {

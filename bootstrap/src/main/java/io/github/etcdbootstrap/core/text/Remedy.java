@@ -39,9 +39,9 @@ public record Remedy(String text, Optional<HostCommand> command) implements Char
     return between("", words);
   }
 
-  /** Returns both remedies in one line, with the first command that needs a host. */
-  public Remedy and(Remedy next) {
-    return new Remedy(text + "; " + next.text, command.or(next::command));
+  /** Returns both remedies as one, with the first command that needs a host. */
+  public Remedy and(String separator, Remedy next) {
+    return new Remedy(text + separator + next.text, command.or(next::command));
   }
 
   @Override

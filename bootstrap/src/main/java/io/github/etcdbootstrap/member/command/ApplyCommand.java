@@ -18,6 +18,7 @@ import io.github.etcdbootstrap.member.plan.Outage;
 import io.github.etcdbootstrap.member.plan.Plan;
 import io.github.etcdbootstrap.member.plan.Reconciler;
 import io.github.etcdbootstrap.member.plan.Session;
+import io.github.etcdbootstrap.member.status.LastVerify;
 import io.github.etcdbootstrap.member.wiring.Sessions;
 import io.github.etcdbootstrap.member.wiring.Sessions.RunRequest;
 import java.util.HashSet;
@@ -190,7 +191,7 @@ public final class ApplyCommand extends MemberCommand implements Callable<Intege
 
     private int healthy(boolean first) {
       console.log.note(MemberConsole.healthyWords(config));
-      LastVerify.clear(session);
+      LastVerify.clear(session.world().host());
       List<MemberStatus> statuses = session.world().cluster().statusesToShow();
       List<Member> slow = slowMembers(statuses);
       console.cluster(statuses, slow);

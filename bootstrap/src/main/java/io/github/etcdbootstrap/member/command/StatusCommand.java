@@ -9,6 +9,7 @@ import io.github.etcdbootstrap.core.model.DiskWarning;
 import io.github.etcdbootstrap.core.port.Cluster.MemberStatus;
 import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.MessageText;
+import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.program.SystemClock;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
@@ -23,9 +24,11 @@ import io.github.etcdbootstrap.member.k3s.AddressHolder;
 import io.github.etcdbootstrap.member.k3s.VolumeStatus;
 import io.github.etcdbootstrap.member.plan.Outage;
 import io.github.etcdbootstrap.member.plan.Session;
+import io.github.etcdbootstrap.member.quorum.AlarmAdvice;
 import io.github.etcdbootstrap.member.status.Answers;
 import io.github.etcdbootstrap.member.status.ClusterRecords;
 import io.github.etcdbootstrap.member.status.MemberStates;
+import io.github.etcdbootstrap.member.status.SentFiles;
 import io.github.etcdbootstrap.member.status.StatusReader;
 import io.github.etcdbootstrap.member.status.StatusWatch;
 import io.github.etcdbootstrap.member.wiring.Sessions;
@@ -46,6 +49,7 @@ import picocli.CommandLine.Option;
     })
 public final class StatusCommand extends MemberCommand implements Callable<Integer> {
   private final Function<OwnersFolder, PiProbe> overSsh;
+  private final Function<OwnersFolder, SentFiles> sent;
 
   @Option(names = "--json", description = "Print all of it as JSON.")
   private boolean json;
@@ -59,7 +63,9 @@ public final class StatusCommand extends MemberCommand implements Callable<Integ
   /**
    * @param overSsh returns the way to the Pis of a seed, from the owner's machine
    */
-  public StatusCommand(Function<OwnersFolder, PiProbe> overSsh) {
+  public StatusCommand(
+      Function<OwnersFolder, PiProbe> overSsh, Function<OwnersFolder, SentFiles> sent) {
+    this.sent = sent;
     this.overSsh = overSsh;
   }
 
@@ -107,10 +113,15 @@ public final class StatusCommand extends MemberCommand implements Callable<Integ
       reader =
           outside.isEmpty()
               ? new StatusReader(
-                  session, sessions.ownVitals(session.config().self()), List::of, commands)
+                  session,
+                  sessions.ownVitals(session.config().self()),
+                  SentFiles.NONE,
+                  List::of,
+                  commands)
               : new StatusReader(
                   session,
                   reader == null ? overSsh.apply(options.ownersSeed()) : reader.probe(),
+                  sent.apply(options.ownersSeed()),
                   () -> new SpareCards(options.ownersSeed()).names(),
                   commands);
       seedOfReader = seedOf(session);
@@ -179,7 +190,12 @@ public final class StatusCommand extends MemberCommand implements Callable<Integ
     Session session = reader.session();
     Optional<Outage> outage =
         members.hasMajority() || !isOnPi ? Optional.empty() : session.outage();
-    console.alarms(members.all());
+    // The overview has the steps. Scripts read the alarm on standard error.
+    if (!console.isTerminal() && isOnPi) {
+      console.alarms(members.all());
+    } else if (!console.isTerminal()) {
+      AlarmAdvice.refusal(members.all()).map(Refusal::reason).ifPresent(console::warning);
+    }
     members.forbidden().map(MessageText::of).map(String::stripTrailing).ifPresent(console::tell);
     if (members.conflict().isPresent()) {
       console.tell("error:", members.conflict().get());

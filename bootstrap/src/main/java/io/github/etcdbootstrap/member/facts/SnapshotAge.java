@@ -25,7 +25,21 @@ import java.util.stream.Stream;
  */
 public record SnapshotAge(
     Optional<Instant> newest, boolean late, Optional<String> trouble, String words) {
-  public static SnapshotAge look(Host host, NodeConfig config, Instant now) {
+  /** The words before the name of a damaged snapshot. */
+  public static final String DAMAGED = "a snapshot is damaged: ";
+
+  /** Returns the names of the snapshots that cannot be read. It reads all of the newest. */
+  public static List<String> damaged(Host host) {
+    if (host.list(Layout.SNAPSHOTS).stream().noneMatch(Layout::isScheduledSnapshot)) {
+      return List.of();
+    }
+    return host.runScript(Layout.SNAPSHOT_SCRIPT, "damaged");
+  }
+
+  /**
+   * @param damaged the names of the snapshots that do not count
+   */
+  public static SnapshotAge look(Host host, NodeConfig config, List<String> damaged, Instant now) {
     SnapshotSchedule schedule = config.spec().snapshots();
     if (!schedule.isOn()) {
       return new SnapshotAge(
@@ -36,7 +50,7 @@ public record SnapshotAge(
     }
     List<Instant> taken =
         host.list(Layout.SNAPSHOTS).stream()
-            .filter(Layout::isScheduledSnapshot)
+            .filter(name -> Layout.isScheduledSnapshot(name) && !damaged.contains(name))
             .flatMap(name -> host.lastWrite(Layout.SNAPSHOTS.child(name)).stream())
             .map(Host.LastWrite::when)
             .sorted(Comparator.reverseOrder())
@@ -49,6 +63,8 @@ public record SnapshotAge(
       words = "the newest is from " + words(newest.get(), now);
     } else if (!taken.isEmpty()) {
       words = "the time of the newest is unknown";
+    } else if (!damaged.isEmpty()) {
+      words = "none can be read";
     } else {
       words =
           late
@@ -61,7 +77,11 @@ public record SnapshotAge(
               .formatted(TimeFormat.utc(taken.get(0)));
     }
     Optional<String> trouble =
-        host.look(Layout.SNAPSHOT_TROUBLE).content().map(Content::text).map(String::strip);
+        host.look(Layout.SNAPSHOT_TROUBLE)
+            .content()
+            .map(Content::text)
+            .map(String::strip)
+            .or(() -> damaged.stream().findFirst().map(DAMAGED::concat));
     words += trouble.map(text -> "; " + text).orElse("");
     return new SnapshotAge(newest, late, trouble, words);
   }

@@ -117,7 +117,7 @@ public final class ServerSetup {
   public boolean run(boolean shared, boolean startsOver) {
     BadInput.throwIfAny(Agent.on(host).stream().toList());
     List<Problem> problems = new ArrayList<>(needs.missing());
-    Map<String, String> wanted = datastore();
+    Map<String, String> wanted = datastore(config);
     wanted.forEach(
         (key, value) ->
             settings.over(K3sCommandLine.FILE, key).stream()
@@ -133,18 +133,26 @@ public final class ServerSetup {
     BadInput.throwIfAny(problems);
     Token token = choice.token();
     choice.claim(token);
-    wanted.put("token", token.password());
-    boolean changed = write(wanted);
+    boolean changed = write(settings(config, token));
     if (shared) {
       choice.share(token);
     }
     return changed;
   }
 
-  private Map<String, String> datastore() {
+  /** Returns the settings that this program writes for a member's server. */
+  public static String settings(NodeConfig config, Token token) {
+    Map<String, String> wanted = datastore(config);
+    wanted.put("token", token.password());
+    StringBuilder text = new StringBuilder("# Written by `etcd-bootstrap k3s`.\n");
+    wanted.forEach((key, value) -> text.append(key + ": " + YamlString.of(value) + "\n"));
+    return text.toString();
+  }
+
+  private static Map<String, String> datastore(NodeConfig config) {
     String key = CertificateFiles.keyOf(CertificateFiles.CLIENT);
     Map<String, String> keys = new LinkedHashMap<>();
-    keys.put("datastore-endpoint", endpoint);
+    keys.put("datastore-endpoint", config.endpoints().ownClient());
     keys.put("datastore-cafile", Layout.ETC.child(CertificateFiles.CA).value());
     keys.put("datastore-certfile", Layout.ETC.child(CertificateFiles.CLIENT).value());
     keys.put("datastore-keyfile", Layout.ETC.child(key).value());
@@ -155,10 +163,8 @@ public final class ServerSetup {
     return new Problem(setting.place() + " " + why, "remove it there, then run again");
   }
 
-  private boolean write(Map<String, String> wanted) {
-    StringBuilder text = new StringBuilder("# Written by `etcd-bootstrap k3s`.\n");
-    wanted.forEach((key, value) -> text.append(key + ": " + YamlString.of(value) + "\n"));
-    NodeFile file = new NodeFile(K3sCommandLine.FILE, Content.of(text.toString()), OWNERSHIP);
+  private boolean write(String text) {
+    NodeFile file = new NodeFile(K3sCommandLine.FILE, Content.of(text), OWNERSHIP);
     FileState there = host.look(K3sCommandLine.FILE);
     if (there.content().filter(file.content()::equals).isPresent()
         && there.ownership().filter(OWNERSHIP::equals).isPresent()) {

@@ -39,7 +39,7 @@ public record DesiredState(
   public static final Ownership SECRET = new Ownership("root", Layout.ACCOUNT, 0640);
 
   /** Enough room for a release of etcd, its first log, and this program. */
-  private static final long ROOM_FOR_ALL = 200L << 20;
+  public static final long ROOM_FOR_ALL = 200L << 20;
 
   public record NodeFolder(HostPath path, Ownership ownership) {}
 

@@ -29,7 +29,7 @@ public final class EtcHosts {
   /**
    * Returns the file {@code hosts} with an updated block, or without one if cluster.yml wants none.
    */
-  static Content in(Content hosts, ClusterSpec spec) {
+  public static Content in(Content hosts, ClusterSpec spec) {
     String rest = outsideBlock(hosts);
     String lines = rest.isEmpty() || rest.endsWith("\n") ? rest : rest + "\n";
     String all = spec.manageHosts() ? lines + BEGIN + entries(spec) + END : rest;

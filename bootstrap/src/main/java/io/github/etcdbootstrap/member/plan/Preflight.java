@@ -71,7 +71,11 @@ public final class Preflight {
     if (!others.isEmpty()) {
       List<Problem> all = new ArrayList<>();
       all.add(
-          new Problem(clock.reason(), clock.remedies().stream().reduce(Remedy::and).orElseThrow()));
+          new Problem(
+              clock.reason(),
+              clock.remedies().stream()
+                  .reduce((first, next) -> first.and("; ", next))
+                  .orElseThrow()));
       all.addAll(others);
       throw new BadInput(all);
     }

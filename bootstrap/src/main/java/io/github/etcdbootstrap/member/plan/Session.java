@@ -132,8 +132,8 @@ public final class Session {
   }
 
   /** Returns the age of the snapshots that cron takes on this host. */
-  public SnapshotAge snapshots() {
-    return SnapshotAge.look(world.host(), config, world.clock().now());
+  public SnapshotAge snapshots(List<String> damaged) {
+    return SnapshotAge.look(world.host(), config, damaged, world.clock().now());
   }
 
   /**

@@ -28,6 +28,16 @@ public final class AlarmAdvice {
 
   public static final String DISARM = "etcdctl alarm disarm";
 
+  /** Drops the history of all keys. It fails if there is none. */
+  public static final String COMPACT =
+      ETCDCTL
+          + "compact --physical \"$(etcdctl endpoint status --write-out=json |"
+          + " grep -o '\"revision\":[0-9]*' | head -n 1 | cut -d : -f 2)\"";
+
+  public static final String IF_IT_RETURNS =
+      "if the alarm comes back, delete keys that you do not need, or raise `quota-backend-bytes`"
+          + " under `tuning` in cluster.yml";
+
   private AlarmAdvice() {}
 
   /** Returns why the list of members must not be changed now; empty if there is no alarm. */
@@ -112,7 +122,8 @@ public final class AlarmAdvice {
     };
   }
 
-  private static List<String> upgrade(List<MemberStatus> statuses) {
+  /** Returns the steps before an alarm can be cleared safely; none from {@link #SAFE_CALL} on. */
+  public static List<String> upgrade(List<MemberStatus> statuses) {
     return statuses.stream()
             .flatMap(status -> EtcdVersion.read(status.version()).stream())
             .anyMatch(version -> version.compareTo(SAFE_CALL) < 0)
@@ -128,20 +139,13 @@ public final class AlarmAdvice {
 
   private static List<CharSequence> space(List<MemberStatus> statuses) {
     List<CharSequence> commands = new ArrayList<>();
-    commands.add(
-        Remedy.here(
-            "",
-            ETCDCTL
-                + "compact --physical \"$(etcdctl endpoint status --write-out=json |"
-                + " grep -o '\"revision\":[0-9]*' | head -n 1 | cut -d : -f 2)\""));
+    commands.add(Remedy.here("", COMPACT));
     statuses.stream()
         .filter(s -> !s.version().isEmpty())
         .map(s -> Remedy.here("", "ETCDCTL_ENDPOINTS=" + s.endpoint() + " " + ETCDCTL + "defrag"))
         .forEach(commands::add);
     commands.add(Remedy.here("", DISARM));
-    commands.add(
-        "if the alarm comes back, delete keys that you do not need, or raise `quota-backend-bytes`"
-            + " under `tuning` in cluster.yml");
+    commands.add(IF_IT_RETURNS);
     return commands;
   }
 

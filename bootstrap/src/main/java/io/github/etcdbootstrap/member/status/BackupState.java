@@ -8,6 +8,7 @@ import io.github.etcdbootstrap.core.status.Overview;
 import io.github.etcdbootstrap.core.status.OverviewScreen;
 import io.github.etcdbootstrap.core.status.OwnersCommands;
 import io.github.etcdbootstrap.core.status.Vitals;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.member.facts.SnapshotAge;
 import io.github.etcdbootstrap.member.plan.Session;
 import java.time.Duration;
@@ -15,6 +16,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The age of the backups on the members' Pis. */
 record BackupState(Session session, List<KnownPi> pis, OwnersCommands commands) {
@@ -37,7 +39,9 @@ record BackupState(Session session, List<KnownPi> pis, OwnersCommands commands) 
 
   Overview.Fact fact() {
     if (commands.isOnPi() || !schedule().isOn()) {
-      SnapshotAge own = session.snapshots();
+      SnapshotAge own =
+          session.snapshots(
+              asked().stream().flatMap(pi -> damaged(pi.vitals().orElseThrow())).toList());
       return fact(own.words(), own.newest());
     }
     List<Vitals> members = asked().stream().flatMap(pi -> pi.vitals().stream()).toList();
@@ -52,13 +56,24 @@ record BackupState(Session session, List<KnownPi> pis, OwnersCommands commands) 
     } else if (members.isEmpty()) {
       return fact("not asked", Optional.empty());
     }
-    boolean isAnyLate = members.stream().anyMatch(this::isLate);
+    boolean isAnyLate = members.stream().anyMatch(pi -> isLate(pi) || pi.has("damaged-backup"));
     return fact(
         isAnyLate ? "none" : "none yet, the first is taken within an hour", Optional.empty());
   }
 
   private static Overview.Fact fact(String text, Optional<Instant> time) {
     return new Overview.Fact("backup", "snapshot", text, time);
+  }
+
+  /** Returns the scheduled snapshots that the Pi or its last `verify` has found damaged. */
+  private static Stream<String> damaged(Vitals vitals) {
+    Stream<String> verified =
+        vitals
+            .texts("verified")
+            .filter(line -> line.startsWith(SnapshotAge.DAMAGED))
+            .map(line -> line.substring(SnapshotAge.DAMAGED.length()));
+    return Stream.concat(vitals.texts("damaged-backup"), verified)
+        .filter(Layout::isScheduledSnapshot);
   }
 
   private boolean isLate(Vitals vitals) {
@@ -75,14 +90,18 @@ record BackupState(Session session, List<KnownPi> pis, OwnersCommands commands) 
     Findings findings = new Findings();
     for (KnownPi pi : asked()) {
       Vitals vitals = pi.vitals().orElseThrow();
-      if (isLate(vitals) && !hasKnownCause(pi, vitals)) {
+      Remedy take = pi.shell("take one now: ", Layout.SNAPSHOT_SCRIPT.value());
+      Optional<String> damaged = damaged(vitals).findFirst();
+      if (damaged.isPresent() && schedule().isOn()) {
+        findings.add(Severity.WARNING, "a snapshot on %s is damaged: " + damaged.get(), pi, take);
+      } else if (isLate(vitals) && !hasKnownCause(pi, vitals)) {
         boolean hasJustStarted =
             vitals.uptime().filter(up -> up.compareTo(TIME_TO_CATCH_UP) < 0).isPresent();
         findings.add(
             hasJustStarted ? Severity.NOTE : Severity.WARNING,
             "the last two snapshots of %s are missing",
             pi,
-            "take one now: " + vitals.shell().of(Layout.SNAPSHOT_SCRIPT.value()));
+            take);
       }
     }
     return findings.all();

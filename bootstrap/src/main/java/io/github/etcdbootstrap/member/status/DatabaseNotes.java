@@ -9,13 +9,15 @@ import io.github.etcdbootstrap.core.status.Finding;
 import io.github.etcdbootstrap.core.status.OwnersCommands;
 import io.github.etcdbootstrap.core.status.VersionsInUse;
 import io.github.etcdbootstrap.member.plan.Session;
+import io.github.etcdbootstrap.member.quorum.AlarmAdvice;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** The notes about etcd's version and the size of its databases. */
-record DatabaseNotes(Session session, List<MemberStatus> members, OwnersCommands commands) {
+/** The findings about etcd's version and the size of its databases. */
+record DatabaseNotes(Session session, List<KnownPi> pis, OwnersCommands commands) {
   List<Finding> all() {
+    List<MemberStatus> members = pis.stream().flatMap(pi -> pi.status().stream()).toList();
     List<Finding> notes = new ArrayList<>();
     List<EtcdVersion> versions =
         members.stream().flatMap(status -> EtcdVersion.read(status.version()).stream()).toList();
@@ -28,9 +30,7 @@ record DatabaseNotes(Session session, List<MemberStatus> members, OwnersCommands
         .ifPresent(notes::add);
     String shrinkable =
         members.stream()
-            .filter(
-                status ->
-                    new DatabaseSize(status.dbSize(), status.dbSizeInUse()).isWorthShrinking())
+            .filter(status -> size(status).isWorthShrinking())
             .map(status -> status.member().name())
             .collect(Collectors.joining(", "));
     long quota = session.config().quota();
@@ -43,14 +43,36 @@ record DatabaseNotes(Session session, List<MemberStatus> members, OwnersCommands
                   ? "run `etcd-bootstrap defrag` there"
                   : commands.of("cluster defrag")));
     }
-    if (members.stream().anyMatch(status -> status.dbSize() > quota / 2)) {
-      notes.add(
-          new Finding(
-              Finding.Severity.NOTE,
-              "a database has more than half of the %s to which it may grow"
-                  .formatted(MembersTable.size(quota)),
-              ""));
+    // An alarm has a finding of its own.
+    if (AlarmAdvice.full(members).isEmpty()) {
+      notes.addAll(nearQuota(quota));
     }
     return notes;
+  }
+
+  private List<Finding> nearQuota(long quota) {
+    Findings findings = new Findings();
+    String text =
+        "the database of %s is over 90 % of its quota: writes fail at " + MembersTable.size(quota);
+    String raise =
+        "raise `quota-backend-bytes` under `tuning` in cluster.yml, then: "
+            + commands.repair(List.of("each Pi"));
+    for (KnownPi pi : pis) {
+      pi.status()
+          .map(DatabaseNotes::size)
+          .filter(size -> size.isNear(quota))
+          .ifPresent(
+              size ->
+                  findings.add(
+                      Finding.Severity.WARNING,
+                      text,
+                      pi,
+                      size.fits(quota) ? pi.program("", "defrag") : raise));
+    }
+    return findings.all();
+  }
+
+  private static DatabaseSize size(MemberStatus status) {
+    return new DatabaseSize(status.dbSize(), status.dbSizeInUse());
   }
 }

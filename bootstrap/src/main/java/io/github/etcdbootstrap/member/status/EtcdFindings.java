@@ -5,18 +5,19 @@ import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.model.EtcdVersion;
 import io.github.etcdbootstrap.core.model.IpAddress;
 import io.github.etcdbootstrap.core.port.Cluster.MemberStatus;
+import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.status.Finding;
 import io.github.etcdbootstrap.core.status.Finding.Severity;
 import io.github.etcdbootstrap.core.status.OwnersCommands;
 import io.github.etcdbootstrap.core.status.Vitals;
+import io.github.etcdbootstrap.core.status.VitalsFindings;
 import io.github.etcdbootstrap.core.text.Enumeration;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.SafeText;
-import io.github.etcdbootstrap.member.quorum.AlarmAdvice;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * Compares etcd's members with those in cluster.yml, and judges each.
@@ -30,15 +31,16 @@ record EtcdFindings(
     List<String> spares,
     OwnersCommands commands) {
   List<Finding> all() {
-    List<Finding> findings = new ArrayList<>(alarms());
+    List<Finding> findings = new ArrayList<>(new AlarmFindings(members, pis).all());
     boolean isExplained = !findings.isEmpty();
-    List<KnownPi> silent = where(pi -> pi.hasSilentEtcd() && isVoter(pi));
+    List<KnownPi> silent =
+        where(pi -> pi.hasSilentEtcd() && isVoter(pi) && !(pi.isStray() && members.hasMajority()));
     if (isOnlyUnreachable()) {
       return List.of(unreachable(silent));
     }
     SilentMembers count = new SilentMembers(KnownPi.names(silent), members.voters().size());
     if (!silent.isEmpty()) {
-      findings.add(silence(silent, count));
+      findings.add(asCause(silence(silent, count), silent));
     }
     if (!members.hasMajority() && count.hasMajority()) {
       findings.add(
@@ -48,7 +50,10 @@ record EtcdFindings(
               "check the network between the Pis, then: " + commands.of("up")));
     } else if (members.hasMajority() && !isExplained) {
       where(pi -> pi.status().isPresent() && !silent.contains(pi))
-          .forEach(pi -> ofMember(pi, pi.status().orElseThrow()).ifPresent(findings::add));
+          .forEach(
+              pi ->
+                  ofMember(pi, pi.status().orElseThrow())
+                      .ifPresent(found -> findings.add(asCause(found, List.of(pi)))));
     }
     absent().ifPresent(findings::add);
     findings.addAll(brokenLinks());
@@ -60,24 +65,13 @@ record EtcdFindings(
     return pis.stream().filter(which).toList();
   }
 
-  private static boolean isVoter(KnownPi pi) {
-    return pi.status().filter(status -> !status.member().learner()).isPresent();
+  private Finding asCause(Finding finding, List<KnownPi> affected) {
+    Impact impact = new Impact(pis, members);
+    return finding.causing(affected.stream().map(impact::ofK3s).sorted().findFirst().orElseThrow());
   }
 
-  private List<Finding> alarms() {
-    String steps = "follow the steps that this prints: etcd-bootstrap status" + commands.seed();
-    Stream<Finding> refusal =
-        members.conflict().or(() -> AlarmAdvice.refusal(members.all())).stream()
-            .map(
-                found ->
-                    new Finding(
-                        Severity.OUTAGE,
-                        found.reason(),
-                        found.remedies().size() == 1 ? found.remedies().get(0) : steps));
-    Stream<Finding> forbidden =
-        members.forbidden().stream()
-            .map(problem -> new Finding(Severity.OUTAGE, problem.cause(), problem.fix()));
-    return Stream.concat(refusal, forbidden).toList();
+  private static boolean isVoter(KnownPi pi) {
+    return pi.status().filter(status -> !status.member().learner()).isPresent();
   }
 
   private static boolean saysItWorks(KnownPi pi) {
@@ -109,7 +103,7 @@ record EtcdFindings(
   private Finding silence(List<KnownPi> silent, SilentMembers count) {
     // A Pi without a majority may be the one that is cut off. `status` reads its log for the
     // remedy.
-    String remedy = commands.isOnPi() && !members.hasMajority() ? "" : repair(silent);
+    CharSequence remedy = commands.isOnPi() && !members.hasMajority() ? "" : repair(silent);
     boolean areOn = silent.stream().allMatch(pi -> pi.reading().isOn() && !saysItWorks(pi));
     String cause = areOn ? "etcd is down on " + Enumeration.and(count.names()) : count.silence();
     String state = cause + ". " + count.consequence();
@@ -119,17 +113,37 @@ record EtcdFindings(
     return new Finding(Severity.FAILURE, members.hasMajority() ? state : cause, remedy);
   }
 
-  /** Says what to do before a repair, unless all these Pis are on. */
-  private String repair(List<KnownPi> broken) {
+  /** Returns what brings these members back. A repair alone does so only if their Pis work. */
+  private CharSequence repair(List<KnownPi> broken) {
     String repair = commands.repair(KnownPi.names(broken));
+    for (KnownPi pi : broken) {
+      if (pi.vitals()
+          .filter(vitals -> !new VitalsFindings(vitals, commands).failedDisks().isEmpty())
+          .isPresent()) {
+        return "once the disk of %s works: %s".formatted(pi.name(), repair);
+      } else if (hangs(pi)) {
+        return pi.shell("it hangs, unless it is just starting: ", "rc-service etcd restart");
+      } else if (pi.hasSilentEtcd() && saysItWorks(pi)) {
+        return "let this machine reach port 2379 of %s; if it does: %s"
+            .formatted(pi.name(), repair);
+      }
+    }
     int off = (int) broken.stream().filter(KnownPi::isOff).count();
     if (off == 0) {
       return repair;
     }
     String newCards = off == 1 ? "a new card" : "new cards";
-    return "check power and cable, or put in %s; then: %s"
+    return "check power, cable and whether the address has changed, or put in %s; then: %s"
         .formatted(
             spares.size() >= off ? Enumeration.and(spares.subList(0, off)) : newCards, repair);
+  }
+
+  /** A repair leaves a process alone that runs with the right settings. */
+  private static boolean hangs(KnownPi pi) {
+    return pi.hasSilentEtcd()
+        && pi.says("etcd-hangs")
+        && !pi.says("refusal")
+        && !pi.keepsExiting(Layout.SERVICE);
   }
 
   private static String errors(MemberStatus status) {
@@ -137,13 +151,26 @@ record EtcdFindings(
   }
 
   private Optional<Finding> ofMember(KnownPi pi, MemberStatus status) {
-    String repair = commands.repair(List.of(pi.name()));
-    if (!status.wasAsked()) {
+    Remedy repair = Remedy.of(repair(List.of(pi)));
+    if (pi.isStray()) {
+      return Optional.of(
+          new Finding(
+              isVoter(pi) ? Severity.FAILURE : Severity.WARNING,
+              pi.name()
+                  + " was added to etcd but never started. It is not in cluster.yml, and keeps others from joining",
+              KnownPi.toTypeOn(pis).shell("", "etcdctl member remove " + status.member().id())));
+    } else if (pi.keepsExiting(Layout.SERVICE) && !pi.hasSilentEtcd()) {
+      return Optional.of(pi.exiting("etcd", Layout.SERVICE_LOG + " " + Layout.LOG));
+    } else if (!status.wasAsked()) {
       return Optional.of(
           new Finding(Severity.UNKNOWN, pi.name() + " " + errors(status), commands.of("up")));
     } else if (!status.healthy()) {
       String text = "%s is not healthy: %s".formatted(pi.name(), errors(status));
-      return Optional.of(new Finding(Severity.FAILURE, text, repair));
+      String first =
+          pi.hasLeader() || pi.hasSilentEtcd()
+              ? ""
+              : "check that it reaches port 2380 of the other Pis, then: ";
+      return Optional.of(new Finding(Severity.FAILURE, text, repair.between(first, "")));
     } else if (status.member().learner()) {
       return Optional.of(
           new Finding(Severity.WARNING, pi.name() + " has not finished joining", repair));
@@ -162,7 +189,7 @@ record EtcdFindings(
                 Enumeration.and(KnownPi.names(absent)),
                 spec.members().size() - absent.size(),
                 spec.members().size());
-    return Optional.of(new Finding(Severity.FAILURE, text, repair(absent)));
+    return Optional.of(asCause(new Finding(Severity.FAILURE, text, repair(absent)), absent));
   }
 
   /** Two followers that cannot reach each other are healthy, until their leader fails. */

@@ -8,27 +8,46 @@ import io.github.etcdbootstrap.core.status.Finding;
 import io.github.etcdbootstrap.core.status.Finding.Severity;
 import io.github.etcdbootstrap.core.status.OwnersCommands;
 import io.github.etcdbootstrap.core.status.Vitals;
+import io.github.etcdbootstrap.core.status.VitalsFindings;
+import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Enumeration;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.member.k3s.VolumeStatus;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
-/** Judges K3s on each Pi that has it or should have it. It takes a majority of etcd to tell. */
-record K3sFindings(List<KnownPi> pis, ClusterRecords records, Seed seed, OwnersCommands commands) {
-  private static final HostPath NEEDS_HOOK = HostPath.of("/etc/rc.conf.d/k3s-needs.conf");
+/**
+ * Judges K3s on each Pi that has it or should have it. It takes a majority of etcd to tell.
+ *
+ * @param settings returns what is wrong with the settings that this program gives K3s
+ */
+record K3sFindings(
+    List<KnownPi> pis,
+    ClusterRecords records,
+    Impact impact,
+    Function<KnownPi, List<Finding>> settings,
+    Seed seed,
+    OwnersCommands commands) {
+
   private static final HostPath VOLUME_JOB = Layout.SNAPSHOT_SCRIPT.parent().child("k3s-volumes");
 
   List<Finding> all() {
     Findings findings = new Findings();
     List<KnownPi> servers = pis.stream().filter(KnownPi::isK3sServer).toList();
-    if (!servers.isEmpty() && servers.stream().allMatch(K3sFindings::hasLostEtcd)) {
+    if (!servers.isEmpty()
+        && servers.stream()
+            .allMatch(pi -> pi.hasLostEtcd() && impact.ofK3s(pi) == Severity.OUTAGE)) {
       String names = Enumeration.and(KnownPi.names(servers));
       findings.add(new Finding(Severity.OUTAGE, "K3s has no server without " + names, ""));
     }
     for (KnownPi pi : pis) {
-      if (!hasLostEtcd(pi)) {
+      obstacles(pi).forEach(cause -> findings.add(cause.causing(impact.ofK3s(pi))));
+      // K3s on a member ends with its etcd, which has a finding of its own.
+      if (!pi.hasLostEtcd()) {
         judgeState(pi, findings);
         limits(pi).ifPresent(limits -> judgeLimits(pi, limits, findings));
       }
@@ -47,29 +66,23 @@ record K3sFindings(List<KnownPi> pis, ClusterRecords records, Seed seed, OwnersC
     return findings.all();
   }
 
-  /** K3s on a member ends with its etcd, which has a finding of its own. */
-  private static boolean hasLostEtcd(KnownPi pi) {
-    return pi.hasSilentEtcd() || pi.isForEtcd() && pi.isOff();
-  }
-
-  private boolean areAllServersDown() {
-    return pis.stream()
-        .filter(KnownPi::isK3sServer)
-        .allMatch(pi -> pi.k3s().isDown() || hasLostEtcd(pi));
-  }
-
   private void judgeState(KnownPi pi, Findings findings) {
     String up = commands.of("up");
+    String service = pi.vitals().flatMap(Vitals::k3sService).orElse("k3s");
     if (pi.isOff()) {
       findings.add(
           Severity.FAILURE,
           "no answer from the agent %s",
           pi,
-          "check its power and cable, then: " + up);
+          "check its power, its cable and whether its address has changed, then: " + up);
+    } else if (pi.keepsExiting(service)) {
+      findings.add(
+          pi.exiting("K3s", "/var/log/%s.log".formatted(service)).causing(impact.ofK3s(pi)));
+    } else if (pi.k3s() == KnownPi.K3s.MISSING) {
+      findings.add(
+          impact.ofK3s(pi), "K3s is no longer installed on %s, whose node it lists", pi, up);
     } else if (pi.k3s().isDown()) {
-      Severity severity =
-          pi.isK3sServer() && areAllServersDown() ? Severity.OUTAGE : Severity.FAILURE;
-      findings.add(severity, "K3s is down on %s", pi, cure(pi));
+      findings.add(impact.ofK3s(pi), "K3s is down on %s", pi, cure(pi));
     } else if (pi.k3s() == KnownPi.K3s.UNKNOWN) {
       findings.add(Severity.UNKNOWN, "K3s has not heard of %s for minutes", pi, cure(pi));
     } else if (pi.k3s() == KnownPi.K3s.NONE && pi.member().isPresent() && hasHadK3s()) {
@@ -85,12 +98,12 @@ record K3sFindings(List<KnownPi> pis, ClusterRecords records, Seed seed, OwnersC
    * `up` restarts no K3s that runs, and without `--k3s` it starts only the servers that have a
    * node.
    */
-  private String cure(KnownPi pi) {
+  private CharSequence cure(KnownPi pi) {
     Optional<Vitals> running =
         pi.vitals().filter(vitals -> vitals.k3sService().isPresent() && !vitals.hasStoppedK3s());
     if (running.isPresent()) {
       String restart = "rc-service %s restart".formatted(running.get().k3sService().orElseThrow());
-      return "unless it is just starting: " + running.get().shell().of(restart);
+      return pi.shell("unless it is just starting: ", restart);
     }
     return commands.of(pi.isForEtcd() && pi.node().isEmpty() ? "up --k3s" : "up");
   }
@@ -121,23 +134,50 @@ record K3sFindings(List<KnownPi> pis, ClusterRecords records, Seed seed, OwnersC
     }
   }
 
-  /** Finds what would keep a K3s that runs now from starting again, or from copying its volumes. */
+  /** Returns what keeps K3s from starting, now or the next time. */
+  private List<Finding> obstacles(KnownPi pi) {
+    if (!pi.says("k3s")) {
+      return List.of();
+    }
+    Vitals vitals = pi.vitals().orElseThrow();
+    String up = commands.of("up");
+    // `up` installs a server again only if its service is gone.
+    Remedy remove = pi.shell("", "rc-service k3s stop; rm /etc/init.d/k3s");
+    return Stream.of(
+            new VitalsFindings(vitals, commands).withCommand("k3s-blocked"),
+            warnings(vitals, "k3s-lacks", pi.isK3sServer() ? remove.then(" && " + up) : up),
+            warnings(
+                vitals,
+                "k3s-without-route",
+                "see that /etc/network/interfaces or DHCP names a gateway, then: "
+                    + commands.of("host reboot " + pi.name())),
+            pi.says("k3s-without-etcd")
+                ? warnings(vitals, "k3s-without-etcd", commands.setUpK3s())
+                : wrongSettings(pi))
+        .flatMap(some -> some)
+        .toList();
+  }
+
+  private Stream<Finding> wrongSettings(KnownPi pi) {
+    try {
+      return settings.apply(pi).stream();
+    } catch (BadInput e) {
+      return e.problems().stream()
+          .map(why -> new Finding(Severity.UNKNOWN, why.cause(), why.fix()));
+    }
+  }
+
+  private static Stream<Finding> warnings(Vitals vitals, String kind, CharSequence remedy) {
+    return vitals.texts(kind).map(text -> new Finding(Severity.WARNING, text, remedy));
+  }
+
+  /** Finds what K3s starts without, but should have. */
   private void judgeFiles(KnownPi pi, Vitals vitals, Findings findings) {
     String up = commands.of("up");
     PiFiles files = new PiFiles(vitals);
-    // `up` installs a server again only if its service is gone.
-    String remove = vitals.shell().of("rc-service k3s stop; rm /etc/init.d/k3s");
-    String install = pi.isK3sServer() ? remove + " && " + up : up;
-    vitals
-        .texts("k3s-lacks")
-        .forEach(text -> findings.add(new Finding(Severity.WARNING, text, install)));
-    vitals
-        .texts("k3s-without-etcd")
-        .forEach(
-            text -> findings.add(new Finding(Severity.WARNING, text, commands.of("up --k3s"))));
-    if (!files.isProgram(Layout.K3S_NEEDS) || !files.isFilled(NEEDS_HOOK)) {
-      findings.add(Severity.WARNING, "Alpine is not prepared for K3s on %s", pi, up);
-    }
+    warnings(vitals, "k3s-need", commands.isOnPi() ? commands.setUpK3s() : up)
+        .limit(1)
+        .forEach(findings::add);
     if (pi.node().isPresent() && VolumeStatus.areCopied(seed) && !files.isProgram(VOLUME_JOB)) {
       findings.add(Severity.WARNING, "the nightly copy of volumes is not set up on %s", pi, up);
     }

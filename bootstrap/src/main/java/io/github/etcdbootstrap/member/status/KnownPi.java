@@ -4,12 +4,18 @@ import io.github.etcdbootstrap.core.k3s.K3sNode;
 import io.github.etcdbootstrap.core.k3s.K3sVersion;
 import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.port.Cluster.MemberStatus;
+import io.github.etcdbootstrap.core.port.Layout;
+import io.github.etcdbootstrap.core.status.Finding;
 import io.github.etcdbootstrap.core.status.Overview;
 import io.github.etcdbootstrap.core.status.PiReading;
+import io.github.etcdbootstrap.core.status.PiShell;
 import io.github.etcdbootstrap.core.status.Vitals;
+import io.github.etcdbootstrap.core.text.Remedy;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * A Pi that the seed, etcd or K3s names, with what each of them and the Pi itself say.
@@ -70,6 +76,57 @@ record KnownPi(
         && (isForEtcd() ? status.isEmpty() || hasSilentEtcd() : reading.isSilent());
   }
 
+  /** Returns true if the K3s on this Pi cannot rely on its member. */
+  boolean hasLostEtcd() {
+    return isForEtcd()
+        && (status
+                .filter(own -> !own.wasAsked() || own.hasLeader() && !own.member().learner())
+                .isEmpty()
+            || keepsExiting(Layout.SERVICE));
+  }
+
+  /** Returns true for a member that cluster.yml does not list, and that has never started. */
+  boolean isStray() {
+    return member.isEmpty() && status.filter(own -> !own.member().published()).isPresent();
+  }
+
+  boolean says(String key) {
+    return vitals().filter(vitals -> vitals.has(key)).isPresent();
+  }
+
+  boolean keepsExiting(String service) {
+    return vitals().filter(vitals -> vitals.keepsExiting(service)).isPresent();
+  }
+
+  /**
+   * Returns the finding for a service that keeps exiting. Only its log or the kernel's has the
+   * cause.
+   */
+  Finding exiting(String service, String logs) {
+    return new Finding(
+        Finding.Severity.WARNING,
+        "%s does not stay up on %s: it has exited within the last two minutes"
+            .formatted(service, name),
+        shell("see why: ", "dmesg | grep oom-kill; tail -n 20 %s".formatted(logs)));
+  }
+
+  /** Returns words followed by a line for root's shell on this Pi, as the reader has to type it. */
+  Remedy shell(String words, String line) {
+    return remedy(words, shell -> shell.of(line));
+  }
+
+  /** Returns words followed by a command of this program for this Pi. */
+  Remedy program(String words, String command) {
+    return remedy(words, shell -> shell.program(command));
+  }
+
+  private Remedy remedy(String words, Function<PiShell, String> command) {
+    String there = command.apply(PiShell.HERE);
+    String typed =
+        vitals().map(Vitals::shell).map(command).orElse("on %s: %s".formatted(name, there));
+    return new Remedy(words + typed, Optional.of(new Remedy.HostCommand(there, Optional.of(name))));
+  }
+
   boolean isK3sServer() {
     boolean isAgent =
         vitals().flatMap(Vitals::k3sService).filter("k3s-agent"::equals).isPresent()
@@ -84,6 +141,16 @@ record KnownPi(
         k3s.word(),
         node.flatMap(K3sNode::version).map(K3sVersion::text).orElse(""),
         reading);
+  }
+
+  /**
+   * Returns the best Pi for a command of etcdctl: a working member, if possible one that was asked.
+   */
+  static KnownPi toTypeOn(List<KnownPi> pis) {
+    return pis.stream()
+        .filter(pi -> pi.member().isPresent())
+        .min(Comparator.comparing(KnownPi::hasLostEtcd).thenComparing(pi -> pi.vitals().isEmpty()))
+        .orElseThrow();
   }
 
   static List<String> names(List<KnownPi> pis) {

@@ -2,8 +2,12 @@ package io.github.etcdbootstrap.member.status;
 
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.HostPath;
+import io.github.etcdbootstrap.core.model.NodeFile;
 import io.github.etcdbootstrap.core.model.Ownership;
+import io.github.etcdbootstrap.core.port.Layout;
+import io.github.etcdbootstrap.core.program.Program;
 import io.github.etcdbootstrap.core.status.Vitals;
+import io.github.etcdbootstrap.core.text.Parse;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -42,7 +46,35 @@ record PiFiles(Vitals vitals) {
     return isFilled(path) && (listed(path).orElseThrow().ownership.mode() & OWNER_RUNS) != 0;
   }
 
-  boolean hasSize(HostPath path, long size) {
+  boolean hasMode(HostPath path, int mode) {
+    return listed(path).filter(file -> file.ownership.mode() == mode).isPresent();
+  }
+
+  boolean has(NodeFile file) {
+    return isInstalled(file.path(), file.ownership()) && hasContent(file.path(), file.content());
+  }
+
+  boolean hasNewerProgram() {
+    return vitals
+        .values("built")
+        .flatMap(time -> Parse.time(time.strip()).stream())
+        .anyMatch(Program.buildTime()::isBefore);
+  }
+
+  /**
+   * The size tells one build from another. The Pi sends a checksum only if the JAR was written to.
+   */
+  boolean hasThisProgram() {
+    return hasSize(Layout.JAR, Program.jarSize())
+        && (sum(Layout.JAR).isEmpty() || hasContent(Layout.JAR, Program.runningJar()));
+  }
+
+  private Optional<String> sum(HostPath path) {
+    String end = " " + path;
+    return vitals.values("sum").filter(sum -> sum.endsWith(end)).findFirst();
+  }
+
+  private boolean hasSize(HostPath path, long size) {
     return listed(path).filter(file -> file.size == size).isPresent();
   }
 
@@ -61,9 +93,8 @@ record PiFiles(Vitals vitals) {
 
   /** Returns true if a file has this content. A user who cannot read it sees only its size. */
   boolean hasContent(HostPath path, Content content) {
-    Optional<String> line =
-        vitals.values("sum").filter(sum -> sum.endsWith(" " + path)).findFirst();
-    return line.map(sum -> sum.startsWith(content.sum() + " "))
+    return sum(path)
+        .map(sum -> sum.startsWith(content.sum() + " "))
         .orElse(!vitals.isByRoot() && hasSize(path, content.size()));
   }
 }

@@ -1,6 +1,5 @@
 package io.github.etcdbootstrap.member.status;
 
-import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.status.Finding;
 import io.github.etcdbootstrap.core.status.Finding.Severity;
 import io.github.etcdbootstrap.core.status.OverviewScreen;
@@ -10,23 +9,14 @@ import io.github.etcdbootstrap.core.status.Vitals;
 import io.github.etcdbootstrap.core.status.VitalsFindings;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.member.facts.SnapshotAge;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
-import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
-/**
- * Judges what each Pi says about itself, and names those that do not tell what the others do.
- *
- * @param differences returns the files on a member's Pi that differ from the seed
- */
-record PiFindings(
-    List<KnownPi> pis,
-    BiFunction<Member, Vitals, List<String>> differences,
-    Instant now,
-    OwnersCommands commands) {
+/** Judges what each Pi says about itself, and names those that do not tell what the others do. */
+record PiFindings(List<KnownPi> pis, FileCheck check, Instant now, OwnersCommands commands) {
   /** K3s takes a node whose clock is further behind for one that has stopped. */
   private static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(2);
 
@@ -41,8 +31,21 @@ record PiFindings(
         continue;
       }
       Vitals vitals = pi.vitals().get();
-      new VitalsFindings(vitals, commands).all().forEach(findings::add);
-      pi.member().ifPresent(member -> judgeInstallation(pi, member, vitals, findings));
+      new VitalsFindings(vitals, commands).warnings().forEach(findings::add);
+      // etcd and K3s are judged with their state.
+      vitals
+          .texts("exiting")
+          .map(line -> line.split(" ")[0])
+          .filter(service -> !service.matches("etcd|k3s.*"))
+          .forEach(
+              service ->
+                  findings.add(
+                      pi.exiting(
+                          service,
+                          service.equals("volume-store")
+                              ? "/var/log/volume-store.log"
+                              : "/var/log/messages")));
+      judgeInstallation(pi, vitals, findings);
       judgeLastVerify(pi, vitals, findings);
       judgeUser(pi, vitals, findings);
     }
@@ -70,21 +73,19 @@ record PiFindings(
     }
   }
 
-  private void judgeInstallation(KnownPi pi, Member member, Vitals vitals, Findings findings) {
+  private void judgeInstallation(KnownPi pi, Vitals vitals, Findings findings) {
     // The repair of a member that is down or missing covers its files too.
-    if (pi.status().isEmpty() || pi.hasSilentEtcd() && !vitals.hasEtcdLeader()) {
+    if (pi.isForEtcd() && pi.status().isEmpty() || pi.hasSilentEtcd() && !vitals.hasEtcdLeader()) {
       return;
     }
     String repair = commands.repair(List.of(pi.name()));
     try {
-      List<String> files = differences.apply(member, vitals);
-      Optional<String> refusal = vitals.texts("refusal").findFirst();
-      if (!files.isEmpty()) {
-        String more = files.size() == 1 ? "" : " and %d more".formatted(files.size() - 1);
-        String text = "files on %s are missing or differ from the seed: " + files.get(0) + more;
-        findings.add(Severity.WARNING, text, pi, repair);
-      } else if (refusal.isPresent()) {
-        findings.add(new Finding(Severity.WARNING, refusal.get(), repair));
+      List<Finding> files = check.files(pi, pis);
+      files.forEach(found -> findings.add(found.severity(), found.text(), pi, found.remedy()));
+      if (files.isEmpty()) {
+        vitals
+            .texts("refusal")
+            .forEach(text -> findings.add(new Finding(Severity.WARNING, text, repair)));
       }
     } catch (BadInput e) {
       Problem why = e.problems().get(0);
@@ -93,9 +94,10 @@ record PiFindings(
     }
   }
 
-  /** The result stands until `verify` runs again, or a run has changed that Pi. */
+  /** A problem stands until its file changes, `verify` runs again, or a run has changed that Pi. */
   private void judgeLastVerify(KnownPi pi, Vitals vitals, Findings findings) {
-    List<String> lines = vitals.texts("verified").toList();
+    List<String> lines =
+        vitals.texts("verified").filter(line -> !line.startsWith(SnapshotAge.DAMAGED)).toList();
     if (!lines.isEmpty()) {
       String more = lines.size() == 1 ? "" : " (and %d more)".formatted(lines.size() - 1);
       String repair = commands.isOnPi() ? "etcd-bootstrap apply" : commands.of("up");
@@ -103,7 +105,9 @@ record PiFindings(
           Severity.WARNING,
           "the last `verify` on %s found a problem: " + lines.get(0) + more,
           pi,
-          repair + " && " + vitals.shell().program("verify"));
+          lines.get(0).startsWith(LastVerify.DIFFERS)
+              ? pi.program(repair + " && ", "verify")
+              : pi.program("this says what to do: ", "verify"));
     }
   }
 

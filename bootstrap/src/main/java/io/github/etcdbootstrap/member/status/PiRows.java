@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -24,22 +23,24 @@ final class PiRows {
   /** A node renews its lease every ten seconds. If no server runs, nobody notes that it stopped. */
   private static final Duration LONGEST_SILENCE = Duration.ofMinutes(2);
 
-  private static final Set<PiReading.Contact> WITHOUT_LOGIN =
-      Set.of(PiReading.Contact.NOT_ASKED, PiReading.Contact.SILENT, PiReading.Contact.REFUSED);
-
   private final Answers answers;
+  private final boolean hasUsedSsh;
   private final Instant now;
   private final List<K3sNode> nodes;
   private final List<KnownPi> pis = new ArrayList<>();
 
-  private PiRows(Answers answers, Instant now) {
+  private PiRows(Answers answers, boolean hasUsedSsh, Instant now) {
+    this.hasUsedSsh = hasUsedSsh;
     this.answers = answers;
     this.now = now;
     this.nodes = new ArrayList<>(answers.records().map(ClusterRecords::nodes).orElse(List.of()));
   }
 
-  static List<KnownPi> of(ClusterSpec spec, Answers answers, Instant now) {
-    PiRows rows = new PiRows(answers, now);
+  /**
+   * @param hasUsedSsh true if `up` has used this seed
+   */
+  static List<KnownPi> of(ClusterSpec spec, Answers answers, boolean hasUsedSsh, Instant now) {
+    PiRows rows = new PiRows(answers, hasUsedSsh, now);
     rows.addMembers(spec);
     rows.addAgents(spec);
     return rows.pis;
@@ -98,11 +99,18 @@ final class PiRows {
     PiReading reading = answers.readings().getOrDefault(name, PiReading.NOT_ASKED);
     boolean isWithoutSsh =
         answers.members().isAnyAnswering()
-            && answers.readings().values().stream()
-                .allMatch(one -> WITHOUT_LOGIN.contains(one.contact()));
+            && answers.readings().values().stream().allMatch(this::mayBeWithoutSsh);
     return isWithoutSsh
         ? new PiReading(PiReading.Contact.NOT_ASKED, Optional.empty(), reading.problem())
         : reading;
+  }
+
+  private boolean mayBeWithoutSsh(PiReading reading) {
+    return switch (reading.contact()) {
+      case NOT_ASKED, SILENT, REFUSED -> true;
+      case REJECTED -> !hasUsedSsh;
+      case PENDING, FAILED, ANSWERED -> false;
+    };
   }
 
   private KnownPi.K3s k3s(KnownPi pi) {

@@ -35,12 +35,16 @@ public final class StatusReader {
    * @param spares returns the names of the spare cards
    */
   public StatusReader(
-      Session session, PiProbe probe, Supplier<List<String>> spares, OwnersCommands commands) {
+      Session session,
+      PiProbe probe,
+      SentFiles sent,
+      Supplier<List<String>> spares,
+      OwnersCommands commands) {
     this.session = session;
     this.probe = probe;
     this.spares = spares;
     this.commands = commands;
-    this.files = new WantedFiles(session);
+    this.files = new WantedFiles(session, sent, commands);
   }
 
   public Session session() {
@@ -106,6 +110,6 @@ public final class StatusReader {
   }
 
   public Overview overview(Answers answers) {
-    return new Verdict(session, answers, commands).overview(spares.get(), files::differences);
+    return new Verdict(session, answers, commands).overview(spares.get(), files);
   }
 }

@@ -1,6 +1,5 @@
 package io.github.etcdbootstrap.member.status;
 
-import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.model.SharedAddress;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.status.Finding;
@@ -9,6 +8,7 @@ import io.github.etcdbootstrap.core.status.Overview;
 import io.github.etcdbootstrap.core.status.OwnersCommands;
 import io.github.etcdbootstrap.core.status.PiReading;
 import io.github.etcdbootstrap.core.status.Vitals;
+import io.github.etcdbootstrap.core.status.VitalsFindings;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Enumeration;
 import io.github.etcdbootstrap.core.text.Problem;
@@ -18,7 +18,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /**
@@ -37,14 +36,18 @@ final class Verdict {
     this.answers = answers;
     this.commands = commands;
     this.now = session.world().clock().now();
-    this.pis = PiRows.of(session.config().spec(), answers, now);
+    this.pis =
+        PiRows.of(
+            session.config().spec(),
+            answers,
+            session.world().seed().read(Seed.REVISION).isPresent(),
+            now);
   }
 
   /**
    * @param spares the names of the spare cards
-   * @param differences returns the files on a member's Pi that differ from the seed
    */
-  Overview overview(List<String> spares, BiFunction<Member, Vitals, List<String>> differences) {
+  Overview overview(List<String> spares, FileCheck files) {
     BackupState backups = new BackupState(session, pis, commands);
     ClusterFacts others =
         new ClusterFacts(session, answers.records(), isUpRunning(), spares, commands);
@@ -55,17 +58,21 @@ final class Verdict {
     if (isCutOff()) {
       return new Overview("", Optional.empty(), unknownRows(), facts, List.of(cutOff()));
     }
+    Impact impact = new Impact(pis, answers.members());
+    // Of findings that are equally grave the first is the verdict, so causes come before their
+    // effects.
     List<Finding> findings =
         Stream.of(
+                failedDisks(impact),
                 new EtcdFindings(session.config().spec(), answers.members(), pis, spares, commands)
                     .all(),
-                k3s(),
                 UnfinishedJobs.in(session.world().seed(), commands),
+                k3s(impact, files),
                 certificates.findings(),
-                new PiFindings(pis, differences, now, commands).all(),
+                new PiFindings(pis, files, now, commands).all(),
                 backups.findings(),
                 others.findings(),
-                new DatabaseNotes(session, answers.members().all(), commands).all())
+                new DatabaseNotes(session, pis, commands).all())
             .flatMap(List::stream)
             .map(this::withoutSecondUp)
             .toList();
@@ -73,16 +80,38 @@ final class Verdict {
         summary(), blindSpot(), pis.stream().map(KnownPi::row).toList(), facts, findings);
   }
 
-  private List<Finding> k3s() {
+  private List<Finding> failedDisks(Impact impact) {
+    List<Finding> disks = new ArrayList<>();
+    for (KnownPi pi : pis) {
+      pi.vitals()
+          .ifPresent(
+              vitals ->
+                  new VitalsFindings(vitals, commands)
+                      .failedDisks()
+                      .forEach(disk -> disks.add(disk.causing(impact.ofEtcd(pi)))));
+    }
+    return disks;
+  }
+
+  private List<Finding> k3s(Impact impact, FileCheck files) {
     if (answers.records().isEmpty()) {
       String text = "etcd gave no answer about K3s and its volumes";
       return answers.members().hasMajority()
-          ? List.of(new Finding(Severity.UNKNOWN, text, commands.of("up")))
+          ? List.of(
+              new Finding(Severity.UNKNOWN, text, "it may be overloaded: ask again in a minute"))
           : List.of();
     }
     Seed seed = session.world().seed();
     List<Finding> findings =
-        new ArrayList<>(new K3sFindings(pis, answers.records().get(), seed, commands).all());
+        new ArrayList<>(
+            new K3sFindings(
+                    pis,
+                    answers.records().get(),
+                    impact,
+                    pi -> files.k3sSettings(pi, pis),
+                    seed,
+                    commands)
+                .all());
     try {
       Optional<SharedAddress> shared = Seed.k3sAddress(seed);
       findings.addAll(
@@ -164,9 +193,10 @@ final class Verdict {
     List<String> notAsked =
         KnownPi.names(
             pis.stream()
-                .filter(pi -> pi.reading().contact() == PiReading.Contact.NOT_ASKED)
+                .filter(
+                    pi -> pi.reading().contact() == PiReading.Contact.NOT_ASKED && !pi.isStray())
                 .toList());
-    if (!commands.isOnPi() && notAsked.size() == pis.size()) {
+    if (!commands.isOnPi() && notAsked.size() == pis.stream().filter(pi -> !pi.isStray()).count()) {
       return Optional.of("Not looked at, without ssh: %s.".formatted(onPis));
     }
     List<String> unseen = new ArrayList<>();

@@ -8,10 +8,13 @@ import io.github.etcdbootstrap.core.model.NodeFile;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.program.Program;
+import io.github.etcdbootstrap.core.status.Finding;
+import io.github.etcdbootstrap.core.status.OwnersCommands;
 import io.github.etcdbootstrap.core.status.Vitals;
 import io.github.etcdbootstrap.core.text.InputProblems;
 import io.github.etcdbootstrap.member.change.KeptCopy;
 import io.github.etcdbootstrap.member.plan.DesiredState;
+import io.github.etcdbootstrap.member.plan.EtcHosts;
 import io.github.etcdbootstrap.member.plan.Session;
 import io.github.etcdbootstrap.member.wiring.NodeConfigs;
 import java.util.ArrayList;
@@ -22,54 +25,138 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
- * Compares the files on a member's Pi with those that the seed and this program would put there.
+ * The list of all that this program puts on a Pi. It is made by the code that writes those files.
  */
-final class WantedFiles {
+final class WantedFiles implements FileCheck {
   private static final List<HostPath> PROGRAMS =
       List.of(
           Layout.PROGRAMS.child("etcd"),
           Layout.PROGRAMS.child("etcdutl"),
-          Layout.CURRENT.child("etcdctl"));
+          Layout.CURRENT.child("etcdctl"),
+          Layout.ETCDCTL);
 
   private final Session session;
+  private final SentFiles sent;
+  private final OwnersCommands commands;
   private final Map<Member, DesiredState> states = new ConcurrentHashMap<>();
 
-  WantedFiles(Session session) {
+  WantedFiles(Session session, SentFiles sent, OwnersCommands commands) {
     this.session = session;
+    this.sent = sent;
+    this.commands = commands;
   }
 
-  /**
-   * Returns the files and folders that are missing or differ.
-   *
-   * @throws BadInput if the seed lacks something for this member
-   */
-  List<String> differences(Member member, Vitals vitals) {
-    DesiredState wanted = states.computeIfAbsent(member, this::stateOf);
+  @Override
+  public List<Finding> files(KnownPi pi, List<KnownPi> pis) {
+    Vitals vitals = pi.vitals().orElseThrow();
     PiFiles there = new PiFiles(vitals);
-    // Another build of this program writes other scripts, which work as well.
-    boolean isSameBuild = there.hasSize(Layout.JAR, Program.jarSize());
+    // A newer program writes other scripts, which work as well. An agent has those of the members'
+    // program.
+    boolean isNewer =
+        (pi.member().isPresent() ? Stream.of(pi) : pis.stream())
+            .flatMap(one -> one.vitals().stream())
+            .anyMatch(one -> new PiFiles(one).hasNewerProgram());
+    List<NodeFile> added = isNewer ? List.of() : besidesEtcd(pi, pis);
+    List<String> ofMember =
+        pi.member().map(member -> ofMember(state(member), vitals, isNewer)).orElse(List.of());
+    List<String> differing =
+        Stream.concat(
+                ofMember.stream(),
+                added.stream()
+                    .filter(file -> !there.hasContent(file.path(), file.content()))
+                    .map(file -> file.path().value()))
+            .distinct()
+            .toList();
+    if (!differing.isEmpty()) {
+      String more = differing.size() == 1 ? "" : " and %d more".formatted(differing.size() - 1);
+      return List.of(
+          new Finding(
+              Finding.Severity.WARNING,
+              "files on %s are missing or differ from the seed: " + differing.get(0) + more,
+              commands.isOnPi() && ofMember.isEmpty()
+                  ? commands.setUpK3s()
+                  : commands.repair(List.of(pi.name()))));
+    }
+    // `up` compares these files only by their content.
+    return added.stream()
+        .filter(file -> !there.hasMode(file.path(), file.ownership().mode()))
+        .limit(1)
+        .map(
+            file ->
+                new Finding(
+                    Finding.Severity.WARNING,
+                    "a file on %s has the wrong mode: " + file.path(),
+                    pi.shell("", "chmod %o %s".formatted(file.ownership().mode(), file.path()))))
+        .toList();
+  }
+
+  @Override
+  public List<Finding> k3sSettings(KnownPi pi, List<KnownPi> pis) {
+    return pi.vitals()
+        .filter(Vitals::isByRoot)
+        .filter(vitals -> !new PiFiles(vitals).hasNewerProgram())
+        .map(
+            vitals ->
+                new WantedK3sSettings(session.world().seed(), pis, commands)
+                    .of(vitals, pi.member().map(member -> state(member).config())))
+        .orElse(List.of());
+  }
+
+  /** Returns the files for K3s, and those from `up`, most of which only root can see. */
+  private List<NodeFile> besidesEtcd(KnownPi pi, List<KnownPi> pis) {
+    Vitals vitals = pi.vitals().orElseThrow();
+    List<NodeFile> files = new ArrayList<>();
+    if (pi.says("k3s")) {
+      files.add(Program.k3sNeedsScript());
+    }
+    if (vitals.isByRoot()) {
+      files.addAll(
+          sent.to(
+              session.config().spec(),
+              vitals,
+              pi.node().filter(any -> pi.says("k3s")),
+              pis.stream().flatMap(one -> one.node().stream()).toList()));
+    }
+    return files;
+  }
+
+  /** Returns the files and folders of a member that are missing or differ. */
+  private List<String> ofMember(DesiredState wanted, Vitals vitals, boolean isNewer) {
+    PiFiles there = new PiFiles(vitals);
+    Content hosts = Content.of(vitals.textOf(Layout.HOSTS));
     Stream<HostPath> paths =
         Stream.of(
+                ownProgram(vitals, isNewer),
                 PROGRAMS.stream().filter(program -> !there.isProgram(program)),
                 wanted.files().stream()
-                    // An older build lacks this script, which only saves time.
-                    .filter(file -> isSameBuild || !file.path().equals(Layout.CLASSES_SCRIPT))
                     .filter(
                         file ->
-                            !there.isInstalled(file.path(), file.ownership())
-                                || isSameBuild && !there.hasContent(file.path(), file.content()))
+                            isNewer
+                                ? !there.isInstalled(file.path(), file.ownership())
+                                : !there.has(file))
                     .map(NodeFile::path),
                 fromSeed(wanted.config(), vitals)
-                    .filter(
-                        file ->
-                            !there.isInstalled(file.path(), file.ownership())
-                                || !there.hasContent(file.path(), file.content()))
+                    .filter(file -> !there.has(file))
                     .map(NodeFile::path),
+                Stream.of(Layout.INSTALL).filter(file -> !there.isFilled(file)),
+                Stream.of(Layout.HOSTS)
+                    .filter(any -> !EtcHosts.in(hosts, wanted.config().spec()).equals(hosts)),
                 wanted.folders().stream()
                     .filter(folder -> !there.isFolderOf(folder.path(), folder.ownership().user()))
                     .map(DesiredState.NodeFolder::path))
             .flatMap(some -> some);
     return Stream.concat(paths.map(HostPath::value), vitals.texts("damaged")).toList();
+  }
+
+  /** A run leaves this program out where etcd needs the room. */
+  private static Stream<HostPath> ownProgram(Vitals vitals, boolean isNewer) {
+    if (vitals.freeBytes().orElseThrow() < DesiredState.ROOM_FOR_ALL) {
+      return Stream.empty();
+    }
+    PiFiles there = new PiFiles(vitals);
+    return Stream.concat(
+        Stream.of(Layout.JAR).filter(any -> !isNewer && !there.hasThisProgram()),
+        Stream.of(Layout.LAUNCHER).filter(file -> !there.isProgram(file)));
   }
 
   /** Returns the certificates and keys, and the address for alerts if the user can see it. */
@@ -89,6 +176,13 @@ final class WantedFiles {
         alert
             .map(line -> new NodeFile(Layout.KEPT_SEED.child(Seed.ALERT), line, KeptCopy.FILE))
             .stream());
+  }
+
+  /**
+   * @throws BadInput if the seed lacks something for this member
+   */
+  private DesiredState state(Member member) {
+    return states.computeIfAbsent(member, this::stateOf);
   }
 
   private DesiredState stateOf(Member member) {

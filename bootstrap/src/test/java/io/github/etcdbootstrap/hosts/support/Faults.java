@@ -31,6 +31,7 @@ public record Faults(Laptop laptop) {
       "/usr/local/lib/etcd-bootstrap/etcd-run --check /var/lib/etcd";
   private static final String ALL_ARE_HEALTHY =
       "[ $(etcdctl endpoint health --cluster 2>&1 | grep -c 'is healthy') = 3 ]";
+  private static final String K3S_SETTINGS = "/etc/rancher/k3s/config.yaml.d/";
   private static final String PIS_NETWORK = "192.168.7.0/25";
 
   private TestHosts hosts() {
@@ -39,6 +40,14 @@ public record Faults(Laptop laptop) {
 
   private String on(int host, String lines) {
     return hosts().shell(host, ". /etc/profile; " + lines).expect(0).out().strip();
+  }
+
+  private void onMembers(String lines) {
+    Stream.of(1, 2, 3).forEach(host -> on(host, lines));
+  }
+
+  private static String pidOf(String service) {
+    return "$(cat /run/openrc/options/%s/child_pid)".formatted(service);
   }
 
   private boolean holds(int host, String lines) {
@@ -71,13 +80,19 @@ public record Faults(Laptop laptop) {
             "sed -i /hourly/d /etc/crontabs/root",
             "grep '^0 .*run-parts /etc/periodic/hourly$' /etc/crontabs/root"),
         shell(
-            "the backup script is damaged",
+            "the JAR is gone, and the backup script is damaged",
             WARNING,
             1,
-            "echo 'exit 0' >" + SNAPSHOT_SCRIPT,
+            "rm /usr/local/lib/etcd-bootstrap/*.jar; echo 'exit 0' >" + SNAPSHOT_SCRIPT,
             TAKES_BACKUP),
-        shell("etcd is stopped", FAILURE, 3, "rc-service etcd stop", ALL_ARE_HEALTHY),
-        shell("etcd is in no runlevel", WARNING, 2, "rc-update del etcd", runs("etcd")),
+        shell("etcd hangs", FAILURE, 3, "kill -STOP " + pidOf("etcd"), ALL_ARE_HEALTHY),
+        shell(
+                "a learner has never started",
+                WARNING,
+                2,
+                "for try in $(seq 30); do etcdctl member add x --learner --peer-urls https://192.168.7.14:2380 && exit; sleep 1; done; false",
+                "[ $(etcdctl member list | wc -l) = 3 ]")
+            .naming("192.168.7.14"),
         shell(
             "conf.yml and a key are deleted",
             WARNING,
@@ -91,11 +106,11 @@ public record Faults(Laptop laptop) {
             "cd %s; sleep 1; echo x >new; chmod 755 new; mv new etcd".formatted(RELEASE),
             IS_INTACT),
         shell(
-            "etcd's data belongs to root",
+            "all snapshots are empty",
             WARNING,
             2,
-            "chown root /var/lib/etcd/member/snap/db",
-            "[ $(stat -c %U /var/lib/etcd/member/snap/db) = etcd ]"),
+            "for file in $(%s); do : >$file; done".formatted(TAKES_BACKUP),
+            "etcd-bootstrap snapshot check"),
         shell(
             "verify has found a flipped bit",
             WARNING,
@@ -112,13 +127,13 @@ public record Faults(Laptop laptop) {
         certificatesExpireOnThePis(),
         followersAreCutOff(),
         aPiIsOffAndNoMember(),
-        shell(
-                "the login is rejected",
+        Fault.of(
+                "all Pis reject the key",
                 UNKNOWN,
                 1,
-                "mv /etc/ssh/keys/root /root/keys",
-                "[ -s /etc/ssh/keys/root ]")
-            .undoneBy(() -> on(1, "mv /root/keys /etc/ssh/keys/root")),
+                () -> onMembers("mv /etc/ssh/keys/root /root/keys"),
+                () -> holds(1, "[ -s /etc/ssh/keys/root ]"))
+            .undoneBy(() -> onMembers("mv /root/keys /etc/ssh/keys/root")),
         theLaptopHasNoNetwork());
   }
 
@@ -138,17 +153,23 @@ public record Faults(Laptop laptop) {
             "K3s is stopped on all servers",
             OUTAGE,
             2,
-            () -> Stream.of(1, 2, 3).forEach(host -> on(host, "rc-service k3s stop")),
+            () -> onMembers("rc-service k3s stop"),
             () -> Stream.of(1, 2, 3).allMatch(host -> holds(host, isReady(host)))),
         shell(
-            "the agent is in no runlevel",
+            "the agent has a wrong token",
             WARNING,
             AGENT,
-            "rc-update del k3s-agent",
-            runs("k3s-agent")),
+            "sed -i 's/^token.*/token: \"wrong\"/' " + K3S_SETTINGS + "agent.yaml",
+            "! grep -r wrong " + K3S_SETTINGS),
         shell("K3s' program is deleted", WARNING, 2, "rm /usr/local/bin/k3s", isReady(2)),
         shell(
-            "keepalived is stopped", WARNING, 2, "rc-service keepalived stop", runs("keepalived")),
+                "keepalived has been killed",
+                WARNING,
+                2,
+                "kill %s; sleep 8".formatted(pidOf("keepalived")),
+                runs("keepalived"))
+            .naming("keepalived does not stay up")
+            .undoneBy(() -> on(2, "rc-service keepalived restart")),
         shell(
             "the store for volumes is stopped",
             WARNING,
@@ -162,11 +183,11 @@ public record Faults(Laptop laptop) {
             "rm /etc/periodic/hourly/k3s-volumes",
             "[ -x /etc/periodic/hourly/k3s-volumes ]"),
         shell(
-            "the address for alerts is deleted",
+            "K3s has a wrong port for etcd",
             WARNING,
             3,
-            "rm /var/lib/etcd-bootstrap/seed/alert",
-            "/etc/periodic/15min/etcd-alert try"),
+            "sed -i s/:2379/:2399/ " + K3S_SETTINGS + "etcd.yaml",
+            "grep -r :2379 " + K3S_SETTINGS),
         shell("a card is 97 % full", FAILURE, 2, fill, "[ ! -e /filler ]")
             .undoneBy(() -> on(2, "rm /filler")),
         shell(

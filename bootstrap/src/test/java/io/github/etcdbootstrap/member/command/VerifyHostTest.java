@@ -88,6 +88,39 @@ class VerifyHostTest extends ReadOnlyCommandFixture {
   }
 
   @Test
+  void aDamagedSnapshotDoesNotCount() {
+    sessions.run("apply");
+    snapshotOf(sessions.world.clock.now());
+    sessions.world.host.snapshots = arguments -> sessions.world.host.list(Layout.SNAPSHOTS);
+
+    Ran ran = sessions.run("verify");
+
+    assertThat(ran.exit()).isEqualTo(1);
+    assertThat(ran.out())
+        .contains("\nsnapshots: none can be read; a snapshot is damaged: scheduled-");
+    assertThat(leftForStatus()).contains("\t" + Layout.SNAPSHOTS);
+  }
+
+  @Test
+  void leavesNoWarningOfWhatStatusSeesByItself() {
+    sessions.run("apply");
+    snapshotOf(sessions.world.clock.now().minus(Duration.ofDays(3)));
+
+    assertThat(sessions.run("verify").exit()).isEqualTo(1);
+    assertThat(leftForStatus()).isEmpty();
+  }
+
+  private String leftForStatus() {
+    return sessions
+        .world
+        .host
+        .look(Layout.RUN.child("last-verify"))
+        .content()
+        .map(Content::text)
+        .orElse("");
+  }
+
+  @Test
   void ignoresSnapshotsWithFutureDates() {
     sessions.run("apply");
     Instant now = sessions.world.clock.now();

@@ -11,6 +11,7 @@ import io.github.etcdbootstrap.core.port.Cluster.MemberStatus;
 import io.github.etcdbootstrap.core.port.Cluster.MemberStatus.Contact;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.RunOptions;
+import io.github.etcdbootstrap.core.status.Finding;
 import io.github.etcdbootstrap.core.status.Overview;
 import io.github.etcdbootstrap.core.status.OwnersCommands;
 import io.github.etcdbootstrap.core.status.PiReading;
@@ -83,9 +84,7 @@ final class MadeUpCluster {
             "voltage measured",
             "root yes",
             "k3s k3s",
-            "file 755 root root 1 " + Layout.K3S_NEEDS,
             "file 755 root root 1 " + Layout.SNAPSHOT_SCRIPT,
-            "file 644 root root 1 /etc/rc.conf.d/k3s-needs.conf",
             "backup " + (now() - 11_000));
     Stream<String> peers = IntStream.rangeClosed(11, 17).mapToObj("peer %02X07A8C0"::formatted);
     List<String> lines = Stream.of(Stream.of(more), usual, peers).flatMap(some -> some).toList();
@@ -110,6 +109,14 @@ final class MadeUpCluster {
     readings.put("x-k3s-m-" + number, PiReading.SILENT);
   }
 
+  Session session() {
+    return new Session(
+        world.world(new Console(false)),
+        world.config,
+        ExampleCluster.SERVICE_FILES,
+        RunOptions.NONE);
+  }
+
   Overview overview() {
     Instant now = world.clock.now();
     VolumeStatus.Row photos =
@@ -129,12 +136,7 @@ final class MadeUpCluster {
                 SystemNote.of("x-k3s-m-1")
                     .updatedOn(LocalDate.ofInstant(now, ZoneOffset.UTC).minusDays(9))),
             new VolumeStatus(List.of(photos), List.of(), 0, now));
-    Session session =
-        new Session(
-            world.world(new Console(false)),
-            world.config,
-            ExampleCluster.SERVICE_FILES,
-            RunOptions.NONE);
+
     MemberStates states = MemberStates.of(members);
     Answers answers =
         new Answers(
@@ -142,7 +144,19 @@ final class MadeUpCluster {
             Optional.of(records).filter(any -> hasRecords && states.hasMajority()),
             readings,
             new NetworkAnswers(served, Optional.empty()));
-    return new Verdict(session, answers, new OwnersCommands("", false))
-        .overview(List.of("spare-1"), (member, vitals) -> List.of());
+    return new Verdict(session(), answers, new OwnersCommands("", false))
+        .overview(List.of("spare-1"), new NoDifferences());
+  }
+
+  private static final class NoDifferences implements FileCheck {
+    @Override
+    public List<Finding> files(KnownPi pi, List<KnownPi> pis) {
+      return List.of();
+    }
+
+    @Override
+    public List<Finding> k3sSettings(KnownPi pi, List<KnownPi> pis) {
+      return List.of();
+    }
   }
 }

@@ -13,6 +13,7 @@ import io.github.etcdbootstrap.core.port.Cluster.MemberStatus.Contact;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.status.PiReading;
 import io.github.etcdbootstrap.core.status.PiShell;
+import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.member.plan.ExampleCluster;
 import io.github.etcdbootstrap.member.plan.StatusBuilder;
@@ -61,6 +62,120 @@ class VerdictTest {
     assertThat(remedy()).isEqualTo("etcd-bootstrap up");
     cluster.answer("x-k3s-m-1", "up runs");
     assertThat(remedy()).startsWith("wait");
+  }
+
+  @Test
+  void aDiskComesBeforeItsEtcdAndEtcdBeforeItsK3s() {
+    String disk = "read-only-disk x-k3s-m-3: the disk of /ssd has become read-only: replace it";
+    cluster.answer("x-k3s-m-3", "stopped k3s");
+    assertThat(verdict()).isEqualTo("Failure: K3s is down on x-k3s-m-3.");
+    cluster.answer("x-k3s-m-3", "stopped k3s", "k3s-without-route x-k3s-m-3 has no default route");
+    assertThat(verdict()).startsWith("Failure: x-k3s-m-3 has no default route");
+    cluster.members.set(
+        2,
+        StatusBuilder.of(
+                ExampleCluster.FOREIGN_CLUSTER,
+                learner("x-k3s-m-3", 13, "https://192.168.7.13:2379"))
+            .contact(Contact.FOLLOWER)
+            .build());
+    assertThat(verdict()).startsWith("Failure: x-k3s-m-3 has not finished joining");
+    cluster.stopEtcd(3);
+    cluster.answer("x-k3s-m-3", "stopped k3s", disk);
+    assertThat(verdict()).startsWith("Failure: x-k3s-m-3: the disk of /ssd");
+    assertThat(cluster.overview().findings().get(1).remedy().text()).startsWith("once the disk");
+    cluster.stopEtcd(2);
+    assertThat(verdict()).startsWith("Outage: x-k3s-m-3: the disk of /ssd");
+  }
+
+  private static ListedMember learner(String name, int host, String... clientUrls) {
+    return new ListedMember(
+        new EtcdId(host),
+        name,
+        List.of("https://192.168.7.%d:2380".formatted(host)),
+        List.of(clientUrls),
+        true);
+  }
+
+  @Test
+  void anEtcdThatHangsIsRestartedUnlessItWouldNotStartAgain() {
+    cluster.stopEtcd(3);
+    cluster.answer("x-k3s-m-3", "etcd-hangs yes");
+    assertThat(remedy()).endsWith("ssh root@x-k3s-m-3 rc-service etcd restart");
+    cluster.answer("x-k3s-m-3", "etcd-hangs yes", "refusal its data is gone");
+    assertThat(remedy()).isEqualTo("etcd-bootstrap up");
+  }
+
+  @Test
+  void aStrangerThatNeverStartedIsRemoved() {
+    cluster.members.add(
+        StatusBuilder.of(ExampleCluster.FOREIGN_CLUSTER, learner("", 14))
+            .silent(Contact.NO_ANSWER, "")
+            .build());
+    assertThat(verdict())
+        .isEqualTo("Warning: https://192.168.7.14:2380 was added to etcd but never started.");
+    assertThat(remedy()).isEqualTo("ssh root@x-k3s-m-1 etcdctl member remove e");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"etcd, etcd", "k3s, K3s", "keepalived, keepalived"})
+  void aServiceThatKeepsExitingIsNotWell(String service, String name) {
+    cluster.answer("x-k3s-m-2", "exiting " + service + " does not stay up on x-k3s-m-2");
+    assertThat(verdict()).isEqualTo("Warning: " + name + " does not stay up on x-k3s-m-2.");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "REJECTED, true, Unknown",
+    "REJECTED, false, All is well",
+    "REFUSED, true, All is well"
+  })
+  void pisThatAllRejectTheLoginAreUnknownOnceUpHasUsedTheSeed(
+      PiReading.Contact contact, boolean isUsed, String word) {
+    if (isUsed) {
+      inSeed(Seed.REVISION, "number: 1");
+    }
+    cluster.readings.replaceAll(
+        (name, old) -> PiReading.without(contact, new Problem("no login", "log in")));
+    assertThat(verdict()).startsWith(word);
+    cluster.stopEtcd(3);
+    assertThat(verdict()).startsWith("Failure");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "94, 93, raise `quota-backend-bytes`",
+    "90, 60, x-k3s-m-2 /usr/local/bin/etcd-bootstrap defrag"
+  })
+  void aDatabaseNearItsQuotaIsAWarning(int file, int inUse, String cure) {
+    long percent = cluster.world.config.quota() / 100 + 1;
+    cluster.members.set(
+        1,
+        StatusBuilder.like(cluster.members.get(1))
+            .database(file * percent, inUse * percent)
+            .build());
+    assertThat(verdict())
+        .isEqualTo("Warning: the database of x-k3s-m-2 is over 90 % of its quota.");
+    assertThat(remedy()).contains(cure);
+  }
+
+  @Test
+  void theStepsForAnAlarmLeadToAPi() {
+    cluster.members.replaceAll(
+        status ->
+            StatusBuilder.like(status)
+                .version("3.5.33")
+                .build()
+                .withError("memberID:1 alarm:NOSPACE "));
+    assertThat(verdict()).startsWith("Outage: alarm NOSPACE");
+    assertThat(remedy().lines().limit(4)).allMatch(line -> line.startsWith("ssh root@x-k3s-m-"));
+    assertThat(remedy()).contains("compact", "x-k3s-m-3 /usr/local/bin/etcd-bootstrap defrag");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"damaged-backup", "verified a snapshot is damaged:"})
+  void aDamagedSnapshotIsAWarning(String words) {
+    cluster.answer("x-k3s-m-2", words + " scheduled-20270101T000000Z.db");
+    assertThat(verdict()).isEqualTo("Warning: a snapshot on x-k3s-m-2 is damaged.");
   }
 
   @Test

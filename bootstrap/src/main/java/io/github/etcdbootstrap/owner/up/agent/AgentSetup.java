@@ -10,8 +10,6 @@ import io.github.etcdbootstrap.core.model.ChronySettings;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.model.NodeFile;
-import io.github.etcdbootstrap.core.model.Ownership;
-import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.program.Program;
 import io.github.etcdbootstrap.owner.up.host.HostFiles;
 import io.github.etcdbootstrap.owner.up.host.HostResult;
@@ -57,8 +55,6 @@ record AgentSetup(
 
   /** K3s reads these settings by itself, so that the token is in no command line. */
   static final HostPath SETTINGS = ServerSettings.MORE.child("agent.yaml");
-
-  static final HostPath HEAT_SCRIPT = Layout.ALERT_SCRIPT.parent().child("pi-heat");
 
   /** Says what {@link #run} would do; empty if nothing. */
   Optional<String> plan(ReachedHost host) {
@@ -113,19 +109,9 @@ record AgentSetup(
   }
 
   private static List<NodeFile> missingFiles(ReachedHost host, ChronySettings chrony) {
-    return Stream.concat(missingScripts(host).stream(), chrony.missing().stream()).toList();
-  }
-
-  /**
-   * Returns those of the agent's scripts that a host lacks. By one it notices that another machine
-   * has its address, and by the other that it is too hot.
-   */
-  private static List<NodeFile> missingScripts(ReachedHost host) {
-    return Stream.of(
-            new NodeFile(
-                Layout.ADDRESS_CHECK, Program.serviceFiles().addressCheck(), Ownership.root(0755)),
-            new NodeFile(HEAT_SCRIPT, Program.script("cron/pi-heat"), Ownership.root(0755)))
-        .filter(file -> !host.report().has(file))
+    return Stream.concat(
+            Program.agentScripts().stream().filter(file -> !host.report().has(file)),
+            chrony.missing().stream())
         .toList();
   }
 

@@ -125,7 +125,7 @@ public record HostFiles(List<NodeFile> missing, List<String> obsolete) {
     return files;
   }
 
-  private static List<NodeFile> ofSeed(Member self, ClusterSpec spec, Seed seed) {
+  public static List<NodeFile> ofSeed(Member self, ClusterSpec spec, Seed seed) {
     Stream<String> texts =
         Stream.concat(
             Stream.of(

@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
  *     match it, they were changed by hand
  */
 public record SeedRevision(long number, Sha256 checksum) {
-  public static final String FILE = "revision.yml";
+  public static final String FILE = Seed.REVISION;
 
   /**
    * The files that are the same on all hosts. Certificates are not among them: the newest one is

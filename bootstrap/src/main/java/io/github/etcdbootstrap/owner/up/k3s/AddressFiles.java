@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The files by which a K3s server takes part in sharing an address. */
-record AddressFiles(SharedAddress address, ClusterSpec spec) {
+public record AddressFiles(SharedAddress address, ClusterSpec spec) {
   private static final HostPath KEEPALIVED = SharedAddress.CHECK.parent().child("keepalived.conf");
   private static final HostPath SERVICE_CONF = HostPath.of("/etc/conf.d/keepalived");
   private static final int HIGHEST_PRIORITY = 200;
@@ -29,19 +29,28 @@ record AddressFiles(SharedAddress address, ClusterSpec spec) {
 
   /** Returns what has to be there before keepalived starts. */
   HostFiles first(ReachedHost host) {
+    return lacking(host, first());
+  }
+
+  private Stream<NodeFile> first() {
     Content check = Program.resource("/sh/bin/k3s-ready").replace("@ADDRESS@", address.toString());
     NodeFile script = new NodeFile(SharedAddress.CHECK, check, Ownership.root(0755));
     Content service = Program.resource("/openrc/keepalived.confd");
-    return lacking(
-        host,
-        Stream.of(
-            settings(address), script, new NodeFile(SERVICE_CONF, service, Ownership.root(0644))));
+    return Stream.of(
+        settings(address), script, new NodeFile(SERVICE_CONF, service, Ownership.root(0644)));
   }
 
   /** Returns the settings of keepalived. */
   HostFiles last(ReachedHost host, Member self) {
-    return lacking(
-        host, Stream.of(new NodeFile(KEEPALIVED, keepalived(host, self), Ownership.root(0644))));
+    return lacking(host, Stream.of(last(self, networkInterface(host, self))));
+  }
+
+  private NodeFile last(Member self, String networkInterface) {
+    return new NodeFile(KEEPALIVED, keepalived(self, networkInterface), Ownership.root(0644));
+  }
+
+  public List<NodeFile> all(Member self, String networkInterface) {
+    return Stream.concat(first(), Stream.of(last(self, networkInterface))).toList();
   }
 
   /** Returns true if the host lacks none of these files. */
@@ -54,11 +63,11 @@ record AddressFiles(SharedAddress address, ClusterSpec spec) {
   }
 
   /** The first member of the inventory that is ready takes the address if nobody holds it. */
-  private Content keepalived(ReachedHost host, Member self) {
+  private Content keepalived(Member self, String networkInterface) {
     int last = address.address().inet().getAddress()[3] & LAST_OCTET;
     int priority = HIGHEST_PRIORITY - spec.members().indexOf(self);
     return Program.resource("/conf/keepalived.conf")
-        .replace("@INTERFACE@", networkInterface(host, self))
+        .replace("@INTERFACE@", networkInterface)
         .replace("@PRIORITY@", Integer.toString(priority))
         .replace("@ROUTER@", Integer.toString(Math.max(1, last)))
         .replace("@PEERS@", peers(self))

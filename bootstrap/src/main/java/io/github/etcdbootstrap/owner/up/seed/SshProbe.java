@@ -52,7 +52,7 @@ public final class SshProbe implements PiProbe {
   /** Returns the probe for a seed. It asks nobody if this machine has no ssh. */
   public static PiProbe of(OwnersFolder seed) {
     try {
-      return new SshProbe(seed, Ssh.forSeed(seed), false);
+      return new SshProbe(seed, Ssh.forSeed(seed).tracingLogins(), false);
     } catch (BadInput | HostFailure e) {
       return PiProbe.NONE;
     }
@@ -77,13 +77,20 @@ public final class SshProbe implements PiProbe {
       runScript(host, name, isWatching ? Vitals.WATCH : "", receiver);
     } catch (HostFailure e) {
       boolean wasConnected = connections.remove(name) != null;
-      boolean isSilent = wasConnected || e instanceof SshException failure && failure.isSilent();
       receiver.accept(
-          PiReading.without(
-              isSilent ? PiReading.Contact.SILENT : PiReading.Contact.REFUSED, e.problem()));
+          PiReading.without(wasConnected ? PiReading.Contact.SILENT : contact(e), e.problem()));
     } catch (BadInput e) {
       receiver.accept(PiReading.without(PiReading.Contact.FAILED, e.problems().get(0)));
     }
+  }
+
+  private static PiReading.Contact contact(HostFailure failure) {
+    if (failure instanceof SshException ssh && ssh.isSilent()) {
+      return PiReading.Contact.SILENT;
+    }
+    return failure instanceof SshException ssh && ssh.hasOtherKeys()
+        ? PiReading.Contact.REJECTED
+        : PiReading.Contact.REFUSED;
   }
 
   private RemoteHost connect(Destination to) {

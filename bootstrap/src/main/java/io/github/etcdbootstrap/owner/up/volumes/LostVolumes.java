@@ -159,7 +159,7 @@ public record LostVolumes(
     VolumeSettings settings = VolumeSettings.in(seed.folder()).orElse(VolumeSettings.DEFAULT);
     List<NodeFile> files =
         new ArrayList<>(
-            new VolumeFiles(seed, settings, members)
+            new VolumeFiles(seed.folder(), settings, members)
                 .toRestore(node, K3sNode.storage(List.of(node))));
     boolean isSetUp = VolumeScript.K3S_VOLUMES.isSetUpOn(host);
     if (isSetUp) {

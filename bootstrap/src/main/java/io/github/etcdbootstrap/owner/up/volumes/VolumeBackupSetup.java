@@ -49,9 +49,7 @@ public record VolumeBackupSetup(
   }
 
   private Optional<VolumeFiles> files() {
-    return VolumeSettings.in(seed.folder())
-        .filter(settings -> settings.copies() != VolumeSettings.Copies.OFF)
-        .map(settings -> new VolumeFiles(seed, settings, members));
+    return VolumeFiles.in(seed.folder(), members);
   }
 
   /**

@@ -1,16 +1,18 @@
 package io.github.etcdbootstrap.owner.up.volumes;
 
 import io.github.etcdbootstrap.core.k3s.K3sNode;
+import io.github.etcdbootstrap.core.model.CertificateFiles;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.model.NodeFile;
 import io.github.etcdbootstrap.core.model.Ownership;
+import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.owner.up.host.HostFiles;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
-import io.github.etcdbootstrap.owner.up.seed.UpSeed;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -20,7 +22,7 @@ import java.util.stream.Stream;
  *
  * @param members all members, in the order of the inventory
  */
-record VolumeFiles(UpSeed seed, VolumeSettings settings, List<Member> members) {
+public record VolumeFiles(OwnersFolder seed, VolumeSettings settings, List<Member> members) {
   static final HostPath FOLDER = HostPath.of("/etc/etcd-bootstrap/volumes");
   private static final HostPath SETTINGS = FOLDER.child("settings");
   private static final HostPath STORE = HostPath.of("/etc/etcd-bootstrap/volume-store");
@@ -32,6 +34,25 @@ record VolumeFiles(UpSeed seed, VolumeSettings settings, List<Member> members) {
   private static final int HOURS = 4;
 
   private static final Ownership SECRET = Ownership.root(0600);
+
+  /** Returns the files for the settings in a seed; empty if volumes are not copied. */
+  public static Optional<VolumeFiles> in(OwnersFolder seed, List<Member> members) {
+    return VolumeSettings.in(seed)
+        .filter(settings -> settings.copies() != VolumeSettings.Copies.OFF)
+        .map(settings -> new VolumeFiles(seed, settings, members));
+  }
+
+  /** Returns all that a host has once it is set up, as far as this machine knows the passwords. */
+  public List<NodeFile> ofHost(boolean isMember, Optional<K3sNode> node, HostPath storage) {
+    VolumeKeys keys = new VolumeKeys(seed);
+    List<NodeFile> files = new ArrayList<>();
+    node.ifPresent(own -> files.addAll(ofNode(own, storage)));
+    node.flatMap(own -> keys.knownFile(own.name())).ifPresent(files::add);
+    if (isMember && useMembers() && keys.nodes().findAny().isPresent()) {
+      files.addAll(ofStore());
+    }
+    return files;
+  }
 
   /** Returns whether members store the copies of others. */
   boolean useMembers() {
@@ -53,7 +74,8 @@ record VolumeFiles(UpSeed seed, VolumeSettings settings, List<Member> members) {
 
   private List<NodeFile> ofNode(K3sNode node, HostPath storage, int stores) {
     List<NodeFile> files = new ArrayList<>(VolumeScript.K3S_VOLUMES.files());
-    files.add(new NodeFile(FOLDER.child("ca.pem"), seed.trustedAuthorities(), SECRET));
+    files.add(
+        new NodeFile(FOLDER.child("ca.pem"), seed.read(CertificateFiles.CA).orElseThrow(), SECRET));
     String text =
         Stream.of(
                 Stream.of(
@@ -69,7 +91,7 @@ record VolumeFiles(UpSeed seed, VolumeSettings settings, List<Member> members) {
             .map(line -> line + "\n")
             .collect(Collectors.joining());
     files.add(new NodeFile(SETTINGS, Content.of(text), SECRET));
-    files.addAll(OwnStore.filesIn(seed.folder()));
+    files.addAll(OwnStore.filesIn(seed));
     return files;
   }
 
@@ -98,7 +120,7 @@ record VolumeFiles(UpSeed seed, VolumeSettings settings, List<Member> members) {
   /** Returns what a member needs to store the copies of other nodes. */
   List<NodeFile> ofStore() {
     List<NodeFile> files = new ArrayList<>(VolumeScript.VOLUME_STORE.files());
-    VolumeKeys keys = new VolumeKeys(seed.folder());
+    VolumeKeys keys = new VolumeKeys(seed);
     files.add(new NodeFile(STORE.child("logins"), keys.logins(), SECRET));
     Stream.of(keys.obsolete())
         .filter(repositories -> !repositories.text().isEmpty())

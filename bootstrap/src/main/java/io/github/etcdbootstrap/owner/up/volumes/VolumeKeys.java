@@ -69,7 +69,11 @@ record VolumeKeys(OwnersFolder seed) {
     if (of(node).isEmpty()) {
       save(node, RandomBytes.hex(BYTES));
     }
-    return new NodeFile(ON_HOST, file(of(node).orElseThrow()), Ownership.root(0600));
+    return knownFile(node).orElseThrow();
+  }
+
+  Optional<NodeFile> knownFile(String node) {
+    return of(node).map(password -> new NodeFile(ON_HOST, file(password), Ownership.root(0600)));
   }
 
   private static Content file(String password) {

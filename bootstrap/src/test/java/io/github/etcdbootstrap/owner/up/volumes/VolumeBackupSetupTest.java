@@ -58,7 +58,7 @@ class VolumeBackupSetupTest {
 
   private String settings(K3sNode node) {
     VolumeFiles files =
-        new VolumeFiles(seed, VolumeSettings.in(seed.folder()).orElseThrow(), MEMBERS);
+        new VolumeFiles(seed.folder(), VolumeSettings.in(seed.folder()).orElseThrow(), MEMBERS);
     return files.ofNode(node, K3sNode.storage(NODES)).stream()
         .filter(file -> file.path().name().equals("settings"))
         .map(file -> file.content().text())
@@ -104,7 +104,7 @@ class VolumeBackupSetupTest {
   /** Makes a host report what it has got. */
   private void report(FakeRemote host) {
     VolumeFiles files =
-        new VolumeFiles(seed, VolumeSettings.in(seed.folder()).orElseThrow(), MEMBERS);
+        new VolumeFiles(seed.folder(), VolumeSettings.in(seed.folder()).orElseThrow(), MEMBERS);
     K3sNode node = VolumesBuilder.node(host.reached().name());
     List<NodeFile> all = new ArrayList<>(files.ofNode(node, K3sNode.storage(NODES)));
     all.add(new VolumeKeys(seed.folder()).file(host.reached(), node.name()));

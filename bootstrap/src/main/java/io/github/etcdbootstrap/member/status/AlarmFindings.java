@@ -1,0 +1,74 @@
+package io.github.etcdbootstrap.member.status;
+
+import io.github.etcdbootstrap.core.port.Refusal;
+import io.github.etcdbootstrap.core.status.Finding;
+import io.github.etcdbootstrap.core.status.Finding.Severity;
+import io.github.etcdbootstrap.core.text.Remedy;
+import io.github.etcdbootstrap.member.facts.Alarm;
+import io.github.etcdbootstrap.member.quorum.AlarmAdvice;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Names what stops a cluster whose members all run: an alarm, a second cluster, or etcd's users.
+ */
+record AlarmFindings(MemberStates members, List<KnownPi> pis) {
+  List<Finding> all() {
+    Optional<Finding> refusal =
+        members
+            .conflict()
+            .map(conflict -> finding(conflict.reason(), conflict.remedies()))
+            .or(() -> AlarmAdvice.refusal(members.all()).map(this::alarm));
+    Optional<Finding> forbidden =
+        members.forbidden().map(problem -> finding(problem.cause(), List.of(problem.fix())));
+    return Stream.concat(refusal.stream(), forbidden.stream()).toList();
+  }
+
+  /**
+   * `defrag` clears the alarm of a full database, and unlike etcdctl's it leaves no client waiting.
+   */
+  private Finding alarm(Refusal alarm) {
+    boolean isOnlyFull =
+        Alarm.of(members.all()).stream().allMatch(one -> one.kind().equals(AlarmAdvice.NO_SPACE));
+    boolean canRestart =
+        pis.stream().noneMatch(KnownPi::hasLostEtcd)
+            && AlarmAdvice.upgrade(members.all()).isEmpty();
+    if (!isOnlyFull || !canRestart) {
+      return finding(alarm.reason(), alarm.remedies());
+    }
+    List<Remedy> steps =
+        new ArrayList<>(List.of(KnownPi.toTypeOn(pis).shell("", AlarmAdvice.COMPACT)));
+    pis.stream().filter(KnownPi::isForEtcd).forEach(pi -> steps.add(pi.program("", "defrag")));
+    steps.add(Remedy.of(AlarmAdvice.IF_IT_RETURNS));
+    return outage(alarm.reason(), steps.stream());
+  }
+
+  private Finding finding(String cause, List<Remedy> steps) {
+    return outage(cause, steps.stream().map(this::withWayToItsPi));
+  }
+
+  private static Finding outage(String cause, Stream<Remedy> steps) {
+    return new Finding(
+        Severity.OUTAGE,
+        cause,
+        steps.reduce((first, next) -> first.and("\n", next)).orElse(Remedy.of("")));
+  }
+
+  /**
+   * A step that names its Pi says so in its text. With two clusters, no Pi is as good as another.
+   */
+  private Remedy withWayToItsPi(Remedy step) {
+    return step.command()
+        .filter(command -> command.member().isEmpty() && members.conflict().isEmpty())
+        .map(
+            command ->
+                new Remedy(
+                    step.text()
+                        .replace(
+                            command.line(), KnownPi.toTypeOn(pis).shell("", command.line()).text()),
+                    step.command()))
+        .orElse(step);
+  }
+}

@@ -1,0 +1,137 @@
+package io.github.etcdbootstrap.member.status;
+
+import io.github.etcdbootstrap.core.k3s.K3sCommandLine;
+import io.github.etcdbootstrap.core.k3s.Registries;
+import io.github.etcdbootstrap.core.k3s.ServerSettings;
+import io.github.etcdbootstrap.core.k3s.Token;
+import io.github.etcdbootstrap.core.model.Content;
+import io.github.etcdbootstrap.core.model.HostPath;
+import io.github.etcdbootstrap.core.model.NodeConfig;
+import io.github.etcdbootstrap.core.port.Seed;
+import io.github.etcdbootstrap.core.status.Finding;
+import io.github.etcdbootstrap.core.status.Finding.Severity;
+import io.github.etcdbootstrap.core.status.OwnersCommands;
+import io.github.etcdbootstrap.core.status.Vitals;
+import io.github.etcdbootstrap.core.text.YamlString;
+import io.github.etcdbootstrap.member.k3s.ServerSetup;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Compares the settings that this program gives K3s with the tokens and servers that the cluster
+ * has.
+ */
+record WantedK3sSettings(Seed seed, List<KnownPi> pis, OwnersCommands commands) {
+  private static final HostPath OF_AGENT = ServerSettings.MORE.child("agent.yaml");
+  private static final HostPath AGENT_TOKEN = ServerSettings.MORE.child("agent-token.yaml");
+  private static final Pattern JOIN =
+      Pattern.compile("server: \"(https://(.*):(\\d+))\"\ntoken: \"(.*)\"\\s*");
+
+  /**
+   * @param config empty for an agent
+   */
+  List<Finding> of(Vitals vitals, Optional<NodeConfig> config) {
+    List<Finding> findings = new ArrayList<>();
+    if (config.isPresent() && !hasRightDatastore(vitals, config.get())) {
+      findings.add(differs(vitals, K3sCommandLine.FILE, commands.setUpK3s()));
+    }
+    if (config.isEmpty() && !canJoin(vitals)) {
+      findings.add(differs(vitals, OF_AGENT, commands.of("up")));
+    }
+    if (!hasRightAgentToken(vitals)) {
+      findings.add(
+          differs(
+              vitals,
+              AGENT_TOKEN,
+              "copy it from another server, or put back the token from server/agent-token in K3s' folder"));
+    }
+    if (!commands.isOnPi() && !hasRightRegistries(vitals)) {
+      findings.add(differs(vitals, Registries.FILE, commands.of("up")));
+    }
+    return findings;
+  }
+
+  private static Finding differs(Vitals vitals, HostPath file, String remedy) {
+    return new Finding(
+        Severity.WARNING,
+        "K3s' settings on %s are missing or differ from the cluster's: %s"
+            .formatted(vitals.host(), file),
+        remedy);
+  }
+
+  /** Without this file, the owner's own settings may name the datastore. */
+  private boolean hasRightDatastore(Vitals vitals, NodeConfig config) {
+    String there = vitals.textOf(K3sCommandLine.FILE);
+    List<Token> tokens = serverTokens();
+    return there.isEmpty()
+        || tokens.isEmpty()
+        || tokens.stream().anyMatch(token -> ServerSetup.settings(config, token).equals(there));
+  }
+
+  private List<Token> serverTokens() {
+    return tokens(
+        Stream.concat(
+            seed.read(Seed.K3S_TOKEN).map(Content::text).stream(), onServers("k3s-token")));
+  }
+
+  private Stream<String> onServers(String key) {
+    return pis.stream().flatMap(pi -> pi.vitals().stream()).flatMap(vitals -> vitals.values(key));
+  }
+
+  private static List<Token> tokens(Stream<String> texts) {
+    return texts.flatMap(text -> Token.of(text.strip()).stream()).toList();
+  }
+
+  /** Returns the tokens that let an agent in; none if no server could be asked. */
+  private List<String> agentPasswords() {
+    List<Token> own = tokens(onServers("k3s-agent-token"));
+    return (own.isEmpty() ? tokens(onServers("k3s-token")) : own)
+        .stream().map(Token::password).toList();
+  }
+
+  private boolean canJoin(Vitals vitals) {
+    Matcher join = JOIN.matcher(vitals.textOf(OF_AGENT));
+    List<String> passwords = agentPasswords();
+    return join.matches()
+        && isServer(join.group(1), join.group(2), join.group(3))
+        && (passwords.isEmpty()
+            || Token.of(join.group(4))
+                .map(Token::password)
+                .filter(passwords::contains)
+                .isPresent());
+  }
+
+  /** `up` takes the port from the kubeconfig, and the address from there or from a member. */
+  private boolean isServer(String url, String host, String port) {
+    Optional<String> kubeconfig = seed.read(Seed.KUBECONFIG).map(Content::text);
+    boolean isMember =
+        pis.stream()
+            .flatMap(pi -> pi.member().stream())
+            .anyMatch(member -> member.address().inUrl().equals(host));
+    return kubeconfig.isEmpty()
+        || kubeconfig
+            .get()
+            .lines()
+            .anyMatch(line -> line.strip().endsWith(isMember ? ":" + port : url));
+  }
+
+  private boolean hasRightAgentToken(Vitals vitals) {
+    String there = vitals.textOf(AGENT_TOKEN);
+    List<String> passwords = agentPasswords();
+    return there.isEmpty()
+        || passwords.isEmpty()
+        || passwords.stream()
+            .anyMatch(password -> there.equals("agent-token: " + YamlString.of(password) + "\n"));
+  }
+
+  /** A file that the owner has written on the Pi is not this program's. */
+  private boolean hasRightRegistries(Vitals vitals) {
+    String there = vitals.textOf(Registries.FILE);
+    return !there.isEmpty() && !Registries.isFromSeed(there)
+        || Registries.in(seed).map(wanted -> wanted.areIn(there)).orElse(there.isEmpty());
+  }
+}
