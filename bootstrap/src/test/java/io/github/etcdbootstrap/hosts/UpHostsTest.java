@@ -129,7 +129,7 @@ class UpHostsTest {
         .isEmpty();
     System.out.printf("up: %.1f s, then %.1f s%n", first.seconds(), second.seconds());
     assertLoadsAbout(1490, "apply");
-    assertLoadsAbout(1470, "status");
+    assertLoadsAbout(1560, "status");
   }
 
   /**

@@ -57,6 +57,8 @@ record DatabaseNotes(Session session, List<KnownPi> pis, OwnersCommands commands
     String raise =
         "raise `quota-backend-bytes` under `tuning` in cluster.yml, then: "
             + commands.repair(List.of("each Pi"));
+    // Above this, the warning would be back soon after a defragmentation.
+    long roomy = quota / 10 * 8;
     for (KnownPi pi : pis) {
       pi.status()
           .map(DatabaseNotes::size)
@@ -67,7 +69,7 @@ record DatabaseNotes(Session session, List<KnownPi> pis, OwnersCommands commands
                       Finding.Severity.WARNING,
                       text,
                       pi,
-                      size.fits(quota) ? pi.program("", "defrag") : raise));
+                      size.inUse() < roomy ? pi.program("", "defrag") : raise));
     }
     return findings.all();
   }

@@ -36,7 +36,7 @@ record K3sOptionNotes(List<KnownPi> pis, List<K3sNode> nodes, OwnersCommands com
     List<String> listed = nodes.stream().flatMap(node -> node.options().stream()).toList();
     Stream<Finding> idle =
         OwnEtcdOptions.among(K3sOption.parse(listed)).stream()
-            .map(found -> new Finding(Severity.NOTE, found.cause(), found.remedy()));
+            .map(found -> new Finding(Severity.NOTE, found.cause(), found.fix()));
     return Stream.of(differing, idle, unread).flatMap(notes -> notes).toList();
   }
 

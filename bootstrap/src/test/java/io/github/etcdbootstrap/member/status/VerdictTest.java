@@ -143,7 +143,7 @@ class VerdictTest {
 
   @ParameterizedTest
   @CsvSource({
-    "94, 93, raise `quota-backend-bytes`",
+    "94, 89, raise `quota-backend-bytes`",
     "90, 60, x-k3s-m-2 /usr/local/bin/etcd-bootstrap defrag"
   })
   void aDatabaseNearItsQuotaIsAWarning(int file, int inUse, String cure) {
