@@ -326,6 +326,7 @@ public final class Phrases {
   public static final String TO_GO_BACK_TO_IT = "To go back to it";
   public static final String TO_ITS_OPTIONS_IN = "to its options in";
   public static final String TO_LIST_NODES_OF_K3S = "To list the nodes of K3s";
+  public static final String TO_SEE_WHAT_TO_DO = "To see what to do";
   public static final String TWO_CLUSTERS_RUN_AT_SAME_TIME = "two clusters run at the same time";
   public static final String TYPE_NAME_OF_CLUSTER = "type the name of the cluster";
   public static final String UNKNOWN_AUTHORITY = "unknown authority";

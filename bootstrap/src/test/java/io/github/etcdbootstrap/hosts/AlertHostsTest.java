@@ -248,7 +248,8 @@ class AlertHostsTest {
                 + Phrases.DATABASE_IS_FULL
                 + ": "
                 + Phrases.NOTHING_CAN_BE_WRITTEN_TO_CLUSTER
-                + "\nTo see what to do, on your own machine: etcd-bootstrap status");
+                + FIX.replaceFirst("To [^,]*", Phrases.TO_SEE_WHAT_TO_DO)
+                    .replaceFirst("up$", "status"));
     String free =
         """
         . /etc/profile

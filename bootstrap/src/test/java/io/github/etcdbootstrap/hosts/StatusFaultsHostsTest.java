@@ -50,7 +50,7 @@ import org.junit.jupiter.api.TestMethodOrder;
   "sh/lib/k3s-start-functions",
   "sh/lib/service-functions",
   "sh/lib/snapshot-functions",
-  "owner/up/FilesOfUp.java",
+  "owner/up/FilesOfUp",
   "sh/status/"
 })
 class StatusFaultsHostsTest {
