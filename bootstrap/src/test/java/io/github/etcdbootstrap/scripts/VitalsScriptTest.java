@@ -57,6 +57,13 @@ class VitalsScriptTest {
   }
 
   @Test
+  void reportsTheArgumentsOfK3sService() throws IOException {
+    host.put("etc/init.d/k3s", "command_args=\"server '--disable' traefik >>log\"\n");
+
+    assertThat(at(100).texts("k3s-argument")).containsExactly("--disable", "traefik");
+  }
+
+  @Test
   void aMachineWithoutSensorsShowsNothingOfThem() throws IOException {
     Vitals vitals = at(7200);
 
