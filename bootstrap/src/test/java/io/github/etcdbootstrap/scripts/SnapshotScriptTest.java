@@ -365,10 +365,10 @@ class SnapshotScriptTest {
     String file = host.text("out").strip();
     assertThat(host.run("check", file)).isZero();
     assertThat(host.text("out")).isEqualTo("snapshot status " + file + "\n");
-    host.put("data", "\0\0 /bootstrap/12");
+    host.put("data", "\0\0 /bootstrap/ca978112ca1b");
     host.run("save");
     host.run("check", host.text("out").strip());
-    assertThat(host.text("out")).endsWith(".db\nk3s\n");
+    assertThat(host.text("out")).endsWith(".db\n/bootstrap/ca978112ca1b\nk3s\n");
     host.put("own", "a member's");
     assertThat(host.run("check", root + "/own")).as("without a checksum").isEqualTo(1);
     assertThat(host.run("database", root + "/own")).isZero();
