@@ -63,9 +63,7 @@ class KeptSeedHostsTest {
             Phrases.NOTHING_TO_CHANGE
                 + ": x-k3s-m-1 "
                 + Phrases.IS_A_HEALTHY_MEMBER
-                + " of x-k3s (3 warnings: `java -jar "
-                + TestCluster.JAR
-                + " plan` shows them)\n");
+                + " of x-k3s\n");
     assertThat(apply.err()).isEmpty();
     Result plan = cluster.run(HOST, "plan", "--json").expect(0);
     assertThat(plan.out()).contains("\"changes\": []");

@@ -62,7 +62,7 @@ public record OverviewScreen(Overview overview, boolean colors) {
         List.of(
             "PI",
             "ETCD",
-            "K3S",
+            hasK3s() ? "K3S" : "",
             "UP",
             "CPU",
             "MEM",
@@ -73,6 +73,10 @@ public record OverviewScreen(Overview overview, boolean colors) {
         head, overview.pis().stream().map(this::cells).toList(), Terminal.USUAL.columns());
   }
 
+  private boolean hasK3s() {
+    return overview.pis().stream().anyMatch(pi -> !pi.k3s().isEmpty());
+  }
+
   private Stream<Vitals> vitals() {
     return overview.pis().stream().flatMap(pi -> pi.reading().vitals().stream());
   }
@@ -81,7 +85,10 @@ public record OverviewScreen(Overview overview, boolean colors) {
     String version = pi.k3sVersion().replaceFirst("\\+k3s\\d+$", "");
     List<String> cells =
         new ArrayList<>(
-            List.of(name(pi), state(pi.etcd()), (state(pi.k3s()) + " " + version).strip()));
+            List.of(
+                name(pi),
+                state(pi.etcd()),
+                hasK3s() ? (state(pi.k3s()) + " " + version).strip() : ""));
     cells.addAll(
         pi.reading()
             .vitals()

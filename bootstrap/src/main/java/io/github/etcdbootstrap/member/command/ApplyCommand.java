@@ -183,7 +183,12 @@ public final class ApplyCommand extends MemberCommand implements Callable<Intege
       if (console.verbose) {
         warnings.forEach(this::warnOnce);
       }
-      long hidden = warnings.stream().filter(warning -> !printed.contains(warning)).count();
+      // The bugs of a version are no fault of this Pi: `status` and `plan` name them.
+      long hidden =
+          warnings.stream()
+              .filter(warning -> !session.versionNotes().warnings().contains(warning))
+              .filter(warning -> !printed.contains(warning))
+              .count();
       String more = " (%d warnings: `etcd-bootstrap plan` shows them)".formatted(hidden);
       return console.finished(
           "nothing to change: " + MemberConsole.healthyWords(config) + (hidden == 0 ? "" : more));

@@ -109,7 +109,10 @@ public final class StatusCommand extends MemberCommand implements Callable<Integ
       Optional<Session> outside = sessions.fromOutside(request(), console);
       Session session =
           outside.orElseGet(() -> sessions.open(request(), Sessions.Purpose.ASK, console));
-      OwnersCommands commands = new OwnersCommands(options.seedArgument(), outside.isEmpty());
+      OwnersCommands commands =
+          outside.isEmpty()
+              ? OwnersCommands.onPi(options.seedArgument(), session.world().seed())
+              : new OwnersCommands(options.seedArgument(), false);
       reader =
           outside.isEmpty()
               ? new StatusReader(

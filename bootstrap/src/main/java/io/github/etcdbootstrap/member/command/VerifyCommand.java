@@ -58,7 +58,7 @@ public final class VerifyCommand extends MemberCommand implements Callable<Integ
       if (!unattended) {
         session.warnings(plan).forEach(console::warning);
         session.remarks().leftOut().ifPresent(console::note);
-        warnOfPowerAndHeat(console, session.config().self());
+        warnOfPowerAndHeat(console, session);
         Agent.on(session.world().host())
             .ifPresent(
                 agent -> {
@@ -122,7 +122,8 @@ public final class VerifyCommand extends MemberCommand implements Callable<Integ
   }
 
   /** Neither is a failure of the member. Cron's own script sends a message about them. */
-  private void warnOfPowerAndHeat(MemberConsole console, Member self) {
+  private void warnOfPowerAndHeat(MemberConsole console, Session session) {
+    Member self = session.config().self();
     sessions
         .ownVitals(self)
         .read(
@@ -132,7 +133,8 @@ public final class VerifyCommand extends MemberCommand implements Callable<Integ
                 reading.vitals().stream()
                     .flatMap(
                         vitals ->
-                            new VitalsFindings(vitals, new OwnersCommands("", true))
+                            new VitalsFindings(
+                                    vitals, OwnersCommands.onPi("", session.world().seed()))
                                 .powerAndHeat().stream())
                     .forEach(
                         finding -> {

@@ -111,7 +111,7 @@ final class CertificateState {
     // Certificates that are renewed in the seed reach the Pis only by `up`.
     boolean needsRenewal = isExpiring(inSeed.get()) && filesInSeed.contains(inSeed.get().file());
     String renew =
-        commands.of("certs renew") + (commands.isOnPi() ? ", then up" : " && " + commands.of("up"));
+        commands.of("certs renew") + (commands.isOnPi() ? "; then " : " && ") + commands.of("up");
     String remedy = needsRenewal ? renew : commands.of("up");
     Findings findings = new Findings();
     onPis.forEach(

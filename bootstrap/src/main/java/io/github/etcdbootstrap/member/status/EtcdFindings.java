@@ -46,7 +46,7 @@ record EtcdFindings(
       findings.add(
           new Finding(
               Severity.OUTAGE,
-              "etcd has no leader, so K3s cannot work now",
+              "etcd has no leader, so the cluster cannot work now",
               "check the network between the Pis, then: " + commands.of("up")));
     } else if (members.hasMajority() && !isExplained) {
       where(pi -> pi.status().isPresent() && !silent.contains(pi))
@@ -128,11 +128,15 @@ record EtcdFindings(
             .formatted(pi.name(), repair);
       }
     }
-    int off = (int) broken.stream().filter(KnownPi::isOff).count();
+    List<String> names = KnownPi.names(broken.stream().filter(KnownPi::isOff).toList());
+    int off = names.size();
     if (off == 0) {
       return repair;
     }
     String newCards = off == 1 ? "a new card" : "new cards";
+    if (commands.usesUp()) {
+      newCards += " (%s)".formatted(commands.of("card " + (off == 1 ? names.get(0) : "NAME")));
+    }
     return "check power, cable and whether the address has changed, or put in %s; then: %s"
         .formatted(
             spares.size() >= off ? Enumeration.and(spares.subList(0, off)) : newCards, repair);

@@ -67,7 +67,7 @@ record K3sFindings(
   }
 
   private void judgeState(KnownPi pi, Findings findings) {
-    String up = commands.of("up");
+    String up = commands.repairK3s();
     String service = pi.vitals().flatMap(Vitals::k3sService).orElse("k3s");
     if (pi.isOff()) {
       findings.add(
@@ -105,7 +105,7 @@ record K3sFindings(
       String restart = "rc-service %s restart".formatted(running.get().k3sService().orElseThrow());
       return pi.shell("unless it is just starting: ", restart);
     }
-    return commands.of(pi.isForEtcd() && pi.node().isEmpty() ? "up --k3s" : "up");
+    return pi.isForEtcd() && pi.node().isEmpty() ? commands.of("up --k3s") : commands.repairK3s();
   }
 
   private Optional<NodeLimits> limits(KnownPi pi) {
@@ -140,7 +140,7 @@ record K3sFindings(
       return List.of();
     }
     Vitals vitals = pi.vitals().orElseThrow();
-    String up = commands.of("up");
+    String up = commands.repairK3s();
     // `up` installs a server again only if its service is gone.
     Remedy remove = pi.shell("", "rc-service k3s stop; rm /etc/init.d/k3s");
     return Stream.of(
@@ -173,7 +173,7 @@ record K3sFindings(
 
   /** Finds what K3s starts without, but should have. */
   private void judgeFiles(KnownPi pi, Vitals vitals, Findings findings) {
-    String up = commands.of("up");
+    String up = commands.repairK3s();
     PiFiles files = new PiFiles(vitals);
     warnings(vitals, "k3s-need", commands.isOnPi() ? commands.setUpK3s() : up)
         .limit(1)

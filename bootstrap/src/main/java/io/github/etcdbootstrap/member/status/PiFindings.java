@@ -99,7 +99,7 @@ record PiFindings(List<KnownPi> pis, FileCheck check, Instant now, OwnersCommand
     List<String> lines =
         vitals.texts("verified").filter(line -> !line.startsWith(SnapshotAge.DAMAGED)).toList();
     if (!lines.isEmpty()) {
-      String more = lines.size() == 1 ? "" : " (and %d more)".formatted(lines.size() - 1);
+      String more = lines.size() == 1 ? "" : " (the first of %d problems)".formatted(lines.size());
       String repair = commands.isOnPi() ? "etcd-bootstrap apply" : commands.of("up");
       findings.add(
           Severity.WARNING,

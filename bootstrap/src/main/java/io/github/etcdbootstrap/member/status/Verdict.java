@@ -1,5 +1,6 @@
 package io.github.etcdbootstrap.member.status;
 
+import io.github.etcdbootstrap.core.message.SilentMembers;
 import io.github.etcdbootstrap.core.model.SharedAddress;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.status.Finding;
@@ -95,7 +96,7 @@ final class Verdict {
 
   private List<Finding> k3s(Impact impact, FileCheck files) {
     if (answers.records().isEmpty()) {
-      String text = "etcd gave no answer about K3s and its volumes";
+      String text = "etcd gave no answer about what is stored in it";
       return answers.members().hasMajority()
           ? List.of(
               new Finding(Severity.UNKNOWN, text, "it may be overloaded: ask again in a minute"))
@@ -158,7 +159,7 @@ final class Verdict {
   }
 
   private Finding cutOff() {
-    String first = "check that this machine is on the network of the Pis. If it is, ";
+    String first = SilentMembers.checkThisMachine() + ". If so, ";
     String power = "check their power and their switch";
     for (KnownPi pi : pis) {
       if (pi.reading().problem().isPresent()) {

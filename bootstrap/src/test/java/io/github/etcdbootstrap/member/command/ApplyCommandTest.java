@@ -200,7 +200,7 @@ class ApplyCommandTest {
     assertThat(ran.out())
         .contains("\n  newer etcd    3.5.33 fixes bugs that can lose data; set it in cluster.yml");
     assertThat(sessions.run("plan").err()).contains(notes.warnings());
-    assertThat(sessions.run().out()).contains("(2 warnings: `etcd-bootstrap plan` shows them)");
+    assertThat(sessions.run().out()).doesNotContain("warnings");
   }
 
   @Test

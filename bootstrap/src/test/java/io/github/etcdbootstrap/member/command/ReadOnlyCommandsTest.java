@@ -185,7 +185,7 @@ class ReadOnlyCommandsTest extends ReadOnlyCommandFixture {
         .startsWith("Outage: etcd has no quorum. Not looked at: ")
         .contains(
             "x-k3s-m-2 does not answer. The cluster cannot work now",
-            "note: etcd 3.5.2 has bugs that can lose data\n  do: on your own machine: etcd-bootstrap up --etcd "
+            "note: etcd 3.5.2 has bugs that can lose data\n  do: write `etcd: {version: "
                 + PinnedReleases.load().recommended(),
             "snapshot     none yet, the first is taken within an hour\n")
         .endsWith(MembersTable.of(sessions.world.cluster.statuses));
@@ -202,7 +202,7 @@ class ReadOnlyCommandsTest extends ReadOnlyCommandFixture {
     sessions.world.cluster.keys.put("/etcd-bootstrap/disk/x-k3s-m-9", "it has left the cluster");
 
     assertThat(sessions.run("status").err())
-        .contains("warning: " + warning + "\n", " host replace-card x-k3s-m-2\n")
+        .contains("warning: " + warning + "\n", "give x-k3s-m-2 a new card")
         .doesNotContain("x-k3s-m-9");
     assertThat(sessions.run("status", "--json").out())
         .contains("\"wornDisks\": {\n    \"x-k3s-m-2\": \"" + warning + "\"\n  }");
