@@ -12,4 +12,9 @@ public final class EndingCertificate {
   public static Content at(Instant end) {
     return CA.request().valid(end.minusSeconds(365 * 86_400L), end).issue().content();
   }
+
+  /** Returns the certificate of the CA that has signed them. */
+  public static Content authority() {
+    return CA.pem();
+  }
 }

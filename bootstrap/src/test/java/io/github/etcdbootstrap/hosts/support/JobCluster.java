@@ -67,8 +67,7 @@ public final class JobCluster implements AutoCloseable {
   private WritingPod volume;
   private boolean isChanged;
 
-  /** Builds the cluster, and saves its cards and the files of the laptop. */
-  public void build() {
+  void setUp() {
     K3sOnLaptop.into(laptop.shared("k3s"), JobsHostsTest.class);
     ResticOnLaptop.into(laptop);
     hosts.powerCut(NEW, BLANK);
@@ -80,6 +79,11 @@ public final class JobCluster implements AutoCloseable {
     volume = new WritingPod(laptop, THIRD, "photos");
     on(THIRD, "mkdir -p %1$s; echo tree >%1$s/first".formatted(volume.folder));
     volume.copy();
+  }
+
+  /** Sets the cluster up, and saves its cards and the files of the laptop. */
+  public void build() {
+    setUp();
     hosts.switchOff(NODES.toArray(Integer[]::new));
     NODES.forEach(host -> copy(hosts.disk(host), saved.resolve(TestHosts.name(host))));
     copy(home(), saved.resolve("laptop"));

@@ -69,7 +69,7 @@ final class K3sJobs {
     return cluster.holds(THIRD, "k3s kubectl get nodes | grep " + TestHosts.name(host));
   }
 
-  private static void offerKeepalived(JobCluster cluster) {
+  static void offerKeepalived(JobCluster cluster) {
     KeepalivedOnLaptop.into(cluster.laptop);
     MEMBERS.forEach(host -> cluster.on(host, KeepalivedOnLaptop.APK));
   }

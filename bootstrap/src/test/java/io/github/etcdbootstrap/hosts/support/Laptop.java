@@ -4,7 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.etcdbootstrap.core.text.Shell;
+import io.github.etcdbootstrap.core.text.Unchecked;
 import io.github.etcdbootstrap.owner.bake.TestMedium;
+import io.github.etcdbootstrap.owner.up.ssh.Ssh;
+import io.github.etcdbootstrap.owner.up.ssh.TestSsh;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileSystem;
@@ -327,5 +330,17 @@ public final class Laptop implements AutoCloseable {
     hosts.close();
     TestFolder.remove(ssh);
     TestFolder.remove(home);
+  }
+
+  /** Returns connections for this JVM, whose ssh runs in the network of the hosts. */
+  Ssh connections() {
+    Path folder = shared("port");
+    String script =
+        "#!/bin/sh\nexec %s %s/bin/ssh \"$@\"\n"
+            .formatted(String.join(" ", hosts.inTheirNetwork()), ssh);
+    Unchecked.of(() -> Files.writeString(folder.resolve("ssh"), script))
+        .toFile()
+        .setExecutable(true);
+    return TestSsh.from(folder);
   }
 }

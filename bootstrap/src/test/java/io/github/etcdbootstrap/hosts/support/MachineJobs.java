@@ -55,7 +55,7 @@ final class MachineJobs {
             .then(MachineJobs::switchThirdOn)
             .done(cluster -> cluster.holds(THIRD, HAS_RESTARTED)),
         new JobRow("update", "--update --yes")
-            .after(MachineJobs::offerNewKernel)
+            .after(cluster -> offerNewKernel(cluster, NODES))
             .changingCluster()
             .middle("x-k3s-m-[123]: " + Phrases.UPDATING_ITS_PACKAGES)
             .doneOn(NODES, "[ $(uname -r) = 6.2-rpi ]"),
@@ -144,9 +144,9 @@ final class MachineJobs {
     return !cluster.isOn(THIRD);
   }
 
-  private static void offerNewKernel(JobCluster cluster) {
+  static void offerNewKernel(JobCluster cluster, List<Integer> hosts) {
     AlpineOnLaptop alpine = AlpineOnLaptop.of(cluster.laptop, JobsHostsTest.class);
-    NODES.forEach(host -> cluster.on(host, "/opt/ssh/apk/install"));
+    hosts.forEach(host -> cluster.on(host, "/opt/ssh/apk/install"));
     alpine.release(2);
   }
 
@@ -170,7 +170,7 @@ final class MachineJobs {
     cluster.hosts.boot(BLANK);
   }
 
-  private static void prepareCard(JobCluster cluster, String kind) {
+  static Path prepareCard(JobCluster cluster, String kind) {
     TestHosts.requireOwnKernel(JobsHostsTest.class);
     Path image = cluster.hosts.blankCard(BLANK);
     cluster
@@ -179,5 +179,6 @@ final class MachineJobs {
         .expect(0);
     String lines = cluster.equipment(image.resolve("../../given").normalize()) + NETWORKING;
     LocalCommand.run(Map.of(), Duration.ofMinutes(1), List.of("sh", "-ec", lines)).expect(0);
+    return image;
   }
 }

@@ -135,9 +135,14 @@ public final class TestHosts implements AutoCloseable {
   }
 
   public Result fromOutside(Duration timeout, String... command) {
-    List<String> arguments = new ArrayList<>(List.of("ip", "netns", "exec", netns));
+    List<String> arguments = new ArrayList<>(inTheirNetwork());
     arguments.addAll(List.of(command));
     return LocalCommand.run(Map.of(), timeout, arguments);
+  }
+
+  /** Returns the words that let a command run in the network of the hosts. */
+  List<String> inTheirNetwork() {
+    return List.of("ip", "netns", "exec", netns);
   }
 
   /** Cuts the power. Everything that was not flushed to the cards is lost. */
