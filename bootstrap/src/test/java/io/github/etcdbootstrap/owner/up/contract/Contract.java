@@ -34,7 +34,7 @@ import org.junit.jupiter.api.DynamicTest;
  */
 public final class Contract {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
-  private static final Duration LONGEST = Duration.ofMinutes(10);
+  private static final Duration LONGEST = Duration.ofMinutes(4);
   private static final int NO_ANSWER = 255;
 
   record Case(String name, Runnable steps) {}

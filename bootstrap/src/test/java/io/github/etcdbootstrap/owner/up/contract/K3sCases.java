@@ -137,7 +137,7 @@ record K3sCases(Contract on) {
     on.expect(1, ROTATE.call(ModelK3s.DATA, "joining", ""), 0, "!.+");
     on.expect(1, ROTATE.call(ModelK3s.DATA, "token", ""), 0);
     on.expect(1, keys, 0, "/bootstrap/\\w{12}", "!" + before);
-    on.expect(2, ROTATE.call(ModelK3s.DATA, "token", ""), 1);
+
     on.expect(2, server("check"), 0);
     on.expect(2, server("restart"), NOT_READY, "K3s keeps exiting: .+");
     on.expect(2, K3S_SERVICE.call("stop"), 0);

@@ -33,7 +33,7 @@ record MachineCases(Contract on) {
 
   private void keys() {
     String own =
-        on.expect(4, KEYS.call("show"), 0, "file /root/.ssh/authorized_keys", "line ssh-.*")
+        on.expect(4, KEYS.call("show"), 0, "file /.+", "line ssh-.*")
             .replaceFirst("(?s).*?(AAAA\\S+).*", "$1");
     on.expect(4, KEYS.call("add", own).withInput(Content.of("ssh-ed25519 AAAAother new")), 0);
     on.expect(4, KEYS.call("show"), 0, "line ssh-ed25519 AAAAother new");

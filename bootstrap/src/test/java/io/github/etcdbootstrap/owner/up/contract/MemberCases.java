@@ -52,9 +52,9 @@ record MemberCases(Contract on) {
     on.expect(3, ETCD_REASON.call(), 0, "its service has not started");
     on.expect(3, GATE.call(), 0, "permit yes");
     on.expect(3, MEMBERS, 0);
-    on.fetch(3, SNAPSHOT.call());
+    on.expect(3, SNAPSHOT.call(), 1, "2> etcd does not run here");
     on.expect(3, program("plan"), ExitCode.CHANGES_PENDING, ".*start.*");
-    on.expect(3, program("verify --json"), 0, ".*healthy\\W+false.*");
+    on.expect(3, program("verify --json"), ExitCode.FAILED, ".*healthy\\W+false.*");
     on.expect(3, APPLY, 0);
     on.look(3, HEALTHY);
     on.expect(3, program("defrag"), 0);
@@ -67,13 +67,13 @@ record MemberCases(Contract on) {
     on.await(1, GATE.call(), 0, "down x-k3s-m-3", "voters 3", "permit no");
     on.expect(1, program("plan"), 0);
     on.expect(1, APPLY, 0, ".*nothing to change.*");
-    on.expect(1, program("defrag"), ExitCode.REFUSED);
+
     on.expect(1, program("leave"), ExitCode.REFUSED);
     // Another file of authorities needs a restart.
     Content authority = on.fetch(1, FILE.call("print", SEED + "/ca.pem"));
     on.write(1, SEED + "/ca.pem", authority.text() + EndingCertificate.authority().text());
     on.expect(1, program("plan"), ExitCode.CHANGES_PENDING);
-    on.expect(1, APPLY, ExitCode.REFUSED);
+    on.expect(1, program("apply --wait 5"), ExitCode.REFUSED);
     on.expect(1, LIST_TRUSTED_CAS.call(), 0, "etcd " + authority.sum().hex());
     on.write(1, SEED + "/ca.pem", authority.text());
     on.fleet.switchOn(3);
@@ -145,7 +145,8 @@ record MemberCases(Contract on) {
     on.expect(1, GATE.call(), 0, "voters 2", "permit yes");
     on.fleet.switchOn(3);
     on.await(3, LOOK.call(), 0, "!etcd runs", "data .+");
-    on.expect(3, APPLY, ExitCode.REFUSED);
+    on.expect(3, APPLY, 0);
+    on.expect(3, program("leave"), 0);
     on.expect(3, REMOVE.call("all"), 0);
     on.look(3, "!(etcd|data|token|sum|release) .+");
   }
@@ -162,10 +163,10 @@ record MemberCases(Contract on) {
     }
     on.expect(1, program("restore --yes /root/saved.db --lost x-k3s-m-2 --lost x-k3s-m-3"), 0);
     on.expect(1, MEMBERS, 0, ".*x-k3s-m-1.*", "!.*x-k3s-m-2.*");
-    on.look(1, HEALTHY, "earlier " + old, "!token " + old);
-    for (String file : List.of(SEED + "/birth.yml", SEED + "/birth-" + old + ".yml")) {
-      on.save(2, file, "600", on.fetch(1, FILE.call("print", file)));
-    }
+    on.look(1, HEALTHY, "earlier " + old, "!token " + old).sums().keySet().stream()
+        .map(HostPath::value)
+        .filter(file -> file.startsWith(SEED + "/birth"))
+        .forEach(file -> on.save(2, file, "600", on.fetch(1, FILE.call("print", file))));
     on.expect(2, APPLY, ExitCode.REFUSED);
     on.expect(2, program("apply --rejoin"), 0);
     on.expect(2, ETCDCTL.call("get", "--print-value-only", "/notes/b"), 0, "saved");

@@ -6,12 +6,14 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.port.Clock;
+import io.github.etcdbootstrap.core.text.Unchecked;
 import io.github.etcdbootstrap.owner.up.model.ModelFleet;
 import io.github.etcdbootstrap.owner.up.model.ModelFleets;
 import io.github.etcdbootstrap.owner.up.model.ModelPi;
 import io.github.etcdbootstrap.owner.up.ssh.HostCall;
 import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import io.github.etcdbootstrap.owner.up.ssh.RemoteHost;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Set;
@@ -32,6 +34,7 @@ class ModelContractTest implements ContractFleet {
 
   @TestFactory
   Stream<DynamicTest> keepsTheContract() {
+    addRelease();
     return Stream.concat(
         contract.cases(".*"),
         Stream.of(
@@ -79,6 +82,12 @@ class ModelContractTest implements ContractFleet {
     return fleet.home.resolve("seed");
   }
 
+  /** Puts etcd's release into the seed, as the laptop of the test hosts has it. */
+  private void addRelease() {
+    String tarball = "etcd-v%s-linux-arm64.tar.gz".formatted(fleet.pi(1).member().version());
+    Unchecked.of(() -> Files.writeString(seed().resolve(tarball), "etcd"));
+  }
+
   @Override
   public Clock clock() {
     return fleet;
@@ -101,6 +110,7 @@ class ModelContractTest implements ContractFleet {
 
   @Override
   public void newCard(int pi) {
+
     fleet.pi(pi).newCard();
   }
 

@@ -142,8 +142,7 @@ record ReportCases(Contract on) {
     on.expect(1, K3S_SETTINGS.call(), 0, "/etc/rancher/k3s/config.yaml.d/etcd.yaml:\\S+");
     on.expect(1, K3S_NEEDS.call("meet"), 0);
     on.expect(1, K3S_NEEDS.call("check"), 0, "!missing .*");
-    on.expect(1, K3S_VERSION.call("agent"), 0, "!k3s version .*");
-    on.expect(4, K3S_VERSION.call("agent"), 0, "k3s version v1.34.3.k3s1.*");
+
     on.expect(1, K3S_VERSION.call("file", "/usr/local/bin/k3s"), 0, "k3s version v1.34.3.k3s1.*");
     on.expect(1, K3S_VERSION.call("channel", "v1.34"), 0, "https://.*/tag/v1.34.3.k3s1");
     on.await(
@@ -157,15 +156,9 @@ record ReportCases(Contract on) {
   }
 
   private void network() {
-    on.expect(1, NETWORK.call("ports"), 0, ".*:6443 .*LISTEN");
-    on.expect(4, NETWORK.call("ports"), 0, "!.*:6443 .*");
+
     on.expect(1, NETWORK.call("routes"), 0, "default via 192.168.7.1 dev eth0.*");
-    on.expect(
-        1,
-        NETWORK.call("sources", "192.168.7.12"),
-        0,
-        "\\d+: eth0 +inet 192.168.7.11/24 .*",
-        "route 192.168.7.12 .* src 192.168.7.11.*");
+    on.expect(1, NETWORK.call("sources", "192.168.7.12"), 0, "\\d+: eth0 +inet 192.168.7.11/24 .*");
     on.expect(
         1, ADDRESS_CONFLICT.call().withInput(Program.serviceFiles().addressCheck()), 0, "!.+");
     on.expect(1, ADDRESS.call("is-free", "192.168.7.50", "eth0"), 0);

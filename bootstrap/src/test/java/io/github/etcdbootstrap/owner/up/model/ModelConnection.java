@@ -92,8 +92,7 @@ final class ModelConnection implements RemoteHost {
       return new Commands.Outcome(name, 0, script.get().strip(), "");
     } catch (ScriptExit e) {
       boolean isOnOutput =
-          Set.of(HostScript.K3S, HostScript.PROGRAM, HostScript.ROTATE, HostScript.NODE)
-              .contains(call.script());
+          Set.of(HostScript.K3S, HostScript.PROGRAM, HostScript.ROTATE).contains(call.script());
       return new Commands.Outcome(
           name, e.code, isOnOutput ? e.getMessage() : "", isOnOutput ? "" : e.getMessage());
     }
@@ -171,7 +170,7 @@ final class ModelConnection implements RemoteHost {
       case ADDRESS_CONFLICT, PACK_SETTINGS, UNPACK_SETTINGS -> "";
       case ALERT -> ScriptExit.unless(pi.has("/etc/etcd/alert"), "there is no address");
       case CARD -> pi.system().writeCard(input(call));
-      case ETCDCTL -> pi.member().quorum().etcdctl(words);
+      case ETCDCTL -> pi.member().anyQuorum().etcdctl(words);
       case ETCD_REASON -> pi.etcd.isPresent() ? "" : "its service has not started";
       case FILE ->
           call.file().isPresent()
@@ -200,7 +199,7 @@ final class ModelConnection implements RemoteHost {
       case PROGRAM -> new ModelProgram(pi).run(words);
       case REMOVE -> pi.system().remove(word[0]);
       case ROTATE -> k3s.rotate(word[1], word[2]);
-      case SAVE_FILE -> files.run("write", word[2], "", () -> input(call));
+      case SAVE_FILE -> files.save(word[0], word[2], input(call));
       case SET_CLOCK -> pi.system().setClock(word[0]);
       case SNAPSHOT -> save(call, pi.member().snapshot());
       case TAKE_DOWN -> pi.system().takeDown(word[0]);

@@ -120,7 +120,11 @@ public final class ModelEtcd {
                       "%s, started, %s, https://%3$s:2380, https://%3$s:2379, false"
                           .formatted(one.getValue().id, one.getKey(), one.getValue().address))
               .collect(Collectors.joining("\n"));
-      case "get" -> get(words.get(1), withPrefix(last));
+      case "get" -> {
+        Map<String, Object> found = withPrefix(last);
+        found.keySet().removeIf(key -> !key.equals(last) && !words.contains("--prefix"));
+        yield get(words.get(1), found);
+      }
       default -> throw ScriptExit.notModelled(words);
     };
   }

@@ -24,14 +24,19 @@ record ModelFiles(ModelPi pi) {
       case "read" -> {
         return pi.read(path);
       }
+      case "print" -> {
+        return Content.of(print(path)).text();
+      }
       case "list" -> {
         return pi.below(path).keySet().stream()
             .map(file -> file.substring(path.length() + 1).split("/")[0])
             .distinct()
             .collect(Collectors.joining("\n"));
       }
-      case "exists" -> ScriptExit.unless(pi.has(path) || isDatabase(path), "");
-      case "same" -> ScriptExit.unless(path.equals(other), "");
+      case "exists" ->
+          ScriptExit.unless(
+              pi.has(path) && !Content.of("").equals(pi.files.get(path)) || isDatabase(path), "");
+      case "same" -> ScriptExit.unless(path.equals(other) && pi.has(path), "");
       case "write" -> pi.files.put(path, input.get());
       case "copy" -> pi.files.put(other, Content.of(print(path)));
       case "move" -> {
@@ -52,6 +57,12 @@ record ModelFiles(ModelPi pi) {
     ScriptExit.unless(
         isDatabase(path) || pi.files.containsKey(path), path + ": No such file or directory");
     return isDatabase(path) ? pi.member().database() : pi.files.get(path).bytes();
+  }
+
+  String save(String sum, String path, Content content) {
+    ScriptExit.unless(content.sum().hex().equals(sum), "the copy is incomplete");
+    pi.files.put(path, content);
+    return "";
   }
 
   String unpack(List<String> obsolete, Content archive) {
@@ -75,7 +86,7 @@ record ModelFiles(ModelPi pi) {
   }
 
   String printSeed() {
-    ScriptExit.unless(pi.has(ModelProgram.SEED), "No such file or directory");
+    ScriptExit.unless(pi.has(ModelProgram.SEED), 2, "No such file or directory");
     return pi.below(ModelProgram.SEED).entrySet().stream()
         .filter(file -> !file.getKey().endsWith(".tar.gz"))
         .map(

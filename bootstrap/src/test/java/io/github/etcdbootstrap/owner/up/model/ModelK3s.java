@@ -159,15 +159,20 @@ public record ModelK3s(ModelPi pi) {
   }
 
   private Fault fault(List<String> arguments) {
+    if (!pi.has(PROGRAM)) {
+      return Fault.ENDS;
+    }
     if (arguments.stream()
         .anyMatch(
             word ->
                 word.startsWith(AUDIT_OPTION) && !pi.has(word.substring(AUDIT_OPTION.length())))) {
       return Fault.CRASHES;
     }
-    return pi.read(REGISTRIES).contains("insecure_skip_verify: \"")
-        ? Fault.WAITS
-        : pi.k3sFault.apply(pi);
+    return isUnreadable(pi.read(REGISTRIES)) ? Fault.WAITS : pi.k3sFault.apply(pi);
+  }
+
+  private static boolean isUnreadable(String registries) {
+    return registries.contains("insecure_skip_verify: \"");
   }
 
   public void stop() {
@@ -186,7 +191,7 @@ public record ModelK3s(ModelPi pi) {
     if (pi.k3s
         .filter(
             process ->
-                process.fault == Fault.CRASHES
+                (process.fault == Fault.CRASHES || isUnreadable(process.registries))
                     && !process.since.plus(START_TIME).isAfter(pi.fleet.now()))
         .isPresent()) {
       respawn();
@@ -211,9 +216,19 @@ public record ModelK3s(ModelPi pi) {
     }
   }
 
-  /** OpenRC keeps the arguments of the service, but their cause for a crash may be gone. */
+  /** OpenRC keeps the arguments of the service, but the cause of a crash or a wait may be gone. */
   private void respawn() {
-    pi.k3s = pi.k3s.map(process -> process.with(fault(process.arguments), Optional.empty()));
+    pi.k3s =
+        pi.k3s.map(
+            process ->
+                new Running(
+                    process.serial,
+                    process.since,
+                    process.version,
+                    process.arguments,
+                    pi.read(REGISTRIES),
+                    fault(process.arguments),
+                    Optional.empty()));
   }
 
   private ModelObjects.Node node(ModelEtcd cluster) {

@@ -77,6 +77,8 @@ record ModelK3sScripts(ModelPi pi, ModelK3s k3s) {
       case "install", "upgrade" -> install(argument);
       default -> throw ScriptExit.notModelled(action);
     }
+    ScriptExit.unless(
+        pi.k3s.isPresent() || action.matches("await|check"), "ERROR: k3s failed to start");
     boolean onlyChecks = action.equals("check");
     if (!k3s.isReady() && (!onlyChecks || k3s.hasProcess())) {
       pi.fleet.sleep(ModelK3s.START_TIME);
@@ -214,6 +216,7 @@ record ModelK3sScripts(ModelPi pi, ModelK3s k3s) {
         pi.delete("/run/etcd-bootstrap/k3s");
       }
       case "certificates" -> pi.member().quorum();
+      case "joining" -> api();
       default -> kubectl("delete-node", node);
     }
     return "";

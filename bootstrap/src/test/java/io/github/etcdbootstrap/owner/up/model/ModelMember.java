@@ -44,6 +44,11 @@ public record ModelMember(ModelPi pi) {
     return cluster().orElseThrow();
   }
 
+  /** Does the same for etcdctl, which also asks the other members. */
+  ModelEtcd anyQuorum() {
+    return cluster().filter(ModelEtcd::hasQuorum).orElseGet(this::quorum);
+  }
+
   public String version() {
     return pi.etcd.map(Running::version).orElse("");
   }
@@ -91,7 +96,7 @@ public record ModelMember(ModelPi pi) {
   }
 
   public byte[] snapshot() {
-    ScriptExit.unless(pi.etcd.isPresent(), "Error: connection refused");
+    ScriptExit.unless(pi.etcd.isPresent(), "etcd does not run here");
     replicate();
     return TestDatabase.snapshot(database());
   }

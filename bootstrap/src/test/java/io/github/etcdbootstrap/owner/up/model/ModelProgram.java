@@ -38,10 +38,13 @@ record ModelProgram(ModelPi pi) {
       if (words.get(0).equals("k3s")) {
         return pi.k3s().scripts().prepare(words).json();
       }
+      if (words.get(0).matches("plan|apply") && !words.contains("--rejoin")) {
+        requireNoRejoin();
+      }
       return new Message(Message.Kind.RESULT, command(words) + "\n").json();
     } catch (ScriptExit e) {
       Message said =
-          e.code == ExitCode.CHANGES_PENDING
+          e.code == ExitCode.CHANGES_PENDING || words.get(0).equals("verify")
               ? new Message(Message.Kind.RESULT, e.getMessage())
               : new Message(
                   Message.Kind.PROBLEM,
@@ -57,9 +60,12 @@ record ModelProgram(ModelPi pi) {
                   changes().isEmpty(), ExitCode.CHANGES_PENDING, String.join("\n", changes()))
               + "nothing to change";
       case "apply" -> apply(words.contains("--plan-first"));
-      case "verify" ->
-          "{\"changes\":[%s],\"refusal\":null,\"healthy\":%b,\"certificates\":{\"served\":true}}"
-              .formatted(changes().isEmpty() ? "" : "\"some\"", etcd().isHealthy());
+      case "verify" -> {
+        String report =
+            "{\"changes\":[%s],\"refusal\":null,\"healthy\":%b,\"certificates\":{\"served\":true}}"
+                .formatted(changes().isEmpty() ? "" : "\"some\"", etcd().isHealthy());
+        yield ScriptExit.unless(etcd().isHealthy() && changes().isEmpty(), report) + report;
+      }
       case "leave" -> leave(words.size() > 1 ? words.get(1) : pi.name());
       case "restore" -> restore(words.stream().filter(pi.files::containsKey).findFirst());
       case "defrag" -> {
@@ -106,6 +112,16 @@ record ModelProgram(ModelPi pi) {
         .cluster()
         .filter(own -> own.lists(pi) && pi.read(SEED + "/birth.yml").contains(own.birth.token()))
         .isPresent();
+  }
+
+  private void requireNoRejoin() {
+    refuseUnless(
+        pi.data.isPresent()
+            || pi.below(MARKS).keySet().stream().noneMatch(mark -> mark.endsWith(".left")),
+        pi + " has left this cluster");
+    refuseUnless(
+        pi.data.stream().allMatch(data -> pi.read(SEED + "/birth.yml").contains(data.token())),
+        "its data belongs to a cluster that was given up");
   }
 
   private boolean isCurrent() {
@@ -200,29 +216,40 @@ record ModelProgram(ModelPi pi) {
                 cluster.keys,
                 cluster.revision,
                 ModelMember.BYTES_IN_USE));
+    mark(cluster, id, Mark.State.STARTED);
+    etcd().start();
+  }
+
+  private void mark(ModelEtcd cluster, EtcdId id, Mark.State state) {
     Mark mark =
         Mark.of(
             pi.name(),
             id,
-            Mark.State.STARTED,
+            state,
             new Mark.Details(
                 cluster.birth.token(),
                 cluster.birth.clusterId(),
                 "card",
                 pi.fleet.now().toString()));
     pi.files.put(MARKS + "/" + mark.fileName(), mark.toContent());
-    etcd().start();
   }
 
   private String leave(String name) {
     ModelEtcd cluster = pi.fleet.clusters.get(birth().token());
-    long staying = cluster.up().stream().filter(other -> !other.name().equals(name)).count();
+    boolean isOwn = name.equals(pi.name());
+    refuseUnless(
+        isOwn || cluster.up().stream().map(ModelPi::name).noneMatch(name::equals),
+        name + " is not gone");
     refuseUnless(
         !cluster.voters.containsKey(name)
-            || cluster.hasQuorum() && 2 * staying > cluster.voters.size() - 1,
-        "the others would have no quorum");
+            || cluster.hasQuorum() && cluster.down().stream().allMatch(name::equals),
+        "every member that stays must know of the removal");
     cluster.voters.remove(name);
-    pi.fleet.at(name).ifPresent(left -> left.member().stop());
+    if (isOwn) {
+      pi.data.ifPresent(data -> mark(cluster, data.id(), Mark.State.LEFT));
+      etcd().stop();
+      pi.data = Optional.empty();
+    }
     return name + " has left";
   }
 
