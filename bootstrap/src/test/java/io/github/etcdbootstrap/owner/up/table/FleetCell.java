@@ -1,0 +1,147 @@
+package io.github.etcdbootstrap.owner.up.table;
+
+import io.github.etcdbootstrap.owner.up.model.ModelFleet;
+import io.github.etcdbootstrap.owner.up.model.ModelK3s;
+import io.github.etcdbootstrap.owner.up.model.ModelPi;
+import io.github.etcdbootstrap.owner.up.ssh.HostCall;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * One job on one bad day, or cut at one place.
+ *
+ * @param name such as `update.MEMBER_OFF` or `update.cut7.up`
+ */
+record FleetCell(String name, Supplier<FleetOwner> beginning, Consumer<FleetOwner> story) {
+  /** The member that is off. No job for a single Pi is about it. */
+  private static final int OFF = 2;
+
+  private static final int AGENT = 4;
+
+  /** Returns the cells of a job on each day. */
+  static Stream<FleetCell> days(FleetJob job) {
+    return Stream.of(FleetDay.values())
+        .filter(day -> day.fits(job))
+        .flatMap(
+            day -> {
+              Supplier<FleetOwner> beginning =
+                  () ->
+                      day == FleetDay.LAPTOP_DIES
+                          ? JobCuts.of(job).at(JobCuts.of(job).count() / 2)
+                          : new FleetOwner(job);
+              Consumer<FleetOwner> work = owner -> doJob(job, day, owner);
+              return Stream.concat(
+                  Stream.of(
+                      new FleetCell(job + "." + day, beginning, work.andThen(FleetOwner::repair))),
+                  job.back.stream()
+                      .map(
+                          any ->
+                              new FleetCell(
+                                  job + "." + day + ".back",
+                                  beginning,
+                                  work.andThen(FleetOwner::takeBack))));
+            });
+  }
+
+  /**
+   * Returns the cells for each cut of a job, after which comes plain `up`, the same command, or the
+   * way back.
+   */
+  static Stream<FleetCell> cuts(FleetJob job) {
+    Map<String, Consumer<FleetOwner>> ways = new TreeMap<>();
+    ways.put("up", FleetOwner::repair);
+    if (!job.line.equals("up")) {
+      ways.put(
+          "again",
+          owner -> {
+            owner.typeJob();
+            owner.switchAllOn();
+            owner.repair();
+          });
+    }
+    job.back.ifPresent(any -> ways.put("back", FleetOwner::takeBack));
+    Consumer<FleetOwner> pause = FleetOwner::switchAllOn;
+    return IntStream.range(0, JobCuts.of(job).count())
+        .boxed()
+        .flatMap(
+            index ->
+                ways.entrySet().stream()
+                    .map(
+                        way ->
+                            new FleetCell(
+                                "%s.cut%d.%s".formatted(job, index, way.getKey()),
+                                () -> JobCuts.of(job).at(index),
+                                pause.andThen(way.getValue()))));
+  }
+
+  private static void doJob(FleetJob job, FleetDay day, FleetOwner owner) {
+    switch (day) {
+      case MEMBER_OFF, HOST_TYPED -> owner.cutPower(OFF);
+      case AGENT_OFF -> owner.cutPower(AGENT);
+      case MEMBER_DIES ->
+          owner.fleet.observers.add(
+              killingAnotherMember(owner, JobCuts.of(job).changingCalls() / 2));
+      case FIRST_K3S_FAILS -> owner.breakK3s(1, ModelK3s.Fault.CRASHES);
+      case SECOND_K3S_FAILS -> owner.breakK3s(2, ModelK3s.Fault.WAITS);
+      case TYPED_AGAIN -> doOnGoodDay(job, owner);
+      case LAPTOP_DIES -> {}
+    }
+    if (day == FleetDay.HOST_TYPED) {
+      String line = job.line.replaceFirst("up", "up " + owner.fleet.pi(1).login());
+      owner.typeJob(job, line, List.of(1));
+      owner.switchAllOn();
+      owner.typeJob(job, line, List.of(1));
+    } else if (day != FleetDay.LAPTOP_DIES) {
+      owner.typeJob();
+    }
+    owner.fleet.observers.clear();
+    owner.switchAllOn();
+  }
+
+  private static void doOnGoodDay(FleetJob job, FleetOwner owner) {
+    boolean hasSucceeded = owner.typeJob().exit() == 0;
+    if (!hasSucceeded && !job.isMistake) {
+      owner.judge.findings.add("fails on a good day");
+    } else if (hasSucceeded && !job.leavesPisDown) {
+      owner.requireNothingLeft();
+    }
+    owner.switchAllOn();
+  }
+
+  /**
+   * Cuts the power of the first member after some calls, or of the second if the command works on
+   * the first.
+   */
+  private static ModelFleet.Observer killingAnotherMember(FleetOwner owner, int calls) {
+    AtomicInteger left = new AtomicInteger(calls);
+    return new ModelFleet.Observer() {
+      @Override
+      public void after(ModelPi pi, HostCall call) {
+        if (JobCuts.isChanging(call) && left.getAndDecrement() == 0) {
+          owner.cutPower(pi.number == 1 ? OFF : 1);
+        }
+      }
+    };
+  }
+
+  /** Runs the cell, and returns the owner with the findings and the transcript. */
+  FleetOwner run() {
+    try (FleetOwner owner = beginning.get()) {
+      try {
+        story.accept(owner);
+      } catch (RuntimeException | AssertionError e) {
+        owner.judge.findings.add("crashed: " + e);
+        Stream.of(e.getStackTrace())
+            .limit(20)
+            .forEach(frame -> owner.transcript.add("  at " + frame));
+      }
+      return owner;
+    }
+  }
+}

@@ -1,0 +1,301 @@
+package io.github.etcdbootstrap.owner.up.table;
+
+import static io.github.etcdbootstrap.owner.up.table.FleetJob.onHostsToo;
+
+import io.github.etcdbootstrap.core.model.ClusterSpec;
+import io.github.etcdbootstrap.core.model.Content;
+import io.github.etcdbootstrap.core.model.MemberName;
+import io.github.etcdbootstrap.core.model.SharedAddress;
+import io.github.etcdbootstrap.core.port.Folder;
+import io.github.etcdbootstrap.core.port.Seed;
+import io.github.etcdbootstrap.core.seed.OwnersFolder;
+import io.github.etcdbootstrap.core.seed.SpareCards;
+import io.github.etcdbootstrap.core.text.Unchecked;
+import io.github.etcdbootstrap.hosts.support.Jobs;
+import io.github.etcdbootstrap.owner.seed.SeedMaker;
+import io.github.etcdbootstrap.owner.up.model.ModelFleet;
+import io.github.etcdbootstrap.owner.up.model.ModelFleets;
+import io.github.etcdbootstrap.owner.up.model.ModelK3s;
+import io.github.etcdbootstrap.owner.up.model.ModelPi;
+import io.github.etcdbootstrap.owner.up.model.ModelSystem;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The rows of the table: what each job needs, and how to tell that it is done. */
+final class FleetJobs {
+  static final List<Integer> MEMBERS = List.of(1, 2, 3);
+  static final List<Integer> NODES = List.of(1, 2, 3, 4);
+  static final String THIRD = "x-k3s-m-3";
+  private static final String ADDRESS = "192.168.7.50";
+  private static final String SAME_BOOT = "/run/same-boot";
+  private static final String OLD_CARD = "/root/old-card";
+  private static final String CARD_NUMBER = "7".repeat(32);
+
+  private FleetJobs() {}
+
+  static List<FleetJob> all() {
+    return Stream.of(machines(), etcd(), k3s(), settingsOfK3s()).flatMap(List::stream).toList();
+  }
+
+  private static List<FleetJob> machines() {
+    return List.of(
+        onHostsToo("reboot-one")
+            .after(FleetJobs::markBoots)
+            .done(fleet -> hasRestarted(fleet.pi(3))),
+        onHostsToo("switch-off")
+            .after(FleetJobs::markBoots)
+            .meanwhile(fleet -> fleet.pi(3).switchOn())
+            .then(fleet -> fleet.pi(3).switchOn())
+            .done(fleet -> hasRestarted(fleet.pi(3))),
+        onHostsToo("update")
+            .after(fleet -> fleet.offeredKernel = "6.2-rpi")
+            .doneOn(NODES, pi -> pi.system().kernel().equals("6.2-rpi")),
+        onHostsToo("replace")
+            .after(fleet -> fleet.pi(3).write(OLD_CARD, ""))
+            .leavingPisDown()
+            .then(
+                fleet ->
+                    Optional.of(fleet.pi(3)).filter(ModelPi::staysOff).ifPresent(ModelPi::newCard))
+            .done(fleet -> !fleet.pi(3).isOn || !fleet.pi(3).has(OLD_CARD)),
+        onHostsToo("reboot-all").after(FleetJobs::markBoots).doneOn(NODES, FleetJobs::hasRestarted),
+        onHostsToo("shutdown")
+            .leavingPisDown()
+            .interruptingK3s()
+            .then(fleet -> NODES.forEach(number -> fleet.pi(number).switchOn()))
+            .doneOn(NODES, pi -> !pi.isOn),
+        onHostsToo("new-card")
+            .after(fleet -> copied(fleet).newCard())
+            .doneOn(List.of(3), pi -> pi.k3s().isReady()),
+        onHostsToo("spare")
+            .after(FleetJobs::insertSpareCard)
+            .done(fleet -> fleet.pi(6).k3s().isReady()),
+        onHostsToo("install")
+            .after(
+                fleet -> fleet.pi(6).system().insertImage("x-k3s-m-6", "192.168.7.16", CARD_NUMBER))
+            .done(fleet -> fleet.pi(6).member().isHealthy()),
+        FleetJob.of("agent-card", "")
+            .after(fleet -> fleet.pi(4).newCard())
+            .doneOn(List.of(4), pi -> pi.k3s().isReady()),
+        FleetJob.of("agent-files", "")
+            .after(fleet -> fleet.pi(4).delete("/etc/periodic/hourly/k3s-volumes"))
+            .doneOn(List.of(4), pi -> pi.volumes().areCopied()));
+  }
+
+  private static List<FleetJob> etcd() {
+    return List.of(
+        onHostsToo("remove-member").done(fleet -> !isVoter(fleet, THIRD) && isClean(fleet.pi(3))),
+        onHostsToo("restore-survivor")
+            .after(fleet -> Stream.of(copied(fleet), fleet.pi(1)).forEach(ModelPi::newCard))
+            .interruptingK3s()
+            .doneOn(MEMBERS, pi -> pi.member().isHealthy()),
+        onHostsToo("restore-backup")
+            .withFile("backup.db")
+            .after(FleetJobs::saveBackup)
+            .interruptingK3s()
+            .done(fleet -> fleet.etcd().orElseThrow().withPrefix("state").containsValue("saved")),
+        onHostsToo("stolen-pi")
+            .after(fleet -> rememberKeys(fleet).pi(3).cutPower())
+            .interruptingK3s()
+            .done(
+                fleet ->
+                    !isVoter(fleet, THIRD) && hasNewKeys(fleet.pi(1)) && hasNewKeys(fleet.pi(2))),
+        onHostsToo("stolen-laptop")
+            .after(FleetJobs::rememberKeys)
+            .interruptingK3s()
+            .done(fleet -> MEMBERS.stream().map(fleet::pi).allMatch(FleetJobs::hasNewKeys)),
+        onHostsToo("remove-cluster")
+            .leavingPisDown()
+            .interruptingK3s()
+            .doneOn(NODES, FleetJobs::isClean),
+        onHostsToo("add-member").done(fleet -> fleet.pi(5).member().isHealthy()),
+        onHostsToo("etcd-version")
+            .after(FleetJobs::wantNextEtcd)
+            .doneOn(MEMBERS, pi -> pi.member().version().equals("3.5.35")),
+        onHostsToo("new-ca")
+            .after(FleetJobs::rotateCa)
+            .done(fleet -> MEMBERS.stream().map(fleet::pi).allMatch(FleetJobs::hasNewCa)),
+        onHostsToo("defrag")
+            .after(fleet -> MEMBERS.forEach(number -> fleet.pi(number).member().resize(60_000_000)))
+            .doneOn(MEMBERS, pi -> pi.member().bytes() < 30_000_000),
+        onHostsToo("alert")
+            .withFile("address")
+            .after(fleet -> save(fleet, "address", Content.of("/bin/cat\n").bytes()))
+            .doneOn(MEMBERS, pi -> pi.read("/etc/etcd/alert").contains("/bin/cat")),
+        onHostsToo("new-cluster").doneOn(MEMBERS, pi -> pi.member().isHealthy()));
+  }
+
+  private static List<FleetJob> k3s() {
+    return List.of(
+        onHostsToo("k3s").doneOn(MEMBERS, pi -> pi.k3s().isReady()),
+        onHostsToo("k3s-upgrade").doneOn(NODES, pi -> pi.k3s().version().equals("v1.35.1+k3s1")),
+        onHostsToo("add-agent").done(fleet -> fleet.pi(5).k3s().isReady()),
+        onHostsToo("remove-agent")
+            .done(fleet -> fleet.etcd().orElseThrow().node("x-k3s-m-4").isEmpty()),
+        onHostsToo("volume-copies")
+            .after(fleet -> fleet.type("up --volume-copies off").expect(0))
+            .doneOn(NODES, pi -> pi.volumes().areCopied()),
+        onHostsToo("restore-volume")
+            .done(fleet -> fleet.pi(3).read(ModelFleets.PHOTOS + "/data").equals("tree")),
+        FleetJob.of("k3s-certificates", "")
+            .after(fleet -> NODES.forEach(number -> fleet.pi(number).k3s().expireAt(inDays(28))))
+            .doneOn(NODES, pi -> pi.k3s().expiry().isAfter(inDays(300))));
+  }
+
+  /** Returns the jobs that can be taken back. */
+  private static List<FleetJob> settingsOfK3s() {
+    FleetJob noOptions =
+        FleetJob.of("no-options", "--k3s --yes --k3s-extra-args ''")
+            .doneOn(
+                MEMBERS,
+                pi ->
+                    !pi.read("/etc/init.d/k3s").contains("--")
+                        && pi.k3s().arguments().stream()
+                            .noneMatch(word -> word.matches("--(disable|kube).*")));
+    FleetJob noRegistries =
+        FleetJob.of("no-registries", "")
+            .after(fleet -> fleet.seed().remove(Seed.REGISTRIES))
+            .doneOn(NODES, pi -> pi.k3s().registries().isEmpty() && !pi.has(ModelK3s.REGISTRIES));
+    FleetJob noAddress =
+        FleetJob.of("no-address", "--k3s-address none")
+            .doneOn(
+                MEMBERS,
+                pi -> !pi.has(SharedAddress.K3S_SETTINGS.value()) && !pi.has("/etc/keepalived"));
+    return List.of(
+        onHostsToo("k3s-options")
+            .takenBackBy(noOptions)
+            .doneOn(MEMBERS, pi -> pi.k3s().arguments().contains("--disable=runtimes")),
+        onHostsToo("registries")
+            .after(FleetJobs::writeRegistries)
+            .takenBackBy(noRegistries)
+            .doneOn(NODES, pi -> pi.k3s().registries().contains("mirror")),
+        onHostsToo("k3s-address")
+            .takenBackBy(noAddress)
+            .doneOn(MEMBERS, pi -> pi.sharedAddress().canHold(ADDRESS)),
+        FleetJob.of(
+                "bad-option",
+                "--k3s --yes --k3s-extra-args " + ModelK3s.AUDIT_OPTION + "/root/audit")
+            .after(fleet -> fleet.pi(1).write("/root/audit", ""))
+            .byMistake()
+            .takenBackBy(noOptions)
+            .done(fleet -> false),
+        FleetJob.of("bad-registries", "")
+            .after(
+                fleet -> {
+                  writeRegistries(fleet);
+                  failWith(fleet.pi(2), ModelK3s.REGISTRIES);
+                })
+            .byMistake()
+            .takenBackBy(noRegistries)
+            .done(fleet -> false),
+        FleetJob.of("bad-address", "--k3s-address " + ADDRESS)
+            .after(fleet -> failWith(fleet.pi(2), SharedAddress.K3S_SETTINGS.value()))
+            .byMistake()
+            .takenBackBy(noAddress)
+            .done(fleet -> false),
+        FleetJob.of("option-of-dead-card", "")
+            .after(FleetJobs::loseFileOfOption)
+            .byMistake()
+            .takenBackBy(noOptions)
+            .doneOn(List.of(3), pi -> false));
+  }
+
+  private static void failWith(ModelPi pi, String file) {
+    pi.k3sFault = self -> self.has(file) ? ModelK3s.Fault.WAITS : ModelK3s.Fault.NONE;
+  }
+
+  private static void loseFileOfOption(ModelFleet fleet) {
+    MEMBERS.forEach(number -> fleet.pi(number).write("/root/audit", ""));
+    fleet
+        .type("up --k3s --yes --k3s-extra-args " + ModelK3s.AUDIT_OPTION + "/root/audit")
+        .expect(0);
+    copied(fleet).newCard();
+  }
+
+  private static void writeRegistries(ModelFleet fleet) {
+    fleet.seed().replace(Seed.REGISTRIES, Content.of(Jobs.REGISTRIES), Folder.Access.OWNER_ALONE);
+  }
+
+  private static Instant inDays(int days) {
+    return ModelFleet.START.plus(Duration.ofDays(days));
+  }
+
+  private static void markBoots(ModelFleet fleet) {
+    fleet.pis.forEach(pi -> pi.write(SAME_BOOT, ""));
+  }
+
+  private static boolean hasRestarted(ModelPi pi) {
+    return pi.isOn && !pi.has(SAME_BOOT);
+  }
+
+  /** Returns the third Pi just after its volume was copied, so that its card may die. */
+  private static ModelPi copied(ModelFleet fleet) {
+    fleet.pi(3).volumes().copy(ModelFleets.PHOTOS);
+    return fleet.pi(3);
+  }
+
+  private static void insertSpareCard(ModelFleet fleet) {
+    copied(fleet).cutPower();
+    ModelSystem spare = fleet.pi(6).system();
+    spare.insertImage("spare-1", "192.168.7.106", CARD_NUMBER);
+    new SpareCards(fleet.seed())
+        .add(new SpareCards.Card(new MemberName("spare-1"), spare.hostKey(), CARD_NUMBER));
+  }
+
+  private static boolean isVoter(ModelFleet fleet, String name) {
+    return fleet.etcd().orElseThrow().members().contains(name);
+  }
+
+  private static boolean isClean(ModelPi pi) {
+    return !pi.has("/etc/etcd") && !pi.k3s().isInstalled();
+  }
+
+  private static void saveBackup(ModelFleet fleet) {
+    fleet.etcd().orElseThrow().put("state", "saved");
+    save(fleet, "backup.db", fleet.pi(1).member().snapshot());
+    fleet.etcd().orElseThrow().put("state", "later");
+  }
+
+  private static void save(ModelFleet fleet, String name, byte[] bytes) {
+    Unchecked.of(() -> Files.write(fleet.home.resolve(name), bytes));
+  }
+
+  private static ModelFleet rememberKeys(ModelFleet fleet) {
+    for (ModelPi pi : fleet.pis) {
+      pi.write("/root/old-ca", pi.member().trusted());
+      pi.write("/root/old-authority", pi.k3s().authority().orElse(""));
+    }
+    return fleet;
+  }
+
+  private static void rotateCa(ModelFleet fleet) {
+    SeedMaker.quiet(rememberKeys(fleet).seed(), OwnersFolder.at(fleet.home + "/seed-ca"), fleet)
+        .makeNext();
+  }
+
+  private static boolean hasNewCa(ModelPi pi) {
+    return pi.member().isHealthy() && !pi.member().trusted().contains(pi.read("/root/old-ca"));
+  }
+
+  private static boolean hasNewKeys(ModelPi pi) {
+    return hasNewCa(pi)
+        && pi.k3s()
+            .authority()
+            .filter(own -> !own.equals(pi.read("/root/old-authority")))
+            .isPresent();
+  }
+
+  /** Names the checksum too, which would otherwise be looked up. */
+  private static void wantNextEtcd(ModelFleet fleet) {
+    String etcd = "3.5.35\n  sha256: {arm64: \"%s\"}".formatted("a".repeat(64));
+    fleet
+        .seed()
+        .replace(
+            ClusterSpec.FILE,
+            fleet.seed().read(ClusterSpec.FILE).orElseThrow().replace("3.5.33", etcd),
+            Folder.Access.ALL);
+  }
+}

@@ -1,0 +1,195 @@
+package io.github.etcdbootstrap.owner.up.table;
+
+import io.github.etcdbootstrap.core.host.Commands;
+import io.github.etcdbootstrap.core.port.ExitCode;
+import io.github.etcdbootstrap.hosts.support.JobCluster;
+import io.github.etcdbootstrap.hosts.support.JobRow;
+import io.github.etcdbootstrap.owner.up.model.ModelEtcd;
+import io.github.etcdbootstrap.owner.up.model.ModelFleet;
+import io.github.etcdbootstrap.owner.up.model.ModelFleets;
+import io.github.etcdbootstrap.owner.up.model.ModelK3s;
+import io.github.etcdbootstrap.owner.up.model.ModelObjects;
+import io.github.etcdbootstrap.owner.up.model.ModelPi;
+import io.github.etcdbootstrap.owner.up.model.ModelRun;
+import io.github.etcdbootstrap.owner.up.ssh.HostCall;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Judges each command by looking at the Pis. These rules are added to those of `JobJudge`:
+ *
+ * <ol>
+ *   <li>The plan names each change that the run makes, or says that it cannot see further.
+ *   <li>After a run that succeeded, a second one changes nothing.
+ *   <li>No working K3s server is stopped while another one is down.
+ *   <li>Exit code 0 never comes with a failure that the run has caused.
+ * </ol>
+ */
+final class FleetJudge implements ModelFleet.Observer {
+  private static final String PHOTO = "tree, and the newest photo";
+  private static final String CANNOT_SEE_FURTHER = "the other changes depend on";
+
+  final Set<String> findings = new LinkedHashSet<>();
+  private final ModelFleet fleet;
+  private final FleetJob job;
+  private final StringBuilder said = new StringBuilder();
+  private int writes;
+  private boolean hadQuorum;
+  private Optional<String> quorumLost = Optional.empty();
+
+  FleetJudge(ModelFleet fleet, FleetJob job) {
+    this.fleet = fleet;
+    this.job = job;
+  }
+
+  /** Returns the judge for a copy of the fleet. */
+  FleetJudge copyFor(ModelFleet other) {
+    FleetJudge copy = new FleetJudge(other, job);
+    copy.writes = writes;
+    return copy;
+  }
+
+  /** Makes the write and the file that must not be lost. */
+  void begin() {
+    write();
+    if (job.row.stage == JobCluster.Stage.K3S) {
+      fleet.pi(3).write(ModelFleets.PHOTOS + "/data", PHOTO);
+    }
+    fleet.rest();
+  }
+
+  private void write() {
+    fleet
+        .etcd()
+        .filter(ModelEtcd::hasQuorum)
+        .ifPresent(
+            etcd ->
+                etcd.put(
+                    "writes", (Integer) etcd.withPrefix("writes").getOrDefault("writes", 0) + 1));
+    writes += hasQuorum() ? 1 : 0;
+  }
+
+  private boolean hasQuorum() {
+    return fleet.etcd().filter(ModelEtcd::hasQuorum).isPresent();
+  }
+
+  @Override
+  public Optional<Commands.Outcome> before(ModelPi pi, HostCall call) {
+    hadQuorum = !call.onlyReads() && hasQuorum();
+    if (hadQuorum) {
+      write();
+    }
+    return Optional.empty();
+  }
+
+  @Override
+  public void after(ModelPi pi, HostCall call) {
+    if (hadQuorum && !hasQuorum()) {
+      quorumLost = Optional.of(pi + " " + call);
+    }
+  }
+
+  /** Notes that a member has died, so that the present call is not to blame. */
+  void excuseLossOfQuorum() {
+    hadQuorum = false;
+  }
+
+  @Override
+  public void stoppingK3s(ModelPi pi) {
+    for (ModelObjects.Node node : fleet.etcd().orElseThrow().nodes()) {
+      if (!job.interruptsK3s
+          && node.isServer()
+          && fleet.at(node.name()).filter(other -> other.k3s().isReady()).isEmpty()) {
+        findings.add("K3s stopped: on %s, while it was down on %s".formatted(pi, node.name()));
+      }
+    }
+  }
+
+  /** Takes note of the warnings that allow a cost. */
+  void hear(ModelRun run) {
+    said.append(run.out());
+    quorumLost
+        .filter(any -> !mayCost(JobRow.Cost.MAJORITY))
+        .ifPresent(call -> findings.add("quorum lost: by " + call));
+  }
+
+  void judgePlan(ModelRun plan, SeenChanges changes) {
+    boolean isPartial = plan.exit() != ExitCode.OK && plan.out().contains(CANNOT_SEE_FURTHER);
+    changes.all.stream()
+        .filter(
+            change ->
+                plan.exit() == ExitCode.OK
+                    || plan.out().contains(change.host() + ": nothing to change")
+                    || !isPartial && !change.isNamedIn(plan.out()))
+        .findFirst()
+        .ifPresent(change -> findings.add("not in the plan: " + change));
+  }
+
+  /**
+   * @param before the troubles that the run has not caused
+   */
+  void judgeSuccess(List<String> before) {
+    troubles().stream()
+        .filter(trouble -> !before.contains(trouble) && !job.leavesPisDown)
+        .findFirst()
+        .ifPresent(trouble -> findings.add("exit 0 with a failure: " + trouble));
+  }
+
+  /**
+   * Returns what is wrong with the hosts that should be there, and with all others that etcd lists.
+   */
+  List<String> troubles() {
+    List<String> troubles = new ArrayList<>();
+    for (ModelPi number : fleet.pis) {
+      String name = "x-k3s-m-" + number.number;
+      Optional<ModelPi> pi = fleet.at(name);
+      Optional<ModelObjects.Node> node = fleet.etcd().flatMap(etcd -> etcd.node(name));
+      boolean isExpected =
+          FleetJobs.NODES.contains(number.number) && !job.row.leaving.contains(number.number);
+      boolean isMember =
+          fleet.etcd().filter(etcd -> etcd.members().contains(name)).isPresent()
+              || isExpected && FleetJobs.MEMBERS.contains(number.number);
+      boolean isNode =
+          node.isPresent()
+              || isExpected && job.row.stage == JobCluster.Stage.K3S && !job.row.endsK3s;
+      if (isMember && pi.filter(on -> on.member().isHealthy()).isEmpty()) {
+        troubles.add("etcd is down on " + name);
+      }
+      if (isNode && pi.filter(on -> on.k3s().isReady()).isEmpty()) {
+        troubles.add("K3s is down on " + name);
+      }
+      if (node.filter(ModelObjects.Node::isCordoned).isPresent()) {
+        troubles.add(name + " is cordoned");
+      }
+    }
+    return troubles;
+  }
+
+  /** Judges the data of a cluster that is healthy again. */
+  void judgeData() {
+    if (!mayCost(JobRow.Cost.WRITES)
+        && !fleet.etcd().orElseThrow().withPrefix("writes").containsValue(writes)) {
+      findings.add("writes lost");
+    }
+    if (job.row.stage == JobCluster.Stage.K3S && !mayCost(JobRow.Cost.FILES)) {
+      // A volume that was set back leaves its files in a folder beside it.
+      if (fleet.at(FleetJobs.THIRD).stream()
+          .flatMap(pi -> pi.below(ModelK3s.DATA).values().stream())
+          .noneMatch(file -> file.text().contains(PHOTO))) {
+        findings.add("files lost");
+      }
+    }
+    fleet.pis.stream()
+        .filter(
+            pi -> pi.isOn && pi.volumes().areCopied() && !pi.volumes().unusableStores().isEmpty())
+        .findFirst()
+        .ifPresent(pi -> findings.add("stores out of reach: for " + pi));
+  }
+
+  private boolean mayCost(JobRow.Cost cost) {
+    return job.row.hasWarnedOf(cost, said.toString());
+  }
+}

@@ -1,0 +1,228 @@
+package io.github.etcdbootstrap.owner.up.table;
+
+import io.github.etcdbootstrap.owner.up.model.ModelFleet;
+import io.github.etcdbootstrap.owner.up.model.ModelFleets;
+import io.github.etcdbootstrap.owner.up.model.ModelHome;
+import io.github.etcdbootstrap.owner.up.model.ModelK3s;
+import io.github.etcdbootstrap.owner.up.model.ModelPi;
+import io.github.etcdbootstrap.owner.up.model.ModelRun;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The owner in one cell, who types commands and follows their advice while the judge watches. */
+final class FleetOwner implements AutoCloseable {
+  static final List<Integer> ALL = List.of(1, 2, 3, 4, 5, 6);
+
+  /** A printed command without a placeholder such as FILE. */
+  private static final Pattern PRINTED =
+      Pattern.compile(
+          "(?m)etcd-bootstrap ((?:up(?= )|(?:host|cluster) [-a-z]+)(?: (?:'[^']*'|(?:--|root@|x-k3s|~/|none|v?\\d)[-\\w@.+=/]*))*) *$");
+
+  /** The notes and the last list of tips, which `up` prints on a good day too. */
+  private static final String TIPS = "(?m)^note: .*|^Next:$(?s:.*)";
+
+  private static final int MOST_REPAIRS = 3;
+
+  final ModelFleet fleet;
+  final FleetJudge judge;
+  final List<String> transcript = new ArrayList<>();
+  private final FleetJob job;
+  private final List<Runnable> cures = new ArrayList<>();
+  private final List<String> excused = new ArrayList<>();
+
+  /** True once something has failed during the present command, which its plan could not know. */
+  private boolean isDisturbed;
+
+  private boolean mayRepeatJob;
+
+  /** Begins with a cluster that is ready for the job. */
+  FleetOwner(FleetJob job) {
+    this.job = job;
+    this.fleet =
+        switch (job.row.stage) {
+          case BARE -> ModelFleets.listed(3);
+          case ETCD -> ModelFleets.etcd(3);
+          case K3S -> ModelFleets.complete();
+        };
+    this.judge = new FleetJudge(fleet, job);
+    judge.begin();
+    job.preparation.accept(fleet);
+  }
+
+  private FleetOwner(FleetOwner other) {
+    job = other.job;
+    fleet = other.fleet.copyInto(ModelHome.create());
+    judge = other.judge.copyFor(fleet);
+    mayRepeatJob = true;
+  }
+
+  /** Returns the owner whose laptop dies at this moment. */
+  FleetOwner fork() {
+    return new FleetOwner(this);
+  }
+
+  void cutPower(int number) {
+    fleet.pi(number).cutPower();
+    judge.excuseLossOfQuorum();
+    cures.add(fleet.pi(number)::switchOn);
+    excused.addAll(judge.troubles());
+    isDisturbed = true;
+    transcript.add("# x-k3s-m-%d loses its power".formatted(number));
+  }
+
+  /** Lets each start of K3s fail, until the owner has removed the cause and restarted it. */
+  void breakK3s(int number, ModelK3s.Fault fault) {
+    ModelPi pi = fleet.pi(number);
+    Function<ModelPi, ModelK3s.Fault> usual = pi.k3sFault;
+    pi.k3sFault = any -> fault;
+    cures.add(
+        () -> {
+          pi.k3sFault = usual;
+          if (pi.isOn && !pi.k3s().isReady()) {
+            pi.k3s().restart();
+          }
+        });
+  }
+
+  /** Ends the bad day, and gives the Pis some minutes. */
+  void switchAllOn() {
+    fleet.rest();
+    job.afterwards.accept(fleet);
+    cures.forEach(Runnable::run);
+    cures.clear();
+    fleet.rest();
+    transcript.add("# all Pis are on");
+  }
+
+  ModelRun typeJob() {
+    return typeJob(job, job.line, ALL);
+  }
+
+  /**
+   * @param meant the Pis that the line is about
+   */
+  ModelRun typeJob(FleetJob which, String line, List<Integer> meant) {
+    ModelRun run = type(line, which.row.answer);
+    if (run.exit() == 0 && !which.done.test(fleet, meant) && !isDisturbed) {
+      judge.findings.add("exit 0, but not done: " + line);
+    }
+    mayRepeatJob =
+        Pattern.compile("same command|run (it|this) again|To continue").matcher(run.out()).find();
+    return run;
+  }
+
+  /** Types a command with `--plan`, and then without. */
+  private ModelRun type(String line, Optional<String> answer) {
+    String[] answers = answer.stream().toArray(String[]::new);
+    ModelRun plan = fleet.type(line + " --plan", answers);
+    transcript.add(plan.toString());
+    SeenChanges changes = new SeenChanges();
+    ModelRun run = watch(line, changes, answers);
+    if (!isDisturbed) {
+      judge.judgePlan(plan, changes);
+    }
+    return run;
+  }
+
+  private ModelRun watch(String line, SeenChanges changes, String... answers) {
+    List<ModelFleet.Observer> observers =
+        List.of(
+            judge,
+            changes,
+            new ModelFleet.Observer() {
+              @Override
+              public void waiting() {
+                job.whileItRuns.accept(fleet);
+              }
+            });
+    isDisturbed = false;
+    excused.clear();
+    excused.addAll(judge.troubles());
+    fleet.observers.addAll(observers);
+    ModelRun run = fleet.type(line, answers);
+    fleet.observers.removeAll(observers);
+    run.calls().forEach(call -> transcript.add("  > " + call));
+    transcript.add(run.toString());
+    judge.hear(run);
+    if (run.exit() == 0) {
+      judge.judgeSuccess(excused);
+    }
+    return run;
+  }
+
+  /** Takes the job back, which has to lead out of any state in a single command. */
+  void takeBack() {
+    FleetJob back = job.back.orElseThrow();
+    back.preparation.accept(fleet);
+    conclude(typeJob(back, back.line, ALL), "not taken back");
+  }
+
+  /** Runs plain `up`, and then the commands that it prints, until all is healthy. */
+  void repair() {
+    if (job.isMistake) {
+      type("up", Optional.empty());
+      takeBack();
+      return;
+    }
+    ModelRun run = type("up", Optional.empty());
+    for (int repairs = 0;
+        repairs < MOST_REPAIRS
+            && (run.exit() != 0
+                || !judge.troubles().isEmpty()
+                || job.leavesPisDown && !run.line().equals("up"));
+        repairs++) {
+      run = followAdvice(run);
+      switchAllOn();
+    }
+    conclude(run, "not repaired");
+  }
+
+  private ModelRun followAdvice(ModelRun last) {
+    Optional<String> printed =
+        PRINTED
+            .matcher(last.out().replaceAll(TIPS, ""))
+            .results()
+            .map(found -> found.group(1))
+            .findFirst();
+    if (printed.isPresent() && last.exit() != 0) {
+      return type(
+          printed.get(),
+          job.row
+              .answer
+              .filter(any -> !printed.get().endsWith("restore"))
+              .or(() -> Optional.of("yes")));
+    }
+    return mayRepeatJob ? typeJob() : type("up", Optional.empty());
+  }
+
+  private void conclude(ModelRun last, String failure) {
+    if (last.exit() != 0 || !judge.troubles().isEmpty()) {
+      judge.findings.add("%s: exit %d, %s".formatted(failure, last.exit(), judge.troubles()));
+    } else {
+      requireNothingLeft();
+      judge.judgeData();
+    }
+  }
+
+  /** Checks that a second run changes nothing, on the Pis and in the seed. */
+  void requireNothingLeft() {
+    Map<String, String> seed = ModelHome.read(fleet.home);
+    SeenChanges changes = new SeenChanges();
+    watch("up", changes);
+    Map<String, String> written = ModelHome.read(fleet.home);
+    written.entrySet().removeAll(seed.entrySet());
+    Stream.concat(changes.all.stream(), written.keySet().stream())
+        .findFirst()
+        .ifPresent(change -> judge.findings.add("a second run changes: " + change));
+  }
+
+  @Override
+  public void close() {
+    ModelHome.delete(fleet.home);
+  }
+}

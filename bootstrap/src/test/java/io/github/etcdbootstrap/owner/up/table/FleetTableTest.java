@@ -1,0 +1,108 @@
+package io.github.etcdbootstrap.owner.up.table;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.etcdbootstrap.core.text.Unchecked;
+import io.github.etcdbootstrap.hosts.support.BadDay;
+import io.github.etcdbootstrap.hosts.support.Jobs;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Tries every job on every bad day in memory, and cuts it at every call to a host. Without
+ * `-Dcases.all=true` it takes a sample of the cuts, which `-Dfleet.seed` changes.
+ * `-Dfleet.cells=PATTERN` selects cells by their names.
+ */
+class FleetTableTest {
+  private static final Path KNOWN_FAILURES = Path.of("src/test/resources/known-failures.txt");
+  private static final Path TRANSCRIPTS = Path.of("target/fleet");
+  private static final Optional<String> SELECTED =
+      Optional.ofNullable(System.getProperty("fleet.cells"));
+
+  /** The sample has one of this many cuts. */
+  private static final int SAMPLED = 25;
+
+  @Test
+  void everyJobKeepsTheRulesOnEveryBadDay() {
+    check(jobs().flatMap(FleetCell::days).toList());
+  }
+
+  @Test
+  void everyJobCanBeCutAtEveryCall() {
+    Random random = new Random(Long.getLong("fleet.seed", 1));
+    boolean isAll = Boolean.getBoolean("cases.all") || SELECTED.isPresent();
+    System.out.printf(
+        "%d calls leave %d states%n",
+        jobs().map(JobCuts::of).mapToInt(JobCuts::calls).sum(),
+        jobs().map(JobCuts::of).mapToInt(JobCuts::count).sum());
+    check(
+        jobs()
+            .flatMap(FleetCell::cuts)
+            .filter(any -> isAll || random.nextInt(SAMPLED) == 0)
+            .toList());
+  }
+
+  @Test
+  void hasEachRowAndColumnOfTheTestHosts() {
+    assertThat(FleetJobs.all())
+        .map(FleetJob::toString)
+        .containsAll(Jobs.all().stream().map(row -> row.name).toList());
+    assertThat(Stream.of(FleetDay.values()).map(Enum::name))
+        .containsAll(Stream.of(BadDay.values()).map(Enum::name).toList());
+  }
+
+  /** Returns the jobs with whose name a selected cell can begin. */
+  private static Stream<FleetJob> jobs() {
+    return FleetJobs.all().stream()
+        .filter(
+            job -> {
+              Matcher name = Pattern.compile(SELECTED.orElse(".*")).matcher(job + ".");
+              return name.matches() || name.hitEnd();
+            });
+  }
+
+  private static void check(List<FleetCell> all) {
+    List<String> known = Unchecked.of(() -> Files.readAllLines(KNOWN_FAILURES));
+    List<FleetCell> cells =
+        all.stream().filter(cell -> cell.name().matches(SELECTED.orElse(".*"))).toList();
+    List<String> wrong =
+        cells.parallelStream()
+            .flatMap(cell -> judge(cell, known.contains(cell.name())).stream())
+            .toList();
+    System.out.printf("%d cells, %d wrong%n", cells.size(), wrong.size());
+    if (!wrong.isEmpty()) {
+      String first = wrong.get(0).split(":")[0];
+      throw new AssertionError(
+          "%s%n%nTo repeat the first: mvn -pl bootstrap test -Dtest=FleetTableTest -Dfleet.cells=%s%nAll are in %s. This led to it:%n%s"
+              .formatted(
+                  String.join("\n", wrong),
+                  first,
+                  TRANSCRIPTS,
+                  Unchecked.of(() -> Files.readString(TRANSCRIPTS.resolve(first)))));
+    }
+  }
+
+  private static Optional<String> judge(FleetCell cell, boolean isKnownToFail) {
+    FleetOwner owner = cell.run();
+    if (owner.judge.findings.isEmpty() != isKnownToFail) {
+      return Optional.empty();
+    }
+    Unchecked.of(
+        () ->
+            Files.write(
+                Files.createDirectories(TRANSCRIPTS).resolve(cell.name()), owner.transcript));
+    return Optional.of(
+        cell.name()
+            + ": "
+            + (isKnownToFail
+                ? "passes, so delete it from " + KNOWN_FAILURES
+                : String.join("; ", owner.judge.findings)));
+  }
+}
