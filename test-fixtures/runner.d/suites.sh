@@ -16,6 +16,8 @@ suite bad-input-sample --all input bad_input_sample 8
 covers bad-input-sample 'test-fixtures/bad-input*'
 suite simulation --all simulation simulate 100
 covers simulation member/{membership,quorum}/ test-fixtures/simulate
+suite fleet --all fleet maven -pl bootstrap test -Dtest=FleetTableTest -Dcases.all=true
+covers fleet owner/up/ owner/up/{gate,k3s,step}/
 suite kills --all kills kill_hosts 10
 covers kills member/change/
 

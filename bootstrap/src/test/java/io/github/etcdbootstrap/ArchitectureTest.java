@@ -136,7 +136,9 @@ class ArchitectureTest {
 
   @ArchTest static final ArchRule upHostDependencies = knowsOnlyOf(UP, UP_HOST, SSH);
 
-  @ArchTest static final ArchRule gateDependencies = knowsOnlyOf(UP, GATE, UP_HOST, SSH);
+  @ArchTest
+  static final ArchRule gateDependencies = knowsOnlyOf(UP, GATE, UP_STEP, UP_SEED, UP_HOST, SSH);
+
   @ArchTest static final ArchRule upSeedDependencies = knowsOnlyOf(UP, UP_SEED, UP_HOST, SSH);
 
   @ArchTest
@@ -153,7 +155,7 @@ class ArchitectureTest {
   /** A new card gets its volumes back before K3s starts there. */
   @ArchTest
   static final ArchRule upK3sDependencies =
-      knowsOnlyOf(UP, UP + ".k3s", UP + ".volumes", UP_STEP, UP_SEED, UP_HOST, SSH);
+      knowsOnlyOf(UP, UP + ".k3s", GATE, UP + ".volumes", UP_STEP, UP_SEED, UP_HOST, SSH);
 
   @ArchTest
   static final ArchRule alpineDependencies =
@@ -170,6 +172,7 @@ class ArchitectureTest {
       knowsOnlyOf(
           UP,
           UP + ".stolen",
+          GATE,
           UP + ".settings",
           UP + ".login",
           UP + ".agent",

@@ -282,7 +282,7 @@ public final class Phrases {
   public static final String RUN_SAME_COMMAND_ON_TERMINAL = "run the same command on a terminal";
   public static final String RUN_THIS_COMMAND_ON_TERMINAL = "run this command on a terminal";
   public static final String RUN_UP_ON_TERMINAL = "run `up` on a terminal";
-  public static final String SAVED_SNAPSHOT_BEFORE_UPGRADE = "Saved a snapshot before the upgrade";
+  public static final String SAVED_SNAPSHOT_BEFORE = "Saved a snapshot before";
   public static final String SAVE_ADDRESS_FOR_MESSAGES = "save the address for messages";
   public static final String SEED_IS_READY = "is ready. Next";
   public static final String SETTING_UP_ETCD = "setting up etcd";

@@ -70,7 +70,7 @@ class K3sAddressHostsTest {
         .contains(Phrases.IT_IS_ALREADY_IN_USE);
 
     assertThat(laptop.up("--plan --k3s-address", SHARED).expect(3).out().lines())
-        .filteredOn(line -> line.endsWith(": " + Phrases.SHARE_K3S_ADDRESS + " " + SHARED))
+        .filteredOn(line -> line.contains(": " + Phrases.SHARE_K3S_ADDRESS + " " + SHARED))
         .hasSize(3);
     Result first = laptop.up("--k3s-address", SHARED).expect(0);
 

@@ -265,7 +265,7 @@ class K3sCardHostsTest extends K3sCardFixture {
     assertThat(versionOf(AGENT)).contains(FIRST);
 
     assertThat(laptop.up("--k3s", "--yes", "--k3s-version", NEXT).expect(0).out())
-        .contains(Phrases.SAVED_SNAPSHOT_BEFORE_UPGRADE + ": ")
+        .contains(Phrases.SAVED_SNAPSHOT_BEFORE + " the upgrade: ")
         .doesNotContain(TestHosts.name(1) + ": " + Phrases.UPGRADING_K3S_TO + " " + NEXT)
         .contains(TestHosts.name(3) + ": " + Phrases.UPGRADING_K3S_TO + " " + NEXT);
 

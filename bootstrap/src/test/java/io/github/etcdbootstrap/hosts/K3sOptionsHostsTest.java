@@ -121,12 +121,12 @@ class K3sOptionsHostsTest extends K3sCardFixture {
     Matcher printed = Pattern.compile(" up (--k3s --k3s-extra-args .*)").matcher(named);
     assertThat(printed.find()).as(named).isTrue();
     assertThat(status()).contains("--k3s-extra-args");
-    List<String> done = List.of(process(1), process(2));
+    String done = process(1);
     System.out.println(laptop.up(printed.group(1), "--yes").expect(0).out());
 
     allHave(DISABLE, "home.lan");
     awaitRuntimeClasses(false);
-    assertThat(List.of(process(1), process(2))).isEqualTo(done);
+    assertThat(process(1)).isEqualTo(done);
   }
 
   @Test
@@ -206,6 +206,24 @@ class K3sOptionsHostsTest extends K3sCardFixture {
     assertThat(laptop.up().expect(2).out()).contains("registries.yaml:1: `insecure_skip_verify`");
 
     laptop.hosts.shell(3, "pidof etcd && ! grep -s a.lan " + REGISTRIES).expect(0);
+    assertThat(process(1)).isEqualTo(before);
+  }
+
+  @Test
+  @Order(8)
+  void aQuotedBooleanThatWasPutOnAPiByHandIsNamedInK3sOwnWords() throws IOException {
+    Files.deleteIfExists(laptop.seed("registries.yaml"));
+    String edit =
+        "echo 'configs: {a.lan: {tls: {insecure_skip_verify: \"true\"}}}' >%s; rc-service k3s restart";
+    laptop.hosts.shell(2, edit.formatted(REGISTRIES)).expect(0);
+    Wait.until(
+        "its node is no longer ready",
+        Duration.ofMinutes(5),
+        () -> nodes().matches("(?s).*x-k3s-m-2 +NotReady.*"));
+    String before = process(1);
+
+    assertThat(laptop.up().expect(1).out()).contains("x-k3s-m-2: error: ", "cannot unmarshal");
+
     assertThat(process(1)).isEqualTo(before);
   }
 

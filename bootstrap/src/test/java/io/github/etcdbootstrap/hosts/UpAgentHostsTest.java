@@ -61,7 +61,7 @@ class UpAgentHostsTest {
     assertThat(nodes()).containsPattern("x-k3s-m-2 +Ready");
     assertThat(laptop.hosts.exec(AGENT, "ls", "/etc/etcd", "/var/lib/etcd").exit()).isNotZero();
     assertThat(laptop.up().expect(0).out())
-        .contains(TestHosts.name(AGENT) + ": " + Phrases.K3S_IS_ALREADY_INSTALLED);
+        .contains(TestHosts.name(AGENT) + ": " + Phrases.ITS_NODE_IS_READY);
 
     getsCertificatesForHalfAYear();
     assertThat(laptop.up("--plan").expect(3).out())

@@ -51,6 +51,10 @@ public record K3sOption(String name, Optional<String> value) {
           "(agent-)?token(-file)?|cluster-secret",
           "K3s does not start with another token than the one in the cluster");
 
+  /** Those of these settings in which servers may differ. */
+  private static final String OF_ONE_PI =
+      "data-dir|root-dir|docker|container-runtime-endpoint|snapshotter|rootless|node-name|with-node-id|hostname-override";
+
   /** K3s' defaults (pkg/cli/cmds there), besides `false` for the other switches. */
   private static final List<K3sOption> DEFAULTS =
       parse(
@@ -131,6 +135,11 @@ public record K3sOption(String name, Optional<String> value) {
   /** Returns whether it can be right for one Pi only, such as `--node-ip=192.168.7.11`. */
   public boolean isIndividual() {
     return ServerOptions.isIndividual(argument());
+  }
+
+  /** Returns whether it cannot change, and has to be the same on all servers. */
+  public boolean isFixedForAll() {
+    return whyFixed().isPresent() && !isSecret() && !setting().matches(OF_ONE_PI);
   }
 
   /** Returns whether it is a label or a taint. */

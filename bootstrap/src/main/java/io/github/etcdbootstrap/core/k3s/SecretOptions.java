@@ -26,7 +26,7 @@ public final class SecretOptions {
   }
 
   /** Returns whether an option, together with its value, is a secret. */
-  static boolean isSecret(String joined) {
+  public static boolean isSecret(String joined) {
     return !hide(joined).equals(joined);
   }
 }

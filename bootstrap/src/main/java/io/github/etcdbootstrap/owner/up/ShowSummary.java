@@ -1,6 +1,5 @@
 package io.github.etcdbootstrap.owner.up;
 
-import io.github.etcdbootstrap.core.port.Clock;
 import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.status.Finding;
@@ -8,6 +7,7 @@ import io.github.etcdbootstrap.core.status.OverviewScreen;
 import io.github.etcdbootstrap.core.status.OwnersCommands;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.owner.up.host.FinalMemberStates;
+import io.github.etcdbootstrap.owner.up.host.HostResult;
 import io.github.etcdbootstrap.owner.up.host.K3sNodes;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
@@ -31,8 +31,7 @@ import java.util.function.Supplier;
  *
  * @param status asks the Pis as `status` does
  */
-record ShowSummary(UpContext context, Supplier<OverviewScreen> status, Clock clock)
-    implements UnplannedStep {
+record ShowSummary(UpContext context, Supplier<OverviewScreen> status) implements UnplannedStep {
 
   @Override
   public Fleet run(Fleet fleet) {
@@ -40,7 +39,7 @@ record ShowSummary(UpContext context, Supplier<OverviewScreen> status, Clock clo
       return fleet;
     }
     Progress view = context.view();
-    SuggestedCommand next = context.line().next();
+    SuggestedCommand next = context.next();
 
     UpOutcome outcome = context.outcome(fleet.survey(), fleet.results());
     CompletableFuture<List<String>> suggestions =
@@ -106,16 +105,16 @@ record ShowSummary(UpContext context, Supplier<OverviewScreen> status, Clock clo
       view.say(members.text());
     }
     if (outcome.succeeded() && fleet.hasLeader()) {
-      view.say(members.verdict(clock.sinceStart()));
+      view.say(members.verdict(context.clock().sinceStart()));
     }
     members
-        .findings(new OwnersCommands(context.line().next().seed(), false), clock.now())
+        .findings(new OwnersCommands(context.next().seed(), false), context.clock().now())
         .forEach(view::say);
     return members.areAllUp();
   }
 
   private List<String> suggestions(Fleet fleet) {
-    SuggestedCommand next = context.line().next();
+    SuggestedCommand next = context.next();
     List<String> suggestions = new ArrayList<>();
     try {
       suggestions.addAll(suggestionsForK3s(fleet));
@@ -135,17 +134,18 @@ record ShowSummary(UpContext context, Supplier<OverviewScreen> status, Clock clo
   }
 
   private List<String> suggestionsForK3s(Fleet fleet) {
-    SuggestedCommand next = context.line().next();
-    K3sNodes nodes = K3sNodes.ofAny(fleet.usable());
+    SuggestedCommand next = context.next();
+    K3sNodes nodes = fleet.nodes();
     if (fleet.hosts().stream().allMatch(host -> nodes.server(host).isEmpty())) {
       return List.of("install K3s:                 " + next.with("--k3s"));
     }
     List<String> suggestions = new ArrayList<>();
-    if (fleet.hosts().stream().anyMatch(host -> isNew(host) && nodes.server(host).isEmpty())) {
+    if (fleet.results().stream()
+        .map(HostResult::host)
+        .anyMatch(host -> isNew(host) && nodes.server(host).isEmpty())) {
       suggestions.add("install K3s there too:       " + next.with("--k3s"));
     }
-    if (VolumeSettings.isOpen(
-        context.seed().folder(), context.seed().spec().orElseThrow().members().size())) {
+    if (VolumeSettings.isOpen(context.seed().folder(), context.members().size())) {
       suggestions.add("copy K3s' volumes nightly:   " + next.with("--volume-copies on"));
     }
     return suggestions;

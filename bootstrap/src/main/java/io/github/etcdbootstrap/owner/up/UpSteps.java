@@ -1,11 +1,16 @@
 package io.github.etcdbootstrap.owner.up;
 
-import io.github.etcdbootstrap.core.port.Clock;
+import static io.github.etcdbootstrap.owner.up.step.HostRole.AGENT;
+import static io.github.etcdbootstrap.owner.up.step.HostRole.MEMBER;
+
+import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.status.OverviewScreen;
-import io.github.etcdbootstrap.owner.up.agent.AgentRun;
-import io.github.etcdbootstrap.owner.up.agent.CheckNewAgents;
-import io.github.etcdbootstrap.owner.up.agent.SetAgentsApart;
+import io.github.etcdbootstrap.owner.up.agent.CheckAgents;
+import io.github.etcdbootstrap.owner.up.agent.FindAgents;
+import io.github.etcdbootstrap.owner.up.agent.NameMissingAgents;
+import io.github.etcdbootstrap.owner.up.agent.RequireK3sServer;
+import io.github.etcdbootstrap.owner.up.agent.SetUpAgents;
 import io.github.etcdbootstrap.owner.up.alert.SaveAlertAddress;
 import io.github.etcdbootstrap.owner.up.alert.SendFirstMessage;
 import io.github.etcdbootstrap.owner.up.alert.ShareTimeZone;
@@ -19,7 +24,6 @@ import io.github.etcdbootstrap.owner.up.etcd.ApplyOnHosts;
 import io.github.etcdbootstrap.owner.up.etcd.ChangeEtcdVersion;
 import io.github.etcdbootstrap.owner.up.etcd.CopyNewestSnapshot;
 import io.github.etcdbootstrap.owner.up.etcd.FindLeader;
-import io.github.etcdbootstrap.owner.up.etcd.ShowEtcdProblems;
 import io.github.etcdbootstrap.owner.up.etcd.ShrinkDatabases;
 import io.github.etcdbootstrap.owner.up.fleet.CheckHosts;
 import io.github.etcdbootstrap.owner.up.fleet.LockHosts;
@@ -28,54 +32,56 @@ import io.github.etcdbootstrap.owner.up.fleet.ShareSeed;
 import io.github.etcdbootstrap.owner.up.fleet.TakeNewerSeed;
 import io.github.etcdbootstrap.owner.up.fleet.UpdateSeed;
 import io.github.etcdbootstrap.owner.up.host.Job;
-import io.github.etcdbootstrap.owner.up.host.Job.DefragJob;
-import io.github.etcdbootstrap.owner.up.host.Job.DestroyJob;
-import io.github.etcdbootstrap.owner.up.host.Job.LockoutJob;
-import io.github.etcdbootstrap.owner.up.host.Job.RemovalJob;
-import io.github.etcdbootstrap.owner.up.host.Job.RestoreJob;
-import io.github.etcdbootstrap.owner.up.host.Job.ShutdownJob;
-import io.github.etcdbootstrap.owner.up.host.Job.VolumeCopyJob;
-import io.github.etcdbootstrap.owner.up.host.Job.VolumeListJob;
-import io.github.etcdbootstrap.owner.up.host.Job.VolumeRestoreJob;
 import io.github.etcdbootstrap.owner.up.host.OwnersTimeZone;
 import io.github.etcdbootstrap.owner.up.host.Progress;
-import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import io.github.etcdbootstrap.owner.up.k3s.AskAboutExistingK3s;
 import io.github.etcdbootstrap.owner.up.k3s.AskAboutK3s;
+import io.github.etcdbootstrap.owner.up.k3s.AwaitK3s;
+import io.github.etcdbootstrap.owner.up.k3s.BringBackK3s;
+import io.github.etcdbootstrap.owner.up.k3s.ChangeK3sOptions;
 import io.github.etcdbootstrap.owner.up.k3s.CheckFilesForK3s;
 import io.github.etcdbootstrap.owner.up.k3s.CheckK3sAddress;
 import io.github.etcdbootstrap.owner.up.k3s.CheckK3sInput;
-import io.github.etcdbootstrap.owner.up.k3s.FinishK3sTrials;
+import io.github.etcdbootstrap.owner.up.k3s.CheckK3sOptions;
+import io.github.etcdbootstrap.owner.up.k3s.InstallK3s;
+import io.github.etcdbootstrap.owner.up.k3s.K3sRequest;
+import io.github.etcdbootstrap.owner.up.k3s.Kubeconfig;
 import io.github.etcdbootstrap.owner.up.k3s.MeetK3sNeeds;
 import io.github.etcdbootstrap.owner.up.k3s.NameWrongRegistries;
+import io.github.etcdbootstrap.owner.up.k3s.RenewK3sCertificates;
+import io.github.etcdbootstrap.owner.up.k3s.RepairAgentToken;
 import io.github.etcdbootstrap.owner.up.k3s.ReportK3sNeeds;
-import io.github.etcdbootstrap.owner.up.k3s.RestartExpiringK3s;
 import io.github.etcdbootstrap.owner.up.k3s.SaveK3sAddress;
 import io.github.etcdbootstrap.owner.up.k3s.ShareK3sAddress;
 import io.github.etcdbootstrap.owner.up.k3s.ShareRegistries;
+import io.github.etcdbootstrap.owner.up.k3s.UndoK3sTrials;
+import io.github.etcdbootstrap.owner.up.k3s.UpgradeK3s;
 import io.github.etcdbootstrap.owner.up.remove.RemoveCluster;
 import io.github.etcdbootstrap.owner.up.remove.RemoveHost;
 import io.github.etcdbootstrap.owner.up.restore.ConfirmRestore;
 import io.github.etcdbootstrap.owner.up.restore.DropOutdatedRestore;
 import io.github.etcdbootstrap.owner.up.restore.FinishRestore;
 import io.github.etcdbootstrap.owner.up.restore.ForgetRestore;
-import io.github.etcdbootstrap.owner.up.restore.LostClusterAdvice;
 import io.github.etcdbootstrap.owner.up.restore.ReadBackup;
-import io.github.etcdbootstrap.owner.up.restore.RefuseNewCards;
 import io.github.etcdbootstrap.owner.up.restore.RestoreDecision;
+import io.github.etcdbootstrap.owner.up.restore.RestoreFinisher;
 import io.github.etcdbootstrap.owner.up.restore.RestoreOnFirstHost;
-import io.github.etcdbootstrap.owner.up.restore.UnlessRestoring;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
 import io.github.etcdbootstrap.owner.up.settings.FetchSettings;
 import io.github.etcdbootstrap.owner.up.settings.RestoreSettings;
 import io.github.etcdbootstrap.owner.up.spare.AdoptSpareCards;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
+import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.FleetStep;
-import io.github.etcdbootstrap.owner.up.step.SkipIfUnanswered;
+import io.github.etcdbootstrap.owner.up.step.Stage;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 import io.github.etcdbootstrap.owner.up.stolen.AdmitReturnedHosts;
 import io.github.etcdbootstrap.owner.up.stolen.FinishLockout;
 import io.github.etcdbootstrap.owner.up.stolen.LockOutThief;
+import io.github.etcdbootstrap.owner.up.stolen.Lockout;
+import io.github.etcdbootstrap.owner.up.stolen.RemoveStolenKeys;
+import io.github.etcdbootstrap.owner.up.stolen.ReplaceK3sKeys;
+import io.github.etcdbootstrap.owner.up.system.NoteSystemStates;
 import io.github.etcdbootstrap.owner.up.system.ShutDownCluster;
 import io.github.etcdbootstrap.owner.up.system.SystemRequest;
 import io.github.etcdbootstrap.owner.up.system.UpdateSystems;
@@ -93,164 +99,235 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * All steps of `up` in their order. `--plan` walks the same lists.
+ * All steps of `up` in their order. Each has no changes if it is not needed.
  *
  * @param alpine installs Alpine on hosts that run it from memory
  * @param work the folder on this machine into which a backup is unpacked
  */
 record UpSteps(
     UpContext context,
+    UpOptions options,
     AlpineInstallation alpine,
     OwnersFolder work,
-    Supplier<OverviewScreen> status,
-    Clock clock) {
-  /** Returns the steps of one pass. Most runs have only one; each does nothing if not needed. */
-  List<FleetStep> ofPass(UpOptions options) {
+    Supplier<OverviewScreen> status) {
+  /** Returns the steps of one pass. Most runs have only one. */
+  List<Stage> ofPass() {
     RestoreDecision restore =
         new RestoreDecision(
-            seed(), work, view(), next(), clock.now(), options.job(RestoreJob.class));
-    InstallK3s installK3s = new InstallK3s(context, options.k3s(), alpine, clock);
-    return Stream.of(
-            inspect(options, restore),
-            changeHosts(options, restore),
-            check(options, restore),
-            saveSeed(options),
-            etcd(options),
-            k3s(options, installK3s),
-            finish(options))
-        .flatMap(List::stream)
+            seed(),
+            work,
+            view(),
+            context.next(),
+            context.clock().now(),
+            options.job(Job.RestoreJob.class));
+    Stream<Stage> last =
+        Stream.of(servers(), agents(), finish())
+            .flatMap(List::stream)
+            .map(stage -> stage.when(Fleet::isLastPass));
+    return Stream.concat(
+            Stream.of(chooseHosts(restore), check(restore), etcd()).flatMap(List::stream), last)
         .toList();
   }
 
-  private List<FleetStep> inspect(UpOptions options, RestoreDecision restore) {
-    return List.of(
-        new ReadBackup(restore),
-        new LookAtHosts(context, options.job(RemovalJob.class).isEmpty()),
-        new CheckNewAgents(context, options.agents()),
-        new LockHosts(view()),
-        new CheckFilesForK3s(options.k3s().files()),
-        new TakeNewerSeed(seed().sync(), view()),
-        new CheckK3sInput(seed().folder(), options.k3s().line(), !options.jobs().isEmpty(), view()),
-        new ReadOwnStore(seed().folder(), view()));
-  }
-
   /** Decides which hosts belong to the cluster, and with which system, etcd and CA. */
-  private List<FleetStep> changeHosts(UpOptions options, RestoreDecision restore) {
-    Optional<LockoutJob> lockout = options.job(LockoutJob.class);
-    Optional<String> stolen = lockout.flatMap(LockoutJob::stolen);
+  private List<Stage> chooseHosts(RestoreDecision restore) {
+    Optional<Job.LockoutJob> lockout = options.job(Job.LockoutJob.class);
     Optional<Destination> removed =
-        options.job(RemovalJob.class).map(job -> context.line().hosts().get(0));
+        options.job(Job.RemovalJob.class).map(job -> context.line().hosts().get(0));
     return List.of(
-        new RemoveHost(context, removed, options.yes(), clock),
-        new SetAgentsApart(context),
-        new AdoptSpareCards(context, options.edits().spare(), stolen, clock),
-        new AskAboutK3s(context, options.k3s(), /* isBeforeAlpine= */ true),
-        new InstallAlpine(alpine),
-        new DropOutdatedRestore(restore),
-        new UnlessRestoring(restore, new LockOutThief(context, lockout, options.yes(), clock)),
-        new UnlessRestoring(restore, new AdmitReturnedHosts(seed(), view(), next())),
-        new UnlessRestoring(restore, new ChangeEtcdVersion(context, clock)),
-        new ReplaceAuthority(seed(), view(), next(), restore, options.yes()));
+        Stage.essential(new ReadBackup(restore), new LookAtHosts(context, removed.isEmpty())),
+        Stage.essential(new LockHosts(context, MEMBER)).when(Fleet::isFirstPass),
+        Stage.essential(
+            new CheckFilesForK3s(k3s().files()),
+            new TakeNewerSeed(seed().sync(), view()),
+            new CheckK3sInput(seed().folder(), k3s().line(), !options.jobs().isEmpty(), view()),
+            new ReadOwnStore(seed().folder(), view()),
+            new RemoveHost(context, removed, options.yes()),
+            new FindAgents(
+                context,
+                options.agents(),
+                fleet ->
+                    !fleet.healthy().isEmpty() || lockout.isPresent() || Lockout.isRunning(seed())),
+            new CheckK3sOptions(context, k3s(), !options.agents().isEmpty()),
+            new AdoptSpareCards(
+                context, options.edits().spare(), lockout.flatMap(Job.LockoutJob::stolen)),
+            new AskAboutK3s(context, k3s(), /* isBeforeAlpine= */ true),
+            new InstallAlpine(alpine, MEMBER),
+            new DropOutdatedRestore(restore)),
+        Stage.essential(
+                new LockOutThief(context, lockout, options.yes()),
+                new RemoveStolenKeys(context, MEMBER),
+                new AdmitReturnedHosts(context),
+                new ChangeEtcdVersion(context))
+            .when(fleet -> !restore.isWanted(fleet.hosts())),
+        Stage.essential(new ReplaceAuthority(context, restore, options.yes())));
   }
 
   /** Refuses, asks and takes a backup before etcd is touched. */
-  private List<FleetStep> check(UpOptions options, RestoreDecision restore) {
-    LostClusterAdvice advice = new LostClusterAdvice(seed(), next(), clock.now());
+  private List<Stage> check(RestoreDecision restore) {
     return List.of(
-        new CheckHosts(context),
-        new CheckK3sAddress(context, options.edits().k3sAddress()),
-        new AskAboutExistingK3s(options.k3s(), view()),
-        new AskAboutK3s(context, options.k3s(), /* isBeforeAlpine= */ false),
-        new CopyNewestSnapshot(seed().snapshots(), options.isBackupCopied(), clock, view()),
-        new ConfirmRestore(context, restore, options.yes()),
-        new UnlessRestoring(restore, new RefuseNewCards(advice, view())));
+        Stage.essential(
+            new CheckHosts(context),
+            new CheckK3sAddress(context, options.edits().k3sAddress()),
+            new AskAboutExistingK3s(k3s(), view()),
+            new AskAboutK3s(context, k3s(), /* isBeforeAlpine= */ false),
+            new CopyNewestSnapshot(context, options.isBackupCopied()),
+            new ConfirmRestore(context, restore, options.yes())));
   }
 
-  private List<FleetStep> saveSeed(UpOptions options) {
+  private List<Stage> etcd() {
     return List.of(
-        new SaveAlertAddress(seed(), options.edits().alert()),
-        new SaveK3sAddress(seed(), options.edits().k3sAddress()),
-        new SaveVolumeSettings(seed().folder(), options.edits().volumeCopies()),
-        new UpdateSeed(context, clock));
-  }
-
-  private List<FleetStep> etcd(UpOptions options) {
-    return List.of(
-        new RestoreSettings(context, clock),
-        new RestoreOnFirstHost(context, clock),
-        new ApplyOnHosts(context, clock),
-        new ShrinkDatabases(options.job(DefragJob.class).isPresent(), view()),
-        new FindLeader(context),
-        new ShowEtcdProblems(context),
-        ifAnswered(
+        Stage.essential(
+            new SaveAlertAddress(seed(), options.edits().alert()),
+            new SaveK3sAddress(seed(), options.edits().k3sAddress()),
+            new SaveVolumeSettings(seed().folder(), options.edits().volumeCopies()),
+            new UpdateSeed(context)),
+        Stage.essential(new RestoreSettings(context, MEMBER)).when(Fleet::isFirstPass),
+        Stage.essential(
+            new RestoreOnFirstHost(context),
+            new ApplyOnHosts(context),
+            new FindLeader(context),
+            new ShrinkDatabases(context, options.job(Job.DefragJob.class).isPresent()),
+            new FindAgents(context, options.agents(), fleet -> !fleet.usable().isEmpty())),
+        Stage.of(
             "restoring K3s' volumes and starting K3s",
-            new RestoreMissingVolumes(context, clock),
-            new FinishRestore(context, options.snapshot(), clock)),
-        new SendFirstMessage(context));
+            new RestoreMissingVolumes(context),
+            new FinishRestore(context, options.snapshot())),
+        Stage.of("sending a first message", new SendFirstMessage(context)));
   }
 
-  private List<FleetStep> k3s(UpOptions options, InstallK3s installK3s) {
-    boolean mayTurnCopiesOn = options.k3s().isWanted() && options.edits().volumeCopies().isEmpty();
+  /**
+   * Typed options and the seed's files may be the cure for a server that is down, so no step waits
+   * for one before them.
+   */
+  private List<Stage> servers() {
+    FleetStep upgradeAgents =
+        fleet ->
+            new CheckAgents(context, k3s()).changes(fleet).then(new SetUpAgents(context, k3s()));
     return List.of(
-        new MeetK3sNeeds(view()),
-        new FinishK3sTrials(view()),
-        ifAnswered("renewing K3s' certificates", new RestartExpiringK3s(context, clock)),
-        ifAnswered("checking K3s", installK3s, new ForgetRestore(context)),
-        ifAnswered("checking registries.yaml", new ShareRegistries(context)),
-        new ShareK3sAddress(context, options.edits().k3sAddress()),
-        ifAnswered("checking what K3s needs", new ReportK3sNeeds(view())),
-        ifAnswered(
-            "checking K3s' agents",
-            new SetUpAgents(context, alpine, options.k3s(), options.agents())),
-        new ShareTimeZone(OwnersTimeZone.ofThisMachine()),
-        ifAnswered(
-            "setting up the copies of volumes", new EnableVolumeBackups(context, mayTurnCopiesOn)),
-        ifAnswered("noting the disks of volumes", new NoteVolumeDisks(context)),
-        new RestoreVolume(context, options.job(VolumeRestoreJob.class), options.yes(), clock));
+        Stage.of(
+            "preparing K3s",
+            new MeetK3sNeeds(MEMBER),
+            new UndoK3sTrials(context, MEMBER),
+            new RenewK3sCertificates(context, MEMBER)),
+        Stage.of(
+            "checking K3s",
+            new CheckK3sOptions(context, k3s(), !options.agents().isEmpty()),
+            Lockout.admitting(seed(), new RepairAgentToken(context)),
+            new BringBackK3s(context, k3s())),
+        Stage.of("checking registries.yaml", new ShareRegistries(context, MEMBER)),
+        Stage.of(
+                "changing K3s",
+                new UpgradeK3s(context, k3s(), upgradeAgents),
+                new ChangeK3sOptions(context, k3s()),
+                new InstallK3s(
+                    context, k3s(), fleet -> RestoreFinisher.isForK3s(seed(), fleet.healthy())),
+                new ForgetRestore(context))
+            .when(fleet -> !fleet.usable().isEmpty() && fleet.exit() != ExitCode.REFUSED),
+        Stage.of(
+            "sharing K3s' address", new ShareK3sAddress(context, options.edits().k3sAddress())),
+        Stage.of("replacing K3s' keys", new ReplaceK3sKeys(context)),
+        Stage.of(
+            "waiting for K3s", new AwaitK3s(context, MEMBER), new Kubeconfig(seed().folder())));
   }
 
-  private List<FleetStep> finish(UpOptions options) {
+  private List<Stage> agents() {
+    return List.of(
+        Stage.of(
+                "checking K3s' agents",
+                new RequireK3sServer(context, k3s()),
+                new LockHosts(context, AGENT),
+                new InstallAlpine(alpine, AGENT),
+                new CheckAgents(context, k3s()),
+                new RestoreSettings(context, AGENT),
+                new RemoveStolenKeys(context, AGENT),
+                new MeetK3sNeeds(AGENT),
+                new UndoK3sTrials(context, AGENT),
+                new SetUpAgents(context, k3s()),
+                new RenewK3sCertificates(context, AGENT),
+                new ShareRegistries(context, AGENT),
+                new AwaitK3s(context, AGENT))
+            .when(fleet -> !fleet.survey(AGENT).hosts().isEmpty() && !fleet.usable().isEmpty())
+            .when(fleet -> fleet.isAnyServerUp() || !options.agents().isEmpty())
+            .when(fleet -> !Lockout.isReplacingKeysOfK3s(seed(), fleet.usable().get(0))));
+  }
+
+  /** Updates come last, since the connections of earlier steps end with a restart. */
+  private List<Stage> finish() {
     SystemRequest system = options.job(SystemRequest.class).orElse(SystemRequest.NONE);
     return List.of(
-        new ShareSeed(context, clock),
-        new NameExpiringCertificates(seed(), view()),
-        new FetchSettings(context, clock),
-        ifAnswered(
+        Stage.of(
+            "setting up the copies of volumes",
+            new ReportK3sNeeds(view()),
+            new ShareTimeZone(OwnersTimeZone.ofThisMachine()),
+            new EnableVolumeBackups(context, /* isForStores= */ false),
+            new EnableVolumeBackups(context, /* isForStores= */ true),
+            new NoteVolumeDisks(context)),
+        Stage.essential(
+            new RestoreVolume(context, options.job(Job.VolumeRestoreJob.class), options.yes()),
+            new ShareSeed(context),
+            new NameExpiringCertificates(seed(), view()),
+            new FetchSettings(context)),
+        Stage.of(
             "finishing updates and restarts",
-            new UpdateSystems(context, system, options.yes(), clock)),
-        new FetchAfterRestarts(context, system, clock),
-        new NoteAlpineRelease(seed().folder()));
+            new NoteSystemStates(),
+            new UpdateSystems(
+                context, system, options.yes(), new FetchSettings(context)::afterRestarts)),
+        Stage.essential(new NoteAlpineRelease(seed().folder())));
   }
 
   /** Returns the steps after the last pass, also after one that refused to go on. */
-  List<FleetStep> atEnd(UpOptions options) {
-    AgentRun agents = new AgentRun(context, alpine, options.k3s());
+  List<Stage> atEnd() {
     return List.of(
-        new TellOfOldAuthority(seed().maker(), view()),
-        new FinishLockout(context, clock, members -> agents.run(options.agents(), members)),
-        new NameWrongRegistries(seed().folder(), !options.jobs().isEmpty(), view()),
-        new ShowSummary(context, status, clock));
+        Stage.of(
+            "finishing the lockout",
+            new TellOfOldAuthority(seed().maker(), view()),
+            new FinishLockout(context)),
+        Stage.of("checking K3s' agents", new NameMissingAgents(context, options.agents()))
+            .when(fleet -> !fleet.usable().isEmpty()),
+        Stage.of(
+            "checking registries.yaml",
+            new NameWrongRegistries(seed().folder(), !options.jobs().isEmpty(), view())),
+        Stage.essential(new ShowSummary(context, status)));
   }
 
   /** Returns the steps of a job that runs in place of all others, and so repairs nothing. */
-  Optional<List<FleetStep>> alone(Job job, boolean yes) {
+  Optional<Stage> alone() {
     FleetStep look = new LookAtHosts(context, /* adoptsSpareCards= */ false);
-    if (job instanceof DestroyJob) {
-      FleetStep takeSeed = new TakeNewerSeed(seed().sync(), view());
-      return Optional.of(
-          List.of(look, new LockHosts(view()), takeSeed, new RemoveCluster(context, clock)));
-    } else if (job instanceof ShutdownJob shutdown) {
-      return Optional.of(List.of(new ShutDownCluster(context, shutdown.grace(), yes, clock)));
-    } else if (job instanceof VolumeListJob list) {
-      return Optional.of(List.of(look, new ListVolumeCopies(context, list.claim())));
-    } else if (job instanceof VolumeCopyJob copy) {
-      return Optional.of(List.of(look, new BackUpVolumes(context, copy.claim())));
-    }
-    return Optional.empty();
+    FleetStep agents = new FindAgents(context, List.of(), any -> true);
+    return options
+        .job(Job.DestroyJob.class)
+        .map(
+            job ->
+                Stage.essential(
+                    look,
+                    new LockHosts(context, MEMBER),
+                    new TakeNewerSeed(seed().sync(), view()),
+                    agents,
+                    new RemoveCluster(context)))
+        .or(() -> shutdown().map(Stage::essential))
+        .or(
+            () ->
+                options
+                    .job(Job.VolumeListJob.class)
+                    .map(
+                        job ->
+                            Stage.essential(
+                                look, agents, new ListVolumeCopies(context, job.claim()))))
+        .or(
+            () ->
+                options
+                    .job(Job.VolumeCopyJob.class)
+                    .map(
+                        job ->
+                            Stage.essential(
+                                look, agents, new BackUpVolumes(context, job.claim()))));
   }
 
-  private FleetStep ifAnswered(String task, FleetStep... steps) {
-    return new SkipIfUnanswered(view(), task, List.of(steps));
+  Optional<ShutDownCluster> shutdown() {
+    return options
+        .job(Job.ShutdownJob.class)
+        .map(job -> new ShutDownCluster(context, job.grace(), options.yes()));
   }
 
   private UpSeed seed() {
@@ -261,7 +338,7 @@ record UpSteps(
     return context.view();
   }
 
-  private SuggestedCommand next() {
-    return context.line().next();
+  private K3sRequest k3s() {
+    return options.k3s();
   }
 }

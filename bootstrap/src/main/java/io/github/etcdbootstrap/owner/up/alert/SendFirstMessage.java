@@ -12,8 +12,6 @@ public record SendFirstMessage(UpContext context) implements UnplannedStep {
     return fleet.withExit(
         new FirstMessage(context.seed().folder())
             .send(
-                context.outcome(fleet.survey(), fleet.results()),
-                context.view(),
-                context.line().next()));
+                context.outcome(fleet.survey(), fleet.results()), context.view(), context.next()));
   }
 }

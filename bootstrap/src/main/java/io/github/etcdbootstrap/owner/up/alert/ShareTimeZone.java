@@ -1,24 +1,19 @@
 package io.github.etcdbootstrap.owner.up.alert;
 
 import io.github.etcdbootstrap.owner.up.host.OwnersTimeZone;
+import io.github.etcdbootstrap.owner.up.step.Changes;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.FleetStep;
-import io.github.etcdbootstrap.owner.up.step.StepPlan;
-import java.util.Optional;
+import io.github.etcdbootstrap.owner.up.step.HostChange;
 
-/** Tells the members the owner's time zone. Agents get it with their copies of volumes. */
+/** Tells each host the owner's time zone. */
 public record ShareTimeZone(OwnersTimeZone zone) implements FleetStep {
-  @Override
-  public StepPlan plan(Fleet fleet) {
-    return StepPlan.ofHosts(
-        host -> Optional.of("note your time zone").filter(any -> zone.isMissingOn(host)), fleet);
-  }
 
   @Override
-  public Fleet run(Fleet fleet) {
-    if (fleet.isLastPass()) {
-      fleet.usable().forEach(zone::sendTo);
-    }
-    return fleet;
+  public Changes changes(Fleet fleet) {
+    return Changes.together(
+        fleet.allUsable().stream()
+            .filter(zone::isMissingOn)
+            .map(host -> new HostChange(host, "note your time zone", () -> zone.sendTo(host))));
   }
 }

@@ -95,7 +95,7 @@ public record AlpineInstallation(
     if (diskless.isEmpty()) {
       return known;
     }
-    List<DisklessHost> hosts = checked(known, this::withCorrectClock);
+    List<DisklessHost> hosts = checked(known, this::withCorrectClock, any -> true);
     confirm(hosts.stream().filter(host -> !isAllowed(host)).toList());
     erased().add(diskless);
     HostTasks.map(hosts, this::install);
@@ -109,7 +109,7 @@ public record AlpineInstallation(
   public List<String> plan(HostSurvey survey) {
     return diskless(survey).findAny().isEmpty()
         ? List.of()
-        : checked(survey, DisklessHost::of).stream()
+        : checked(survey, DisklessHost::of, host -> !host.isBehind(clock.now())).stream()
             .map(
                 host ->
                     "%s: install Alpine, which erases its card: %s"
@@ -143,8 +143,14 @@ public record AlpineInstallation(
   /**
    * Returns the hosts that run in memory, after checking that Alpine can and may be installed on
    * all of them.
+   *
+   * @param hasClock false for a host that cannot be judged yet, since it rejects the certificate of
+   *     its mirror
    */
-  private List<DisklessHost> checked(HostSurvey survey, Function<ReachedHost, DisklessHost> look) {
+  private List<DisklessHost> checked(
+      HostSurvey survey,
+      Function<ReachedHost, DisklessHost> look,
+      Predicate<ReachedHost> hasClock) {
     InputProblems all = new InputProblems();
     all.add(wrongs.apply(survey));
     Map<Boolean, List<ReachedHost>> asRoot =
@@ -159,7 +165,7 @@ public record AlpineInstallation(
             });
     for (DisklessHost host : inMemory) {
       if (onWord || isAllowed(host)) {
-        all.add(host.problems());
+        all.add(hasClock.test(host.host()) ? host.problems() : List.of());
       } else {
         HostProblems.of(host.host()).memoryProblem().ifPresent(all::add);
       }

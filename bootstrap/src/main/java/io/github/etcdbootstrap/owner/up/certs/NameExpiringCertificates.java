@@ -3,28 +3,22 @@ package io.github.etcdbootstrap.owner.up.certs;
 import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
+import io.github.etcdbootstrap.owner.up.step.Changes;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.FleetStep;
-import io.github.etcdbootstrap.owner.up.step.StepPlan;
 import java.util.List;
-import java.util.Optional;
 
 /** Names the certificates of etcd that end soon: only their owner can renew them. */
 public record NameExpiringCertificates(UpSeed seed, Progress view) implements FleetStep {
-  /** An earlier step may issue certificates that the seed lacks. */
-  @Override
-  public StepPlan plan(Fleet fleet) {
-    return fleet.exit() == ExitCode.OK
-        ? new StepPlan(warnings(), ExitCode.OK, Optional.of(fleet))
-        : StepPlan.nothing(fleet);
-  }
 
   @Override
-  public Fleet run(Fleet fleet) {
-    if (fleet.isLastPass()) {
-      warnings().forEach(view::say);
-    }
-    return fleet;
+  public Changes changes(Fleet fleet) {
+    // The seed of a plan may lack certificates that an earlier step issues.
+    List<String> known = fleet.exit() == ExitCode.OK ? warnings() : List.of();
+    return Changes.NONE
+        .thenRun(() -> (fleet.exit() == ExitCode.OK ? known : warnings()).forEach(view::say))
+        .describedAs(known)
+        .reaching(Changes.Reach.ROUTINE);
   }
 
   private List<String> warnings() {

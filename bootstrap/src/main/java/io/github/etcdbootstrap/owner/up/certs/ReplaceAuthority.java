@@ -8,17 +8,16 @@ import io.github.etcdbootstrap.owner.seed.CaRotation.State;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.Job.LockoutJob;
 import io.github.etcdbootstrap.owner.up.host.ListedMembers;
-import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
-import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import io.github.etcdbootstrap.owner.up.k3s.K3sTrust;
 import io.github.etcdbootstrap.owner.up.restore.RestoreDecision;
 import io.github.etcdbootstrap.owner.up.seed.TrustUpdate;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
 import io.github.etcdbootstrap.owner.up.ssh.HostTasks;
+import io.github.etcdbootstrap.owner.up.step.Changes;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.FleetStep;
-import io.github.etcdbootstrap.owner.up.step.StepPlan;
+import io.github.etcdbootstrap.owner.up.step.UpContext;
 import io.github.etcdbootstrap.owner.up.stolen.Lockout;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -34,8 +33,7 @@ import java.util.stream.Stream;
  * @param restore while it is wanted, the authority stays as it is
  * @param yes whether K3s may be restarted without a question
  */
-public record ReplaceAuthority(
-    UpSeed seed, Progress view, SuggestedCommand nextUp, RestoreDecision restore, boolean yes)
+public record ReplaceAuthority(UpContext context, RestoreDecision restore, boolean yes)
     implements FleetStep {
   private static final String ALSO_STOLEN =
       "If somebody has the old keys, they may also have the token and kubeconfig of K3s, which give"
@@ -45,61 +43,70 @@ public record ReplaceAuthority(
   private static final Set<State> BOTH = EnumSet.of(State.TRUSTED, State.IN_USE);
 
   @Override
-  public StepPlan plan(Fleet fleet) {
-    return StepPlan.changes(state().map(State::nextStep).stream().toList(), fleet);
+  public Changes changes(Fleet fleet) {
+    return state()
+        .map(
+            state ->
+                Changes.of(List.of(state.nextStep()), now -> leave(state, now)).leadingToMore())
+        .orElse(Changes.NONE);
   }
 
-  @Override
-  public Fleet run(Fleet fleet) {
-    boolean isRestoring = restore.isWanted(fleet.hosts());
-    if (!isRestoring && state().filter(BOTH::contains).isPresent()) {
-      seed.maker().makeNext();
-    }
-    boolean goesOn = isRestoring || state().isEmpty() || goesOn(state().get(), fleet);
-    return fleet.withNext(
-        fleet.next().or(() -> state().filter(any -> goesOn).map(State::nextStep)));
+  private UpSeed seed() {
+    return context.seed();
   }
 
   private Optional<State> state() {
-    return seed.maker().next().state();
+    return seed().maker().next().state();
   }
 
   /**
    * Goes on to the next state if all members are ready for it. The first pass may fix what is
    * missing; after that, it stops the change.
-   *
-   * @return false if another pass would not get further
    */
-  private boolean goesOn(State state, Fleet fleet) {
-    ClusterSpec spec = seed.spec().orElseThrow();
-    List<Problem> missing = membershipProblems(spec, fleet.survey());
+  private Changes leave(State found, Fleet fleet) {
+    if (restore.isWanted(fleet.hosts())) {
+      return anotherPass(fleet);
+    } else if (BOTH.contains(found)) {
+      seed().maker().makeNext();
+    }
+    // The certificates of a new member set the seed back by a step.
+    State state = state().orElseThrow();
+    List<Problem> missing = membershipProblems(seed().spec().orElseThrow(), fleet.survey());
     List<TrustUpdate> members =
         missing.isEmpty()
             ? HostTasks.map(fleet.hosts(), host -> TrustUpdate.of(host, fleet.isFirstPass()))
             : List.of();
-    members.forEach(host -> host.problem(seed).ifPresent(missing::add));
+    members.forEach(host -> host.problem(seed()).ifPresent(missing::add));
     if (!missing.isEmpty()) {
-      missing.stream().filter(any -> !fleet.isFirstPass()).forEach(view::say);
-      return fleet.isFirstPass();
-    } else if (state == State.TRUSTED && !trust().isReady(spec, members)) {
-      return false;
-    } else {
-      seed.maker().next().advance();
-      view.say(state.nextStep());
-      if (state == State.ONLY_TRUSTED
-          && !Lockout.isRunning(seed)
-          && Stream.of(Seed.K3S_TOKEN, Seed.KUBECONFIG)
-              .anyMatch(file -> seed.folder().read(file).isPresent())) {
-        view.say(ALSO_STOLEN + nextUp.of(LockoutJob.KEYS_ONLY));
-      }
-      return true;
+      return fleet.isFirstPass()
+          ? anotherPass(fleet)
+          : Changes.NONE.thenRun(() -> missing.forEach(context.view()::say));
     }
+    return state == State.TRUSTED
+        ? trust().before(now -> advance(state, now), members)
+        : advance(state, fleet);
+  }
+
+  private Changes advance(State state, Fleet fleet) {
+    seed().maker().next().advance();
+    context.view().say(state.nextStep());
+    if (state == State.ONLY_TRUSTED
+        && !Lockout.isRunning(seed())
+        && Stream.of(Seed.K3S_TOKEN, Seed.KUBECONFIG)
+            .anyMatch(file -> seed().folder().read(file).isPresent())) {
+      context.view().say(ALSO_STOLEN + context.next().of(LockoutJob.KEYS_ONLY));
+    }
+    return anotherPass(fleet);
+  }
+
+  private Changes anotherPass(Fleet fleet) {
+    return Changes.found(fleet.withNext(fleet.next().or(() -> state().map(State::nextStep))));
   }
 
   /** An owner who locks out a thief has agreed to all restarts of K3s. */
   private K3sTrust trust() {
-    boolean isLockout = Lockout.isRunning(seed);
-    return new K3sTrust(seed, view, nextUp, yes || isLockout, isLockout);
+    boolean isLockout = Lockout.isRunning(seed());
+    return new K3sTrust(context, yes || isLockout, isLockout);
   }
 
   /** A member that misses a step would trust no other member when it is back. */
@@ -111,7 +118,7 @@ public record ReplaceAuthority(
       problems.add(
           new Problem(
               "etcd does not list its members, so its CA stays as it is",
-              "check that a quorum of members is on, then run: " + nextUp));
+              "check that a quorum of members is on, then run: " + context.next()));
     }
     members.stream()
         .flatMap(listed -> listed.all().stream())
@@ -123,7 +130,7 @@ public record ReplaceAuthority(
   private Problem unknown(ListedMember member) {
     return new Problem(
         "the cluster has a member that is not in %s: %s, %s"
-            .formatted(seed.inventoryFile(), member.name(), String.join(", ", member.peerUrls())),
+            .formatted(seed().inventoryFile(), member.name(), String.join(", ", member.peerUrls())),
         "add it there, or remove it from the cluster. On any host: etcdctl member remove "
             + member.id());
   }

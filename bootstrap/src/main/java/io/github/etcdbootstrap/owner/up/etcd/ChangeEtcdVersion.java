@@ -3,7 +3,6 @@ package io.github.etcdbootstrap.owner.up.etcd;
 import com.google.gson.JsonObject;
 import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.model.EtcdVersion;
-import io.github.etcdbootstrap.core.port.Clock;
 import io.github.etcdbootstrap.core.port.Cluster.ListedMember;
 import io.github.etcdbootstrap.core.port.Deadline;
 import io.github.etcdbootstrap.core.port.HostFailure;
@@ -14,13 +13,13 @@ import io.github.etcdbootstrap.owner.up.host.Job.RestoreJob;
 import io.github.etcdbootstrap.owner.up.host.ListedMembers;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.host.StepFailure;
 import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import io.github.etcdbootstrap.owner.up.seed.UpgradePath;
 import io.github.etcdbootstrap.owner.up.ssh.NoAnswer;
+import io.github.etcdbootstrap.owner.up.step.Changes;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.FleetStep;
-import io.github.etcdbootstrap.owner.up.step.StepPlan;
-import io.github.etcdbootstrap.owner.up.step.StepRefused;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,49 +32,37 @@ import java.util.Optional;
  * one minor version in each pass of `up`. The versions that its members run tell the next one, so
  * an interrupted upgrade continues where it stopped.
  */
-public record ChangeEtcdVersion(UpContext context, Clock clock) implements FleetStep {
+public record ChangeEtcdVersion(UpContext context) implements FleetStep {
   private static final Duration PAUSE = Duration.ofSeconds(2);
   private static final Duration CONVERSION_TIMEOUT = Duration.ofMinutes(2);
 
   @Override
-  public StepPlan plan(Fleet fleet) {
+  public Changes changes(Fleet fleet) {
     UpgradePath path = path(fleet);
+    Runnable cancel = () -> cancelDowngrade(path.isDowngrade() ? HostSurvey.NONE : fleet.survey());
     if (path.steps().isEmpty()) {
-      return StepPlan.nothing(fleet);
+      return Changes.found(after(path, fleet)).thenRun(cancel);
     }
-    return refusal(path, fleet.survey())
-        .map(StepPlan::refused)
-        .orElseGet(() -> StepPlan.changes(List.of(path.description()), after(path, fleet)));
+    HostSurvey survey = fleet.survey().settled(context.clock(), context.view());
+    StepFailure.refuseIfAny(refusal(path, survey).stream());
+    Fleet after = after(path, fleet.with(survey));
+    return Changes.found(after)
+        .thenRun(cancel)
+        .thenRun(() -> begin(path, after))
+        .describedAs(List.of(path.description()));
   }
 
-  @Override
-  public Fleet run(Fleet fleet) {
-    UpgradePath path = path(fleet);
-    if (!path.isDowngrade()) {
-      cancelDowngrade(fleet.survey());
-    }
-    if (path.steps().isEmpty()) {
-      return after(path, fleet);
-    }
-    HostSurvey survey = fleet.survey().settled(clock, context.view());
+  private void begin(UpgradePath path, Fleet after) {
     Progress view = context.view();
-    Optional<Refusal> refusal = refusal(path, survey);
-    if (refusal.isPresent()) {
-      view.end();
-      view.say(refusal.get());
-      throw new StepRefused();
-    }
     view.say(path.description() + ", one host at a time");
-    Fleet after = after(path, fleet.with(survey));
     if (after.isLastPass()) {
       view.say(
           "USB sticks and baked cards still have the old etcd: copy the seed and this program to a"
               + " stick again, and bake such cards again");
     }
     if (path.isDowngradeOfAll()) {
-      convertData(survey.hosts().get(0), path.steps().get(0), path.running().size());
+      convertData(after.hosts().get(0), path.steps().get(0), path.running().size());
     }
-    return after;
   }
 
   private UpgradePath path(Fleet fleet) {
@@ -103,7 +90,7 @@ public record ChangeEtcdVersion(UpContext context, Clock clock) implements Fleet
     members.all().stream()
         .filter(ListedMember::learner)
         .forEach(listed -> seen.add("a member that is still joining: " + listed.label()));
-    SuggestedCommand next = context.line().next();
+    SuggestedCommand next = context.next();
     return seen.isEmpty()
         ? Optional.empty()
         : Optional.of(
@@ -147,7 +134,7 @@ public record ChangeEtcdVersion(UpContext context, Clock clock) implements Fleet
             "converting the data to the format of etcd " + reader.series(),
             CONVERSION_TIMEOUT);
     String[] enable = {"downgrade", "enable", reader.series()};
-    Deadline deadline = Deadline.in(clock, CONVERSION_TIMEOUT);
+    Deadline deadline = Deadline.in(context.clock(), CONVERSION_TIMEOUT);
     Commands.Outcome enabled = host.etcdctl(enable);
     while (countReady(host, reader) < members) {
       if (deadline.isOver()) {
@@ -156,11 +143,11 @@ public record ChangeEtcdVersion(UpContext context, Clock clock) implements Fleet
                 .formatted(reader.series(), enabled.reason()),
             "stay with the version that runs, or restore a snapshot from before the upgrade, which"
                 + " `snapshot list` shows: "
-                + context.line().next().of(RestoreJob.of("FILE"))
+                + context.next().of(RestoreJob.of("FILE"))
                 + " --etcd "
                 + reader);
       }
-      clock.sleep(PAUSE);
+      context.clock().sleep(PAUSE);
       // After an upgrade or downgrade, etcd refuses another one for some seconds.
       enabled = enabled.succeeded() ? enabled : host.etcdctl(enable);
     }

@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Tells a plan that the members will refuse the `data-dir` of cluster.yml, since their data is in
- * another folder. They cannot say so themselves before they have that file.
+ * Refuses the `data-dir` of cluster.yml if the members have their data in another folder. They
+ * cannot say so themselves before they have that file.
  *
  * @param wanted the folder that cluster.yml names
  */
@@ -45,7 +45,7 @@ record DataFolder(HostPath wanted) {
       return Optional.empty();
     }
     return DATA_DIR
-        .matcher(host.read(Layout.CONF))
+        .matcher(host.report().text(Layout.CONF.name()))
         .results()
         .map(line -> line.group(1).strip())
         .findFirst()

@@ -1,30 +1,68 @@
 package io.github.etcdbootstrap.owner.up.etcd;
 
+import io.github.etcdbootstrap.core.message.SilentMembers;
+import io.github.etcdbootstrap.core.model.Member;
+import io.github.etcdbootstrap.core.port.ExitCode;
+import io.github.etcdbootstrap.core.port.MessageText;
+import io.github.etcdbootstrap.owner.up.host.HostSurvey;
+import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.host.UpOutcome;
+import io.github.etcdbootstrap.owner.up.step.Changes;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
-import io.github.etcdbootstrap.owner.up.step.UnplannedStep;
+import io.github.etcdbootstrap.owner.up.step.FleetStep;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
+import java.util.List;
 import java.util.Optional;
 
 /**
- * Finds out how the run ended: whether all hosts are healthy, and whether their etcd has a leader.
+ * Finds out whether the cluster is up, and shows what has gone wrong with etcd before the steps for
+ * K3s begin. A leader has to answer: hosts that were healthy when the run began do not prove that.
  * After a failure no further pass follows.
  */
-public record FindLeader(UpContext context) implements UnplannedStep {
-
+public record FindLeader(UpContext context) implements FleetStep {
   @Override
-  public Fleet run(Fleet fleet) {
-    UpOutcome outcome = context.outcome(fleet.survey(), fleet.results());
-    Fleet after = fleet.withExit(outcome.exit());
-    if (!outcome.succeeded()) {
-      after = after.withNext(Optional.empty());
+  public Changes changes(Fleet before) {
+    UpOutcome outcome = context.outcome(before.survey(), before.results());
+    Fleet fleet =
+        (outcome.succeeded() ? before : before.withNext(Optional.empty())).withExit(outcome.exit());
+    showHostsThatAreOff(fleet.survey().missing());
+    outcome.showProblems(context.view());
+    // The second try is for a leader that is just being elected.
+    if (!fleet.isLastPass() || fleet.stored().isKnown() || fleet.stored().isKnown()) {
+      return Changes.found(fleet);
     }
-    boolean isAsked =
-        after.isLastPass()
-            && context.seed().hasBegun(fleet.hosts())
-            && !fleet.succeeded().isEmpty();
-    boolean hasLeader =
-        !isAsked || new LeaderCheck(outcome.members(), fleet.succeeded()).succeeds();
-    return hasLeader ? after : after.withoutLeader();
+    if (outcome.succeeded()) {
+      context.view().say(problem(fleet.succeeded()));
+    }
+    return Changes.found(fleet.withoutLeader().withExit(ExitCode.FAILED));
+  }
+
+  /** Names the members that were not reached but are not needed for what was typed. */
+  private void showHostsThatAreOff(List<HostSurvey.Missing> missing) {
+    missing.stream()
+        .filter(host -> !context.requested(missing).contains(host))
+        .map(HostSurvey.Missing::problem)
+        .map(
+            problem ->
+                "%s; the next `up` brings it up to date\n%s"
+                    .formatted(problem.cause(), MessageText.toDo(problem.remedy())))
+        .forEach(context.view()::say);
+  }
+
+  /** Says what it means that there is no leader, and what to do. */
+  private String problem(List<ReachedHost> healthy) {
+    List<String> silent =
+        context.members().stream()
+            .map(Member::name)
+            .filter(name -> healthy.stream().noneMatch(host -> name.matchesHostname(host.name())))
+            .map(Object::toString)
+            .toList();
+    SilentMembers others = new SilentMembers(silent, context.members().size());
+    return silent.isEmpty() || others.hasMajority()
+        ? "error: no member of etcd is the leader, so the cluster cannot work now\n  do: run again in a"
+            + " minute, and check the network between the Pis if this stays: "
+            + context.next()
+        : "error: etcd has no leader. %s\n%s"
+            .formatted(others.state(), context.next().remedies(others, context.cardAdvice()));
   }
 }

@@ -2,71 +2,63 @@ package io.github.etcdbootstrap.owner.up.etcd;
 
 import io.github.etcdbootstrap.core.message.MembersTable;
 import io.github.etcdbootstrap.core.model.DatabaseSize;
-import io.github.etcdbootstrap.owner.up.host.HostResult;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.step.Changes;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.FleetStep;
-import io.github.etcdbootstrap.owner.up.step.Rollout;
-import io.github.etcdbootstrap.owner.up.step.StepPlan;
+import io.github.etcdbootstrap.owner.up.step.HostChange;
+import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * Shrinks one database at a time, if that is worth a restart of its etcd.
  *
  * @param isWanted true if the owner has asked for it
  */
-public record ShrinkDatabases(boolean isWanted, Progress progress) implements FleetStep {
+public record ShrinkDatabases(UpContext context, boolean isWanted) implements FleetStep {
+
+  /**
+   * Runs if all members that were reached are healthy. The leader comes last, so that leadership
+   * moves only once.
+   */
   @Override
-  public StepPlan plan(Fleet fleet) {
-    return StepPlan.ofHosts(
-        host ->
-            Optional.of("shrink its database: " + size(host))
-                .filter(any -> isWanted && host.report().database().isWorthShrinking()),
-        fleet);
+  public Changes changes(Fleet fleet) {
+    if (!isWanted || fleet.usable().size() < fleet.results().size()) {
+      return Changes.NONE;
+    }
+    Map<Boolean, List<ReachedHost>> areLarge =
+        fleet.usable().stream()
+            .sorted(Comparator.comparing(host -> host.report().isLeader()))
+            .collect(
+                Collectors.partitioningBy(host -> host.report().database().isWorthShrinking()));
+    areLarge
+        .get(false)
+        .forEach(
+            host ->
+                context.view().say(host.label() + ": its database stays as it is: " + size(host)));
+    return Changes.inTurn(
+            areLarge.get(true).stream()
+                .map(
+                    host ->
+                        new HostChange(
+                                host, "shrink its database: " + size(host), () -> shrink(host))
+                            .shownAs("shrinking its database", "")))
+        .ifFailed(host -> host.label() + ": its database was not shrunk");
   }
 
-  /** Runs if all members are healthy. Looks again, since the leader may have changed. */
-  @Override
-  public Fleet run(Fleet fleet) {
-    if (!isWanted || fleet.succeeded().size() < fleet.results().size()) {
-      return fleet;
-    }
-    List<HostResult> ended = shrink(Rollout.lookAgain(fleet.results()));
-    return fleet.with(Stream.concat(fleet.results().stream(), ended.stream()).toList());
-  }
-
-  /** The leader comes last, so that leadership moves only once. */
-  List<HostResult> shrink(List<ReachedHost> hosts) {
-    return hosts.stream()
-        .sorted(Comparator.comparing(host -> host.report().isLeader()))
-        .flatMap(host -> shrink(host).stream())
-        .toList();
-  }
-
-  /** Returns the result; empty if the database is small enough. */
-  private Optional<HostResult> shrink(ReachedHost host) {
-    if (!host.report().database().isWorthShrinking()) {
-      progress.say(host.label() + ": its database stays as it is: " + size(host));
-      return Optional.empty();
-    }
-    progress.detail(host.destination(), "shrinking its database");
-    HostResult ended =
-        HostResult.of(host, () -> host.program().run(progress.output(host), "defrag"));
-    if (ended.succeeded()) {
-      String sizes =
-          MembersTable.size(host.report().database().file())
-              + " → "
-              + MembersTable.size(host.again().report().database().file());
-      progress.finish(host.destination(), sizes);
-      progress.summary().done("shrank the database (%s)".formatted(sizes), host);
-    } else {
-      progress.finish(host.destination(), "its database was not shrunk");
-    }
-    return Optional.of(ended);
+  private void shrink(ReachedHost host) {
+    Progress view = context.view();
+    context.requireSuccess(List.of(host.program().run(view.output(host), "defrag")));
+    String sizes =
+        MembersTable.size(host.report().database().file())
+            + " → "
+            + MembersTable.size(host.again().report().database().file());
+    view.finish(host.destination(), sizes);
+    view.summary().done("shrank the database (%s)".formatted(sizes), host);
   }
 
   private static String size(ReachedHost host) {

@@ -2,9 +2,9 @@ package io.github.etcdbootstrap.owner.up.fleet;
 
 import io.github.etcdbootstrap.core.seed.SpareCards;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
+import io.github.etcdbootstrap.owner.up.step.Changes;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.FleetStep;
-import io.github.etcdbootstrap.owner.up.step.StepPlan;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 
 /**
@@ -15,13 +15,9 @@ import io.github.etcdbootstrap.owner.up.step.UpContext;
  * @param adoptsSpareCards true if the search for spare cards comes before any other work
  */
 public record LookAtHosts(UpContext context, boolean adoptsSpareCards) implements FleetStep {
-  @Override
-  public StepPlan plan(Fleet fleet) {
-    return StepPlan.nothing(run(fleet));
-  }
 
   @Override
-  public Fleet run(Fleet fleet) {
+  public Changes changes(Fleet fleet) {
     HostSurvey survey = context.search().look();
     boolean mayFindSpare =
         adoptsSpareCards
@@ -30,6 +26,6 @@ public record LookAtHosts(UpContext context, boolean adoptsSpareCards) implement
     if (!mayFindSpare) {
       context.requireAnyAnswer(survey);
     }
-    return fleet.with(survey);
+    return Changes.found(fleet.with(survey));
   }
 }

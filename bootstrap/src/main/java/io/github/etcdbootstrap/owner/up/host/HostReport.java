@@ -313,6 +313,30 @@ public final class HostReport {
     return value("k3s-installed").isPresent();
   }
 
+  /** Returns whether a K3s server listens on its port. */
+  public boolean answersAsK3s() {
+    return runsK3s() && value("k3s-answers").isPresent();
+  }
+
+  public boolean isK3sAgent() {
+    return value("k3s-agent").isPresent();
+  }
+
+  /** Returns whether the service of a server or an agent is started. */
+  public boolean hasStartedK3s() {
+    return runsK3s() || value("k3s-agent-runs").isPresent();
+  }
+
+  /** Returns true if `up` has installed K3s, and its node has never been ready. */
+  public boolean isK3sInFirstStart() {
+    return value("k3s-first-start").isPresent();
+  }
+
+  /** Returns the text of one of the files in the report; empty if the host lacks it. */
+  public String text(String file) {
+    return file(file).map(Content::text).orElse("").strip();
+  }
+
   public K3sNeeds k3sNeeds() {
     return K3sNeeds.read(values("k3s-need"));
   }

@@ -26,6 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -35,6 +36,8 @@ import java.util.stream.Stream;
  * @param missing the hosts that were not reached
  */
 public record HostSurvey(List<ReachedHost> hosts, List<Missing> missing) {
+  public static final HostSurvey NONE = new HostSurvey(List.of(), List.of());
+
   private static final Duration LONGEST_LOCK = Duration.ofDays(1);
 
   private static final Duration LONGEST_ELECTION = Duration.ofSeconds(20);
@@ -160,6 +163,13 @@ public record HostSurvey(List<ReachedHost> hosts, List<Missing> missing) {
     }
   }
 
+  /** Returns the part of this survey that is about some of the logins. */
+  public HostSurvey only(Predicate<Destination> which) {
+    return new HostSurvey(
+        hosts.stream().filter(host -> which.test(host.destination())).toList(),
+        missing.stream().filter(host -> which.test(host.destination())).toList());
+  }
+
   /** Returns the hosts of both surveys. */
   public HostSurvey plus(HostSurvey more) {
     return new HostSurvey(
@@ -188,18 +198,24 @@ public record HostSurvey(List<ReachedHost> hosts, List<Missing> missing) {
 
   /** Asks the same hosts for their state again. Those that no longer answer are missing. */
   public HostSurvey again() {
+    return again(any -> true);
+  }
+
+  /** Does the same with some of the hosts. */
+  public HostSurvey again(Predicate<ReachedHost> which) {
     List<ReachedHost> there = new ArrayList<>();
     List<Missing> gone = new ArrayList<>(missing);
-    for (Attempt attempt : HostTasks.map(hosts, HostSurvey::again)) {
+    for (Attempt attempt : HostTasks.map(hosts, host -> again(host, which.test(host)))) {
       attempt.host.ifPresent(there::add);
       attempt.missing.ifPresent(gone::add);
     }
     return new HostSurvey(there, gone);
   }
 
-  private static Attempt again(ReachedHost host) {
+  private static Attempt again(ReachedHost host, boolean isAsked) {
     try {
-      return new Attempt(host.destination(), Optional.of(host.again()), Optional.empty(), false);
+      return new Attempt(
+          host.destination(), Optional.of(isAsked ? host.again() : host), Optional.empty(), false);
     } catch (HostFailure e) {
       Missing missing = new Missing(host.destination(), e.problem());
       return new Attempt(host.destination(), Optional.empty(), Optional.of(missing), false);

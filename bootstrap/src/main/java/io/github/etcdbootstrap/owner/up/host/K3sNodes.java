@@ -2,12 +2,10 @@ package io.github.etcdbootstrap.owner.up.host;
 
 import io.github.etcdbootstrap.core.k3s.K3sNode;
 import io.github.etcdbootstrap.core.k3s.K3sVersion;
-import io.github.etcdbootstrap.core.k3s.LocalVolume;
 import io.github.etcdbootstrap.core.model.IpAddress;
 import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.storage.LastLease;
-import io.github.etcdbootstrap.core.text.ProtoMessage;
 import io.github.etcdbootstrap.owner.up.ssh.NoAnswer;
 import java.nio.ByteBuffer;
 import java.time.Instant;
@@ -32,20 +30,6 @@ public record K3sNodes(List<K3sNode> all) {
   /** Asks one of these members; there are no nodes if there is none. */
   public static K3sNodes ofAny(List<ReachedHost> members) {
     return members.stream().findFirst().map(K3sNodes::of).orElse(NONE);
-  }
-
-  /** Returns the volumes of K3s' default storage on all nodes. */
-  public static List<LocalVolume> volumes(ReachedHost member) {
-    return StoredObjects.read(member, LocalVolume.KEYS, K3sNodes::intact).stream()
-        .flatMap(value -> LocalVolume.read(value).stream())
-        .toList();
-  }
-
-  /** Tells a damaged object from a volume of another kind, which {@link LocalVolume} skips too. */
-  private static Optional<byte[]> intact(byte[] value) {
-    return ProtoMessage.ofKubernetes(value)
-        .filter(object -> !object.messages(2).isEmpty())
-        .map(any -> value);
   }
 
   /**

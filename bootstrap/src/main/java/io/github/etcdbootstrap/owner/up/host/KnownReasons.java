@@ -18,9 +18,6 @@ public final class KnownReasons {
               "UNTRUSTED signature",
               "put that repository's key into /etc/apk/keys there, or remove its line from"
                   + " /etc/apk/repositories"),
-          Map.entry(
-              "server/tls.* newer than datastore",
-              "K3s has newer certificates than the restored data: move its folder server/tls aside there"),
           Map.entry("Unable to lock database", "wait until the other apk there has finished"),
           Map.entry(
               "certificate verify failed|certificate not trusted|SSL certificate problem",

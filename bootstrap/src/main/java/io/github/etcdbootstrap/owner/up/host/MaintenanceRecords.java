@@ -21,7 +21,7 @@ public record MaintenanceRecords(Map<String, SystemNote> all) {
   }
 
   /** Parses lines that are a key and its value in turn. */
-  private static Optional<MaintenanceRecords> parse(String text) {
+  static Optional<MaintenanceRecords> parse(String text) {
     List<String> lines = text.lines().toList();
     Map<String, SystemNote> all = new LinkedHashMap<>();
     for (int i = 0; i < lines.size(); i += 2) {

@@ -46,7 +46,7 @@ public record OwnersTimeZone(Duration offset) {
   /** Sends the file, unless the host has it or does not need it. */
   public void sendTo(ReachedHost host) {
     if (isMissingOn(host)) {
-      host.receive(new HostFiles(List.of(file()), List.of()));
+      host.receive(List.of(file()));
     }
   }
 }

@@ -7,6 +7,7 @@ import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.model.IpAddress;
 import io.github.etcdbootstrap.core.model.MemberName;
+import io.github.etcdbootstrap.core.model.NodeFile;
 import io.github.etcdbootstrap.core.port.Host;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.text.Parse;
@@ -26,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A host that was reached over ssh, with the state that it reported. */
@@ -205,6 +207,16 @@ public record ReachedHost(Destination destination, RemoteHost remote, HostReport
           "the files could not be copied there",
           "check whether its card is full or worn out, then run the same command again");
     }
+  }
+
+  /** Does the same with these files. */
+  public void receive(List<NodeFile> files) {
+    receive(new HostFiles(files, List.of()));
+  }
+
+  /** Returns the names of some hosts for a message. */
+  public static String names(List<ReachedHost> hosts) {
+    return hosts.stream().map(ReachedHost::label).collect(Collectors.joining(", "));
   }
 
   /** Returns true if its copy of this program was built after this time. */

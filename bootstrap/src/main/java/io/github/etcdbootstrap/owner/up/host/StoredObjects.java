@@ -26,7 +26,7 @@ final class StoredObjects {
         List.of("get", "--write-out=json", "--prefix", prefix), json -> parse(json, parser));
   }
 
-  private static <T> Optional<List<T>> parse(String json, Function<byte[], Optional<T>> parser) {
+  static <T> Optional<List<T>> parse(String json, Function<byte[], Optional<T>> parser) {
     try {
       JsonObject answer = Json.read("the answer of etcd", json).getAsJsonObject();
       // etcdctl leaves out the list and its count if there are no keys.

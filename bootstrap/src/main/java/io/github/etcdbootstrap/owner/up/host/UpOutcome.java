@@ -40,7 +40,7 @@ public record UpOutcome(
   /** Returns a line for each change that a host would make, unless it refuses. */
   public List<String> plans() {
     return results.stream()
-        .filter(end -> end.succeeded() || end.exit() == ExitCode.CHANGES_PENDING)
+        .filter(end -> end.exit() == ExitCode.CHANGES_PENDING)
         .flatMap(end -> end.text().strip().lines().map(line -> end.host().label() + ": " + line))
         .toList();
   }

@@ -1,25 +1,24 @@
 package io.github.etcdbootstrap.owner.up.k3s;
 
 import io.github.etcdbootstrap.core.model.SharedAddress;
-import io.github.etcdbootstrap.core.port.Clock;
 import io.github.etcdbootstrap.core.port.Deadline;
-import io.github.etcdbootstrap.core.text.Problem;
-import io.github.etcdbootstrap.owner.up.host.Progress;
+import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.ssh.HostScript;
-import io.github.etcdbootstrap.owner.up.ssh.HostTasks;
+import io.github.etcdbootstrap.owner.up.step.Changes;
+import io.github.etcdbootstrap.owner.up.step.Fleet;
+import io.github.etcdbootstrap.owner.up.step.HostChange;
+import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /**
  * Makes sure that one server holds the address that K3s' servers share, and only one.
  *
  * @param servers the hosts on which keepalived runs with the right settings
  */
-record AddressRepair(SharedAddress address, List<ReachedHost> servers, Progress view, Clock clock) {
-  private static final Duration TIMEOUT = Duration.ofMinutes(1);
+record AddressRepair(SharedAddress address, List<ReachedHost> servers, UpContext context) {
 
   /** The time that keepalived needs to choose a server. */
   private static final Duration ELECTION = Duration.ofSeconds(20);
@@ -37,42 +36,56 @@ record AddressRepair(SharedAddress address, List<ReachedHost> servers, Progress 
         .toList();
   }
 
-  /** Returns the servers whose K3s is ready, so that one of them should hold the address. */
-  List<ReachedHost> ready() {
-    return servers.stream().filter(host -> isFine(host)).toList();
+  /**
+   * Waits until a server answers at the address, and restarts keepalived if none does. A K3s that
+   * is not ready is named by a later step.
+   */
+  Changes changes() {
+    List<ReachedHost> ready = servers.stream().filter(AddressRepair::isFine).toList();
+    return ready.isEmpty()
+        ? Changes.NONE
+        : Changes.of(
+                List.of("let one of K3s' servers hold the address " + address),
+                any ->
+                    awaitAnswer(ready.get(0))
+                        ? Changes.NONE
+                        : Changes.together(ready.stream().map(AddressRepair::restart)))
+            .then(fleet -> requireOneHolder(ready, fleet));
   }
 
-  /**
-   * Waits until a server answers at the address, and restarts keepalived if none does.
-   *
-   * @param ready some servers that are ready
-   * @return the problem that is left
-   */
-  Optional<Problem> run(List<ReachedHost> ready) {
-    ReachedHost first = ready.get(0);
-    if (!awaitAnswer(first)) {
-      HostTasks.map(ready, this::restart);
-      if (!awaitAnswer(first)) {
-        return Optional.of(
-            new Problem(
-                "no server holds K3s' address %s, although K3s is ready on %s"
-                    .formatted(address, names(ready)),
-                "find the cause in keepalived's messages, then run the same command again: %s grep Keepalived /var/log/messages"
-                    .formatted(first.remote().rootCommand())));
-      }
+  /** Does the same for an address that this run has set up, and fails if no server can hold it. */
+  Changes afterSetup() {
+    Changes changes = changes();
+    if (changes.words().isEmpty()) {
+      throw new HostFailure(
+          "no server holds K3s' address %s, since K3s is not ready on any".formatted(address),
+          "wait some minutes, then run the same command again");
     }
-    List<ReachedHost> holders = holders(HostTasks.map(servers, ReachedHost::again));
-    return Optional.of(
-            new Problem(
-                "K3s' address %s is held by more than one server: %s"
-                    .formatted(address, names(holders)),
-                "let VRRP (IP protocol 112) through the firewall between them, then run the same"
-                    + " command again"))
-        .filter(any -> holders.size() > 1);
+    return changes;
+  }
+
+  private Changes requireOneHolder(List<ReachedHost> ready, Fleet before) {
+    if (!awaitAnswer(ready.get(0))) {
+      throw new HostFailure(
+          "no server holds K3s' address %s, although K3s is ready on %s"
+              .formatted(address, ReachedHost.names(ready)),
+          "find the cause in keepalived's messages, then run the same command again: %s grep Keepalived /var/log/messages"
+              .formatted(ready.get(0).remote().rootCommand()));
+    }
+    Fleet fleet = before.lookAgain(servers);
+    List<ReachedHost> holders = holders(fleet.hosts());
+    if (holders.size() > 1) {
+      throw new HostFailure(
+          "K3s' address %s is held by more than one server: %s"
+              .formatted(address, ReachedHost.names(holders)),
+          "let VRRP (IP protocol 112) through the firewall between them, then run the same command again");
+    }
+    context.view().say("K3s answers at %s, whichever of its servers is up".formatted(address));
+    return Changes.found(fleet);
   }
 
   private boolean awaitAnswer(ReachedHost host) {
-    return Deadline.in(clock, ELECTION).await(PAUSE, () -> isFine(host, "shared"));
+    return Deadline.in(context.clock(), ELECTION).await(PAUSE, () -> isFine(host, "shared"));
   }
 
   private static boolean isFine(ReachedHost host, String... check) {
@@ -81,18 +94,10 @@ record AddressRepair(SharedAddress address, List<ReachedHost> servers, Progress 
         == 0;
   }
 
-  private boolean restart(ReachedHost host) {
-    view.step(
-        host.destination(), "restarting keepalived, since no server holds K3s' address", TIMEOUT);
-    boolean isRestarted = host.run(HostScript.ADDRESS.call("restart")).succeeded();
-    view.idle(host.destination(), isRestarted ? "keepalived restarted" : "failed");
-    if (isRestarted) {
-      view.summary().done("restarted keepalived", host);
-    }
-    return isRestarted;
-  }
-
-  private static String names(List<ReachedHost> hosts) {
-    return hosts.stream().map(ReachedHost::label).collect(Collectors.joining(", "));
+  private static HostChange restart(ReachedHost host) {
+    return new HostChange(
+            host, "restart keepalived", () -> host.run(HostScript.ADDRESS.call("restart")))
+        .shownAs(
+            "restarting keepalived, since no server holds K3s' address", "restarted keepalived");
   }
 }

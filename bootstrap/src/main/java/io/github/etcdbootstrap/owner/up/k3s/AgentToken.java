@@ -5,7 +5,6 @@ import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.model.NodeFile;
 import io.github.etcdbootstrap.core.model.Ownership;
-import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.text.YamlString;
 import io.github.etcdbootstrap.owner.up.host.HostFiles;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
@@ -25,38 +24,19 @@ public record AgentToken(String text) {
   private static final String USER = "::node:";
 
   /**
-   * Reads the token from the data folder of K3s on a server, where it also is while K3s is stopped.
-   * Empty if agents use the servers' own token, or if K3s has never run there.
+   * Returns the token in the data folder of K3s, as a server has reported it. It is there while K3s
+   * is stopped, too. Empty if agents use the servers' own token, or if K3s has never run there.
    */
   public static Optional<AgentToken> of(ReachedHost server) {
-    String text = server.read(K3sFiles.dataDir(server).child("server/agent-token"));
+    String text = server.report().text("agent-token");
     int user = text.indexOf(USER);
     return user < 0
         ? Optional.empty()
         : Optional.of(new AgentToken(text.substring(user + USER.length())));
   }
 
-  /**
-   * Returns the token of the first server that has one.
-   *
-   * @throws HostFailure if none has one, and one of them could not be asked
-   */
   public static Optional<AgentToken> ofAny(List<ReachedHost> servers) {
-    Optional<HostFailure> failure = Optional.empty();
-    for (ReachedHost server : servers) {
-      try {
-        Optional<AgentToken> token = of(server);
-        if (token.isPresent()) {
-          return token;
-        }
-      } catch (HostFailure e) {
-        failure = Optional.of(e);
-      }
-    }
-    if (failure.isPresent()) {
-      throw failure.get();
-    }
-    return Optional.empty();
+    return servers.stream().flatMap(server -> of(server).stream()).findFirst();
   }
 
   /** Writes the token into the settings of a server, which reads them when K3s starts. */

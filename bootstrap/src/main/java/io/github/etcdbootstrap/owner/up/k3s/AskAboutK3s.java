@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 
 /**
  * Asks the questions of `--k3s` before the long steps, so that the owner can walk away. {@link
- * K3sSetup} uses the answer.
+ * InstallK3s} uses the answer.
  *
  * @param isBeforeAlpine true to ask only if Alpine is about to be installed; false to ask after the
  *     hosts were checked
@@ -32,7 +32,7 @@ public record AskAboutK3s(UpContext context, K3sRequest k3s, boolean isBeforeAlp
         && !k3s.agreed()
         && context.terminal()
         && !lacking.isEmpty()
-        && !view.hasAsked(K3sSetup.QUESTION)) {
+        && !view.hasAsked(InstallK3s.QUESTION)) {
       view.end();
       view.say(
           "Once etcd is up, this installs K3s on %s:\n  %s"
@@ -41,9 +41,9 @@ public record AskAboutK3s(UpContext context, K3sRequest k3s, boolean isBeforeAlp
                   SecretOptions.hide(k3s.line().toString())));
       if (lacking.size() == fleet.hosts().size()
           && VolumeSettings.isOpen(context.seed().folder(), lacking.size())) {
-        view.say(K3sSetup.COPIES);
+        view.say(InstallK3s.COPIES);
       }
-      view.confirmOnce(K3sSetup.QUESTION);
+      view.confirmOnce(InstallK3s.QUESTION);
       view.resume(fleet.hosts());
     }
     return fleet;

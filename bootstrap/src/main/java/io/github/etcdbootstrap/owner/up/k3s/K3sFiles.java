@@ -143,7 +143,7 @@ public record K3sFiles(OwnersFolder folder) {
   public void copyTo(ReachedHost host, InstallLine line, Progress progress) {
     Architecture architecture = host.identity().architecture().orElseThrow();
     String images = images(architecture);
-    String data = line.dataDir().orElseGet(() -> dataDir(host).value());
+    String data = line.dataDir().orElseGet(() -> host.k3sDataDir().value());
     copyTo(host, INSTALLER, "644", InstallLine.INSTALLER.value(), progress);
     copyTo(host, images, "644", data + "/agent/images/" + images, progress);
     copyTo(host, program(architecture), "755", PROGRAM.value(), progress);
@@ -175,11 +175,6 @@ public record K3sFiles(OwnersFolder folder) {
     }
     host.run(HostScript.FILE.call("move", checked, PROGRAM.value()));
     copyTo(host, line, progress);
-  }
-
-  /** Returns the data folder of K3s on a host. */
-  public static HostPath dataDir(ReachedHost host) {
-    return host.k3sDataDir();
   }
 
   private void copyTo(ReachedHost host, String name, String mode, String to, Progress progress) {

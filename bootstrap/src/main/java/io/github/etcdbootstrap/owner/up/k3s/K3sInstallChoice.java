@@ -4,50 +4,121 @@ import io.github.etcdbootstrap.core.k3s.InstallLine;
 import io.github.etcdbootstrap.core.k3s.K3sNode;
 import io.github.etcdbootstrap.core.k3s.K3sOption;
 import io.github.etcdbootstrap.core.k3s.OptionChange;
+import io.github.etcdbootstrap.core.k3s.SecretOptions;
 import io.github.etcdbootstrap.core.model.SharedAddress;
+import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.owner.up.host.K3sNodes;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.host.Summary;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
  * Chooses the version and the options with which K3s is installed on each host.
  *
- * @param typed what the owner has typed; its options count for all hosts
- * @param nodes the nodes that K3s lists already. A server that it knows gets its own options again,
- *     and every new one the version that the others run
- * @param address the address that K3s' servers share
+ * <ul>
+ *   <li>A server that K3s knows gets the options of its node. Typed ones follow by a trial, except
+ *       secrets, which K3s does not list.
+ *   <li>An added server gets the typed options, and those of the others that cannot change. If none
+ *       were typed, it gets all that the others share.
+ * </ul>
+ *
+ * @param address the address that K3s' servers share, which each gets by a file
  */
 record K3sInstallChoice(InstallLine typed, K3sNodes nodes, Optional<SharedAddress> address) {
-  /** Returns the command that installs K3s on a host. */
+  /** Returns the command that installs K3s on a host, in the version that the others run. */
   InstallLine of(ReachedHost host) {
-    List<String> options = typed.arguments().isEmpty() ? options(host) : typedAndOwn(host);
-    return nodes.newestVersion().map(version -> typed.with(version, options)).orElse(typed);
+    return nodes.newestVersion().map(version -> typed.with(version, options(host))).orElse(typed);
   }
 
-  /** Adds to the typed options those of a known server that belong to its Pi, such as its name. */
-  private List<String> typedAndOwn(ReachedHost host) {
-    List<K3sOption> before =
-        nodes.server(host).isPresent() ? K3sOption.parse(options(host)) : List.of();
-    OptionChange change =
-        OptionChange.of(before, K3sOption.parse(typed.arguments()), /* common= */ List.of());
+  private List<String> options(ReachedHost host) {
+    Optional<K3sNode> known = nodes.server(host);
+    List<String> inherited =
+        known.map(K3sNode::options).orElseGet(this::inherited).stream()
+            .filter(option -> !isAddress(option))
+            .toList();
+    Stream<String> own =
+        known.isPresent()
+            ? typed.options().stream().filter(SecretOptions::isSecret)
+            : typed.arguments().stream();
     return Stream.concat(
-            change.kept().stream().map(K3sOption::argument), typed.arguments().stream())
+            (host.report().runsK3s() && known.isPresent()
+                    ? inherited
+                    : K3sSettings.missing(host, inherited))
+                .stream(),
+            own)
         .toList();
   }
 
+  private boolean isAddress(String option) {
+    return address.filter(shared -> option.equals("--tls-san=" + shared)).isPresent();
+  }
+
+  /** Returns what an added server gets from the others. */
+  private List<String> inherited() {
+    return typed.arguments().isEmpty()
+        ? shared()
+        : fixed().kept().stream().map(K3sOption::argument).toList();
+  }
+
+  /** Returns the options that any server has, without those of a single node. */
+  private Stream<String> ofAny() {
+    return nodes
+        .servers()
+        .flatMap(node -> node.sharedOptions().stream())
+        .filter(option -> !isAddress(option))
+        .distinct();
+  }
+
+  private List<String> shared() {
+    return ofAny()
+        .filter(option -> nodes.servers().allMatch(node -> node.sharedOptions().contains(option)))
+        .toList();
+  }
+
+  private OptionChange fixed() {
+    UnaryOperator<List<K3sOption>> onlyFixed =
+        options -> options.stream().filter(K3sOption::isFixedForAll).toList();
+    return OptionChange.of(
+        onlyFixed.apply(K3sOption.parse(shared())),
+        onlyFixed.apply(K3sOption.parse(typed.arguments())),
+        /* common= */ List.of());
+  }
+
+  /** Returns why no server can be added with the typed options. */
+  List<Refusal> conflicts() {
+    return nodes.servers().findAny().isEmpty() ? List.of() : fixed().refusals();
+  }
+
   /**
-   * Returns the options of a server that K3s knows, or those that a new one shares with the others;
-   * without the address that they share, which each gets by a file, and without those in its own
-   * settings files.
+   * Names what differs between an added server and the others. K3s does not check that with an
+   * external etcd.
    */
-  private List<String> options(ReachedHost host) {
-    String shared = address.map(given -> "--tls-san=" + given).orElse("");
-    List<String> options =
-        nodes.server(host).map(K3sNode::options).orElseGet(SharedOptions.of(nodes)::all).stream()
-            .filter(option -> !option.equals(shared))
+  Optional<String> difference() {
+    List<K3sOption> own =
+        K3sOption.parse(
+            Stream.concat(inherited().stream(), typed.sharedOptions().stream()).toList());
+    List<K3sOption> others = K3sOption.parse(ofAny().toList());
+    List<String> lines =
+        Stream.concat(
+                others.stream()
+                    .filter(option -> !own.contains(option))
+                    .map(
+                        option ->
+                            (K3sOption.parse(shared()).contains(option)
+                                    ? "only the others have "
+                                    : "only some servers have ")
+                                + option),
+                own.stream()
+                    .filter(option -> !others.contains(option))
+                    .map(option -> "only the new one has " + option))
             .toList();
-    return host.report().runsK3s() ? options : K3sSettings.missing(host, options);
+    return nodes
+        .servers()
+        .findAny()
+        .flatMap(
+            any -> Summary.list("warning: K3s' servers should have the same options, but", lines));
   }
 }

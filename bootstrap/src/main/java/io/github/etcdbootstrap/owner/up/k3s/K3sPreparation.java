@@ -14,6 +14,8 @@ import io.github.etcdbootstrap.owner.up.host.HostResult;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.ssh.HostTasks;
+import io.github.etcdbootstrap.owner.up.step.HostRole;
+import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -27,10 +29,13 @@ import java.util.function.Function;
  * @param agentToken the token that the servers have for agents; empty if it is their own
  */
 public record K3sPreparation(
-    OwnersFolder seed,
+    UpContext context,
     Function<ReachedHost, InstallLine> install,
-    Optional<AgentToken> agentToken,
-    Progress progress) {
+    Optional<AgentToken> agentToken) {
+  private OwnersFolder seed() {
+    return context.seed().folder();
+  }
+
   /**
    * Prepares the hosts that already have a token first; no other token is created before theirs is
    * known. Once a host is ready the token is settled, and the rest are prepared at the same time.
@@ -42,7 +47,7 @@ public record K3sPreparation(
     List<ReachedHost> first = hosts.stream().filter(host -> host.report().hasK3sToken()).toList();
     List<HostResult> ended = new ArrayList<>();
     first.forEach(host -> ended.add(prepare(host, agreed.contains(host))));
-    boolean mayCreateToken = first.isEmpty() || seed.read(Seed.K3S_TOKEN).isPresent();
+    boolean mayCreateToken = first.isEmpty() || seed().read(Seed.K3S_TOKEN).isPresent();
     Function<ReachedHost, HostResult> next =
         host -> mayCreateToken ? prepare(host, agreed.contains(host)) : waiting(host, first.get(0));
     List<ReachedHost> rest = new ArrayList<>(hosts);
@@ -69,7 +74,7 @@ public record K3sPreparation(
   private void keepSavedToken(List<ReachedHost> hosts) {
     List<String> encrypted =
         hosts.stream().findFirst().map(host -> host.keys(SavedTokens.ENCRYPTED)).orElse(List.of());
-    SavedTokens.opening(seed.asSeed(), encrypted)
+    SavedTokens.opening(seed().asSeed(), encrypted)
         .ifPresent(token -> keep(Seed.K3S_TOKEN, token.text()));
   }
 
@@ -82,6 +87,7 @@ public record K3sPreparation(
     if (!own.equals(InstallLine.USUAL)) {
       command.addAll(List.of(InstallLine.OPTION, own.toString()));
     }
+    Progress progress = context.view();
     progress.detail(host.destination(), "preparing K3s");
     HostResult ended =
         HostResult.of(
@@ -90,7 +96,7 @@ public record K3sPreparation(
               sendToken(host);
               sendSharedAddress(host);
               sendAgentToken(host);
-              RegistriesRollout.of(seed, progress).beforeInstallation(host);
+              new ShareRegistries(context, HostRole.MEMBER).beforeInstallation(host);
               OutputListener heard =
                   new OutputListener(
                       step -> progress.substep(host.destination(), step), line -> {});
@@ -109,18 +115,19 @@ public record K3sPreparation(
   }
 
   private void sendToken(ReachedHost host) {
-    seed.read(Seed.K3S_TOKEN)
+    seed()
+        .read(Seed.K3S_TOKEN)
         .map(token -> HostFiles.secret(Seed.K3S_TOKEN, token))
         .filter(file -> !host.report().has(file))
-        .ifPresent(file -> host.receive(new HostFiles(List.of(file), List.of())));
+        .ifPresent(file -> host.receive(List.of(file)));
   }
 
   /** A new server has the shared address in its first certificate, and needs no restart for it. */
   private void sendSharedAddress(ReachedHost host) {
-    Seed.k3sAddress(seed)
+    Seed.k3sAddress(seed())
         .map(AddressFiles::settings)
         .filter(file -> !host.report().has(file))
-        .ifPresent(file -> host.receive(new HostFiles(List.of(file), List.of())));
+        .ifPresent(file -> host.receive(List.of(file)));
   }
 
   /**
@@ -145,6 +152,6 @@ public record K3sPreparation(
   }
 
   private boolean keep(String name, String text) {
-    return seed.update(name, Content.of(text), Folder.Access.OWNER_ALONE);
+    return seed().update(name, Content.of(text), Folder.Access.OWNER_ALONE);
   }
 }

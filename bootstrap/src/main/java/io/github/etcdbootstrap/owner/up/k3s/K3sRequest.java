@@ -2,8 +2,6 @@ package io.github.etcdbootstrap.owner.up.k3s;
 
 import io.github.etcdbootstrap.core.k3s.InstallLine;
 import io.github.etcdbootstrap.core.k3s.ServerSettings;
-import io.github.etcdbootstrap.core.port.MessageText;
-import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.core.text.SafeText;
@@ -56,7 +54,7 @@ public record K3sRequest(
    * @throws BadInput if K3s is to be installed where it runs as an agent or in K3s' own networks,
    *     or if several servers would get an option that belongs to one of them
    */
-  private List<ReachedHost> deployed(List<ReachedHost> hosts) {
+  List<ReachedHost> deployed(List<ReachedHost> hosts) {
     if (isWanted) {
       Optional<NetworkCheck> networks = networkCheck(hosts);
       BadInput.throwIfAny(
@@ -84,34 +82,6 @@ public record K3sRequest(
     } catch (NoAnswer e) {
       return Optional.empty();
     }
-  }
-
-  /** Says about which hosts {@link #mayBegin} asks. */
-  public List<String> plan(List<ReachedHost> hosts) {
-    return deployed(hosts).stream()
-        .map(host -> host.label() + ": start K3s without its old deployments, after asking")
-        .toList();
-  }
-
-  /**
-   * Asks before anything is changed: an owner who wants to keep an existing K3s may not want this
-   * etcd on its ports.
-   */
-  public boolean mayBegin(List<ReachedHost> hosts, Progress view) {
-    List<ReachedHost> deployed = deployed(hosts);
-    if (deployed.isEmpty()) {
-      return true;
-    }
-    view.end();
-    for (ReachedHost host : deployed) {
-      Refusal refusal = host.report().lostDeployments().orElseThrow();
-      view.say(host.label() + ": " + MessageText.of(refusal).stripTrailing());
-    }
-    boolean may = mayBeginWithout(deployed, view);
-    if (may) {
-      view.resume(hosts);
-    }
-    return may;
   }
 
   private void refuseIndividualOptions(List<ReachedHost> hosts) {

@@ -1,15 +1,15 @@
 package io.github.etcdbootstrap.owner.up.k3s;
 
-import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.model.IpAddress;
 import io.github.etcdbootstrap.core.text.Shell;
-import io.github.etcdbootstrap.owner.up.host.HostResult;
+import io.github.etcdbootstrap.owner.up.gate.K3sAction;
+import io.github.etcdbootstrap.owner.up.gate.K3sGate;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
-import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
-import io.github.etcdbootstrap.owner.up.host.UpOutcome;
 import io.github.etcdbootstrap.owner.up.seed.TrustUpdate;
-import io.github.etcdbootstrap.owner.up.seed.UpSeed;
+import io.github.etcdbootstrap.owner.up.step.Changes;
+import io.github.etcdbootstrap.owner.up.step.FleetStep;
+import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -22,84 +22,88 @@ import java.util.stream.Collectors;
  * @param isLockout true if the CA is replaced because of a theft. Then an unknown client may be the
  *     thief, and loses its access
  */
-public record K3sTrust(
-    UpSeed seed, Progress view, SuggestedCommand next, boolean agreed, boolean isLockout) {
+public record K3sTrust(UpContext context, boolean agreed, boolean isLockout) {
   private static final String RESTART = "rc-service k3s restart";
 
-  /** Returns true if all servers trust the new CA, as far as this is known. */
-  public boolean isReady(ClusterSpec spec, List<TrustUpdate> members) {
-    view.end();
-    boolean isReady =
-        usesOurFiles(members) && isRestarted(members) && areOthersReady(spec, members);
-    view.resume(members.stream().map(TrustUpdate::host).toList());
-    return isReady;
+  /**
+   * Restarts the servers that need it.
+   *
+   * @param next follows if all servers trust the new CA, as far as this is known
+   */
+  public Changes before(FleetStep next, List<TrustUpdate> members) {
+    List<ReachedHost> older =
+        members.stream().filter(TrustUpdate::isK3sOlderThanEtcd).map(TrustUpdate::host).toList();
+    if (!usesOurFiles(members) || !older.isEmpty() && !mayRestart(older)) {
+      return Changes.NONE;
+    }
+    K3sGate usual = K3sGate.of(context, members.stream().map(TrustUpdate::host).toList());
+    K3sGate gate = isLockout ? usual.exempt(K3sGate.Exemption.LOCKOUT) : usual;
+    return Changes.inTurn(
+            gate.downFirst(older.stream())
+                .map(host -> gate.restart(host, "", any -> K3sAction.RESTART)))
+        .then(
+            fleet ->
+                hasEnded(older) && areOthersReady(members) ? next.changes(fleet) : Changes.NONE);
+  }
+
+  private Progress view() {
+    return context.view();
   }
 
   private boolean usesOurFiles(List<TrustUpdate> members) {
     List<TrustUpdate> others =
         members.stream().filter(host -> !host.k3sCertificateFiles().isEmpty()).toList();
     for (TrustUpdate host : others) {
-      view.say(
-          host.host()
-              .problem(
-                  "K3s reads %s, which this program does not update"
-                      .formatted(String.join(", ", host.k3sCertificateFiles())),
-                  "make it use /etc/etcd/ca.pem, client.pem and client-key.pem: %s; then run the same"
-                          .formatted(next.with("--k3s"))
-                      + " command again"));
+      view()
+          .say(
+              host.host()
+                  .problem(
+                      "K3s reads %s, which this program does not update"
+                          .formatted(String.join(", ", host.k3sCertificateFiles())),
+                      "make it use /etc/etcd/ca.pem, client.pem and client-key.pem: %s; then run the same"
+                              .formatted(context.next().with("--k3s"))
+                          + " command again"));
     }
     return others.isEmpty();
   }
 
-  private boolean isRestarted(List<TrustUpdate> members) {
-    List<ReachedHost> older =
-        members.stream().filter(TrustUpdate::isK3sOlderThanEtcd).map(TrustUpdate::host).toList();
-    if (older.isEmpty()) {
-      return true;
-    }
+  private boolean mayRestart(List<ReachedHost> older) {
     String question =
         older.size() == 1
             ? "This restarts K3s on %s. Continue?".formatted(older.get(0).label())
             : "This restarts K3s on %d Pis, one at a time. Continue?".formatted(older.size());
-    if (!agreed && !view.confirm(question)) {
-      view.say(
-          "K3s trusts the new CA only after a restart, and would lose its datastore without one. To"
-              + " continue: %s\nOr restart K3s yourself, and run `up` again:\n"
-                  .formatted(next.with("--yes"))
-              + older.stream()
-                  .map(host -> "  " + host.remote().rootCommand() + " " + RESTART)
-                  .collect(Collectors.joining("\n")));
+    if (!agreed && !view().confirm(question)) {
+      view()
+          .say(
+              "K3s trusts the new CA only after a restart, and would lose its datastore without one. To"
+                  + " continue: %s\nOr restart K3s yourself, and run `up` again:\n"
+                      .formatted(context.next().with("--yes"))
+                  + older.stream()
+                      .map(host -> "  " + host.remote().rootCommand() + " " + RESTART)
+                      .collect(Collectors.joining("\n")));
       return false;
     }
-    return restart(older) && hasEnded(older);
-  }
-
-  private boolean restart(List<ReachedHost> older) {
-    view.resume(older);
-    List<HostResult> ended =
-        new K3sInstallScript(view, "restarting K3s").run(older, host -> K3sAction.RESTART);
-    view.end();
-    UpOutcome outcome = new UpOutcome(List.of(), List.of(), ended, seed.place());
-    outcome.showProblems(view);
-    return outcome.succeeded();
+    return true;
   }
 
   /** Checks that the old processes have ended. */
   private boolean hasEnded(List<ReachedHost> restarted) {
     List<ReachedHost> same = restarted.stream().filter(TrustUpdate::isK3sStillOlder).toList();
     for (ReachedHost host : same) {
-      view.say(
-          host.problem(
-              "K3s was restarted, but its old process has not exited",
-              "stop it, then run the same command again: %1$s killall k3s-server; %1$s %2$s"
-                  .formatted(host.remote().rootCommand(), RESTART)));
+      view()
+          .say(
+              host.problem(
+                  "K3s was restarted, but its old process has not exited",
+                  "stop it, then run the same command again: %1$s killall k3s-server; %1$s %2$s"
+                      .formatted(host.remote().rootCommand(), RESTART)));
     }
     return same.isEmpty();
   }
 
   /** Asks about clients on other machines, which `up` does not update. */
-  private boolean areOthersReady(ClusterSpec spec, List<TrustUpdate> members) {
-    List<IpAddress> known = new ArrayList<>(spec.members().stream().map(m -> m.address()).toList());
+  private boolean areOthersReady(List<TrustUpdate> members) {
+    List<IpAddress> known =
+        new ArrayList<>(context.members().stream().map(m -> m.address()).toList());
     members.forEach(
         host -> host.host().identity().addresses().forEach(own -> known.add(own.address())));
     List<IpAddress> others =
@@ -112,31 +116,33 @@ public record K3sTrust(
       return true;
     } else if (isLockout) {
       for (IpAddress other : others) {
-        view.say(
-            other.value()
-                + " is connected to etcd, but is not a member. It is locked out too. If you do not"
-                + " know this machine, give it nothing.");
+        view()
+            .say(
+                other.value()
+                    + " is connected to etcd, but is not a member. It is locked out too. If you do not"
+                    + " know this machine, give it nothing.");
       }
       return true;
     }
     String files =
-        seed.maker().next().forClients().stream()
+        context.seed().maker().next().forClients().stream()
             .map(Shell::quote)
             .collect(Collectors.joining(" "));
     for (IpAddress other : others) {
-      view.say(
-          """
+      view()
+          .say(
+              """
           %1$s is connected to etcd, but is not a member. If K3s runs there, it needs the new files:
             scp %2$s root@%3$s:/etc/etcd/
             ssh root@%1$s %4$s\
           """
-              .formatted(other.value(), files, other.inUrl(), RESTART));
+                  .formatted(other.value(), files, other.inUrl(), RESTART));
     }
-    return view.confirm("Is that done, or not needed?") || needsConfirmation();
+    return view().confirm("Is that done, or not needed?") || needsConfirmation();
   }
 
   private boolean needsConfirmation() {
-    view.say("This needs your confirmation: run `up` on a terminal.");
+    view().say("This needs your confirmation: run `up` on a terminal.");
     return false;
   }
 }

@@ -7,17 +7,15 @@ import io.github.etcdbootstrap.core.k3s.Token;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.port.Folder;
 import io.github.etcdbootstrap.core.port.Seed;
-import io.github.etcdbootstrap.owner.up.host.HostResult;
-import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
-import io.github.etcdbootstrap.owner.up.seed.UpSeed;
 import io.github.etcdbootstrap.owner.up.ssh.HostScript;
+import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
 /** Lets K3s replace its keys, and gives its new token to all servers. */
-public record KeyRotation(UpSeed seed, Progress view) {
+public record KeyRotation(UpContext context) {
   private static final Duration TIMEOUT = Duration.ofMinutes(15);
 
   /**
@@ -39,13 +37,13 @@ public record KeyRotation(UpSeed seed, Progress view) {
 
   /** Lets K3s create a new token on a server. K3s accepts it after a restart. */
   public void createToken(ReachedHost server) {
-    view.step(server.destination(), "generating a new token for K3s");
+    context.view().step(server.destination(), "generating a new token for K3s");
     run(server, "token", "");
-    view.idle(server.destination(), "token generated");
+    context.view().idle(server.destination(), "token generated");
   }
 
   /** Saves the newest token in the seed, and writes it into the settings of all servers. */
-  public List<HostResult> shareToken(List<ReachedHost> servers) {
+  public void shareToken(List<ReachedHost> servers) {
     List<String> encrypted = servers.get(0).keys(SavedTokens.ENCRYPTED);
     servers.stream()
         .flatMap(server -> tokenOf(server).stream())
@@ -53,17 +51,20 @@ public record KeyRotation(UpSeed seed, Progress view) {
         .findFirst()
         .ifPresent(
             token ->
-                seed.folder()
+                context
+                    .seed()
+                    .folder()
                     .update(
                         Seed.K3S_TOKEN,
                         Content.of(token.password() + "\n"),
                         Folder.Access.OWNER_ALONE));
-    return new K3sPreparation(seed.folder(), server -> InstallLine.USUAL, Optional.empty(), view)
-        .run(servers, List.of());
+    context.requireSuccess(
+        new K3sPreparation(context, server -> InstallLine.USUAL, Optional.empty())
+            .run(servers, List.of()));
   }
 
   /** Returns the token that K3s has written on a server. */
   public static Optional<Token> tokenOf(ReachedHost server) {
-    return Token.of(server.read(K3sFiles.dataDir(server).child("server/token")));
+    return Token.of(server.read(server.k3sDataDir().child("server/token")));
   }
 }

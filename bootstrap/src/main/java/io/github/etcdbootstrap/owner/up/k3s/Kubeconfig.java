@@ -10,6 +10,8 @@ import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.ssh.HostScript;
+import io.github.etcdbootstrap.owner.up.step.Fleet;
+import io.github.etcdbootstrap.owner.up.step.UnplannedStep;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -19,11 +21,17 @@ import java.util.Optional;
  * servers share, or otherwise a single server. Each `up` makes sure that this one answers, and
  * copies its keys, which end after a year.
  */
-public record Kubeconfig(OwnersFolder seed) {
+public record Kubeconfig(OwnersFolder seed) implements UnplannedStep {
   /** K3s writes this file whenever a server starts. */
   private static final HostPath ON_SERVER = HostPath.of("/etc/rancher/k3s/k3s.yaml");
 
   private static final String LOCAL = "https://127.0.0.1:";
+
+  @Override
+  public Fleet run(Fleet fleet) {
+    update(fleet.usable());
+    return fleet;
+  }
 
   /**
    * Copies the settings from a server that answers, and returns that server. The one that they name
@@ -33,16 +41,17 @@ public record Kubeconfig(OwnersFolder seed) {
     String current = KubeconfigFile.serverIn(seed).orElse("");
     List<ReachedHost> candidates =
         hosts.stream()
-            .filter(host -> host.address().isPresent())
+            .filter(host -> host.address().isPresent() && host.report().answersAsK3s())
             .sorted(Comparator.comparing(host -> !current.startsWith(url(host))))
             .toList();
     for (ReachedHost host : candidates) {
       try {
         KubeconfigFile settings =
-            KubeconfigFile.read(ON_SERVER.value(), Content.of(host.read(ON_SERVER)));
+            KubeconfigFile.read(
+                ON_SERVER.value(), Content.of(host.report().text(ON_SERVER.name())));
         String local = settings.serverOfK3s().orElse("");
-        if (isAnswering(host, local)) {
-          String server = local.replace(LOCAL, sharedUrl(host).orElseGet(() -> url(host)));
+        if (local.startsWith(LOCAL)) {
+          String server = local.replace(LOCAL, sharedUrl(host, hosts).orElseGet(() -> url(host)));
           keepUnreadable();
           seed.update(Seed.KUBECONFIG, settings.forSeed(seed, server), Folder.Access.OWNER_ALONE);
           return Optional.of(host);
@@ -67,25 +76,19 @@ public record Kubeconfig(OwnersFolder seed) {
   }
 
   /** Returns the address that all servers share if one of them answers there. */
-  private Optional<String> sharedUrl(ReachedHost host) {
+  private Optional<String> sharedUrl(ReachedHost host, List<ReachedHost> hosts) {
     return Seed.k3sAddress(seed)
         .filter(
-            any ->
-                host.question(
-                            "the state of the shared address", HostScript.K3S_READY.call("shared"))
-                        .exitCode()
-                    == 0)
+            address ->
+                hosts.stream()
+                        .anyMatch(
+                            any ->
+                                any.report().sharedAddress().equals(Optional.of(address.address())))
+                    || host.question(
+                                "the state of the shared address",
+                                HostScript.K3S_READY.call("shared"))
+                            .exitCode()
+                        == 0)
         .map(address -> "https://" + address + ":");
-  }
-
-  /** Returns whether K3s listens on the port that its own settings name. */
-  private static boolean isAnswering(ReachedHost host, String server) {
-    if (!server.startsWith(LOCAL)) {
-      return false;
-    }
-    String port = server.substring(LOCAL.length());
-    return host.ask("its open ports", HostScript.NETWORK.call("ports"))
-        .lines()
-        .anyMatch(line -> line.contains(":" + port + " "));
   }
 }

@@ -5,14 +5,10 @@ import io.github.etcdbootstrap.core.k3s.ServerSettings;
 import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.text.Enumeration;
-import io.github.etcdbootstrap.owner.up.host.HostResult;
-import io.github.etcdbootstrap.owner.up.host.K3sNodes;
-import io.github.etcdbootstrap.owner.up.host.ListedVolumes;
-import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.step.Fleet;
+import io.github.etcdbootstrap.owner.up.step.UpContext;
 import io.github.etcdbootstrap.owner.up.volumes.LostVolumes;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Locale;
 
 /**
@@ -20,54 +16,42 @@ import java.util.Locale;
  * again, brings back the volumes that were lost with the old card, and makes K3s accept the new
  * one.
  */
-public record NewCards(K3sNodes nodes, LostVolumes volumes, Progress view) {
+public record NewCards(UpContext context, Fleet fleet) {
   /** K3s creates this file when it starts on a card for the first time. */
   private static final HostPath PASSWORD = HostPath.of("/etc/rancher/node/password");
-
-  /** Admits the new cards of servers, and returns those where K3s must not start yet. */
-  List<HostResult> admit(List<ReachedHost> servers) {
-    List<HostResult> refused = new ArrayList<>();
-    for (ReachedHost host : servers) {
-      try {
-        // A stolen Pi is no longer listed, but its volumes are.
-        K3sNode unlisted = K3sNode.named(host.name().toLowerCase(Locale.ROOT));
-        if (!nodes.all().isEmpty()) {
-          new NewCards(nodes, volumes.asking(servers), view)
-              .admit(host, nodes.server(host).orElse(unlisted), host);
-        }
-      } catch (HostFailure e) {
-        refused.add(HostResult.failed(host, e.problem()));
-      }
-    }
-    return refused;
-  }
 
   /**
    * Admits the new card of a host.
    *
-   * @param member a member of the cluster, in which K3s lists its nodes and volumes
    * @throws HostFailure if K3s must not start there yet
    */
-  public void admit(ReachedHost host, K3sNode node, ReachedHost member) {
-    if (host.has(PASSWORD)) {
+  public void admit(ReachedHost host) {
+    if (fleet.nodes().all().isEmpty() || host.has(PASSWORD)) {
       return;
     }
-    volumes.restore(host, node, ListedVolumes.of(member));
+    // A stolen Pi is no longer listed, but its volumes are.
+    K3sNode node =
+        fleet.nodes().node(host).orElse(K3sNode.named(host.name().toLowerCase(Locale.ROOT)));
+    new LostVolumes(
+            context.seed(), context.members(), context.view(), context.clock(), fleet.usable())
+        .restore(host, node, fleet.stored().volumes());
     if (!node.hiddenOptions().isEmpty()) {
-      view.say(
-          """
+      context
+          .view()
+          .say(
+              """
           warning: %s: the secret in K3s' option %s was lost with the old card.
             To set it again, write it into %s there, then run:
             %s rc-service k3s restart\
           """
-              .formatted(
-                  host.label(),
-                  Enumeration.and(node.hiddenOptions()),
-                  ServerSettings.CONFIG,
-                  host.remote().rootCommand()));
+                  .formatted(
+                      host.label(),
+                      Enumeration.and(node.hiddenOptions()),
+                      ServerSettings.CONFIG,
+                      host.remote().rootCommand()));
     }
     host.requireSuccess(
-        member.etcdctl("del", node.passwordKey()),
+        fleet.usable().get(0).etcdctl("del", node.passwordKey()),
         "K3s still expects its old card",
         "run the same command again");
   }

@@ -1,116 +1,110 @@
 package io.github.etcdbootstrap.owner.up.k3s;
 
-import io.github.etcdbootstrap.core.port.ExitCode;
+import io.github.etcdbootstrap.core.k3s.K3sNode;
+import io.github.etcdbootstrap.core.pki.K3sCertificate;
+import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.owner.up.gate.K3sAction;
+import io.github.etcdbootstrap.owner.up.gate.K3sGate;
 import io.github.etcdbootstrap.owner.up.host.HostProblems;
-import io.github.etcdbootstrap.owner.up.host.HostResult;
 import io.github.etcdbootstrap.owner.up.host.K3sService;
-import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
-import io.github.etcdbootstrap.owner.up.host.UpOutcome;
-import io.github.etcdbootstrap.owner.up.seed.UpSeed;
-import io.github.etcdbootstrap.owner.up.ssh.HostTasks;
+import io.github.etcdbootstrap.owner.up.seed.AgentList;
+import io.github.etcdbootstrap.owner.up.step.Changes;
+import io.github.etcdbootstrap.owner.up.step.Fleet;
+import io.github.etcdbootstrap.owner.up.step.FleetStep;
+import io.github.etcdbootstrap.owner.up.step.HostChange;
+import io.github.etcdbootstrap.owner.up.step.HostRole;
+import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Restarts K3s where its certificates end soon: they last a year, and K3s renews them only when it
  * starts. The kubeconfig, which has one of them, is updated by a later step.
+ *
+ * <p>No program on an agent warns of their end, but an agent gets new certificates whenever it
+ * starts. So theirs are renewed if they end before those of the servers, of which the owner gets to
+ * know.
  */
-public record RenewK3sCertificates(UpSeed seed, Progress view, Instant now) {
-  private static final Duration DAY = Duration.ofDays(1);
-  private static final String RENEWAL = "restart K3s to renew its certificates";
-
-  /** Says that K3s would be restarted on this host; empty if its certificates do not end soon. */
-  public Optional<String> plan(ReachedHost host) {
-    return K3sService.on(host).filter(k3s -> k3s.certificate().endsSoon(now)).map(k3s -> RENEWAL);
-  }
+public record RenewK3sCertificates(UpContext context, HostRole role) implements FleetStep {
+  private static final String PURPOSE = " K3s to renew its certificates";
 
   /**
-   * Renews those of the members, and returns the exit code.
-   *
-   * @param unknown the nodes of K3s that `up` does not reach, whose owner has to restart them
+   * Where they have expired K3s is down already, so none of those hosts has to wait for another.
    */
-  public int onMembers(List<ReachedHost> members, List<String> unknown) {
-    Predicate<K3sService> ends = k3s -> k3s.certificate().endsSoon(now);
-    boolean isDue = members.stream().anyMatch(host -> plan(host).isPresent());
-    int exit = run(members, ends);
-    if (isDue && !unknown.isEmpty()) {
-      view.say(
-          "K3s also runs on %s, which `up` does not manage. To renew its certificates there too:\n"
-                  .formatted(String.join(", ", unknown))
-              + "  rc-service k3s-agent restart || systemctl restart k3s-agent");
-    }
-    return exit;
-  }
-
-  /**
-   * Renews those of agents on other machines, and returns the exit code. No program there warns of
-   * their end, but an agent gets new certificates whenever it starts. So theirs never end before
-   * those of the servers, of which the owner gets to know.
-   *
-   * @param hasSettings returns false for an agent that is going to be restarted anyway
-   * @param members the members as they were before K3s was restarted there
-   */
-  public int onAgents(
-      List<ReachedHost> agents, Predicate<ReachedHost> hasSettings, List<ReachedHost> members) {
-    if (agents.stream().noneMatch(agent -> K3sService.on(agent).isPresent())) {
-      return ExitCode.OK;
-    }
-    Predicate<K3sService> ends = endsOnAgent(members);
-    return run(
-        agents.stream()
-            .filter(agent -> K3sService.on(agent).filter(ends).isPresent())
-            .filter(hasSettings)
-            .toList(),
-        ends);
-  }
-
-  /** Says the same as {@link #plan} for an agent. */
-  public Optional<String> planAgent(ReachedHost agent, List<ReachedHost> members) {
-    return K3sService.on(agent).filter(endsOnAgent(members)).map(k3s -> RENEWAL);
-  }
-
-  private Predicate<K3sService> endsOnAgent(List<ReachedHost> members) {
-    Optional<Instant> ofServer =
-        members.stream()
-            .filter(host -> K3sService.on(host).filter(k3s -> !k3s.isAgent()).isPresent())
-            .findFirst()
-            .flatMap(host -> K3sService.on(host.again()))
-            .map(k3s -> k3s.certificate().end().minus(DAY));
-    return k3s ->
-        k3s.certificate().endsSoon(now)
-            || ofServer.filter(k3s.certificate().end()::isBefore).isPresent();
-  }
-
-  private int run(List<ReachedHost> hosts, Predicate<K3sService> ends) {
+  @Override
+  public Changes changes(Fleet fleet) {
+    K3sGate gate =
+        K3sGate.of(context, fleet.hosts()).exempt(K3sGate.Exemption.EXPIRING_CERTIFICATES);
+    Instant now = context.clock().now();
+    Optional<Instant> ofServers =
+        fleet.usable().stream()
+            .filter(host -> role == HostRole.AGENT && !host.report().isK3sAgent())
+            .flatMap(host -> certificate(host).stream())
+            .map(own -> own.end().minus(Duration.ofDays(1)))
+            .min(Comparator.naturalOrder());
     List<ReachedHost> due =
-        hosts.stream()
-            .filter(host -> K3sService.on(host).filter(ends).isPresent())
-            // An earlier step may have restarted K3s, or set the clock.
-            .map(ReachedHost::again)
-            .filter(host -> K3sService.on(host).filter(ends).isPresent())
+        fleet.usable(role).stream()
+            .filter(
+                host ->
+                    certificate(host)
+                        .filter(
+                            own ->
+                                own.endsSoon(now)
+                                    || ofServers.filter(own.end()::isBefore).isPresent())
+                        .isPresent())
             .toList();
     if (due.isEmpty()) {
-      return ExitCode.OK;
+      return Changes.NONE;
     }
-    List<Problem> clocks = due.stream().flatMap(host -> wrongClock(host).stream()).toList();
-    List<ReachedHost> ready = due.stream().filter(host -> wrongClock(host).isEmpty()).toList();
-    view.resume(ready);
-    List<HostResult> results = restart(ready);
-    view.end();
-    clocks.forEach(view::say);
-    UpOutcome outcome = new UpOutcome(List.of(), List.of(), results, seed.place());
-    outcome.showProblems(view);
-    return clocks.isEmpty() ? outcome.exit() : Math.max(outcome.exit(), ExitCode.FAILED);
+    Predicate<ReachedHost> hasExpired = host -> certificate(host).orElseThrow().hasEnded(now);
+    Changes expired =
+        Changes.together(due.stream().filter(hasExpired).map(host -> renew(gate, host)));
+    Changes others =
+        Changes.inTurn(
+            gate.downFirst(due.stream().filter(hasExpired.negate()))
+                .sorted(Comparator.comparing(host -> wrongClock(host).isPresent()))
+                .map(host -> renew(gate, host)));
+    return expired
+        .then(any -> others)
+        .thenRun(() -> tellOfOtherNodes(fleet))
+        .describedAs(Stream.concat(expired.words().stream(), others.words().stream()).toList())
+        .leadingToMore();
+  }
+
+  private static Optional<K3sCertificate> certificate(ReachedHost host) {
+    return K3sService.on(host).map(K3sService::certificate);
+  }
+
+  private HostChange renew(K3sGate gate, ReachedHost host) {
+    K3sService k3s = K3sService.on(host).orElseThrow();
+    Runnable action =
+        () -> {
+          Optional<Problem> clock = wrongClock(host.again());
+          if (clock.isPresent()) {
+            throw new HostFailure(clock.get());
+          }
+          gate.permit(host).run(k3s.isAgent() ? K3sAction.RENEW : K3sAction.RESTART);
+          if (certificate(host.again())
+              .filter(own -> own.end().isAfter(k3s.certificate().end()))
+              .isEmpty()) {
+            throw new HostFailure(notRenewed(host, k3s));
+          }
+        };
+    return new HostChange(host, "restart" + PURPOSE, action)
+        .shownAs("restarting" + PURPOSE, "restarted" + PURPOSE);
   }
 
   /** Returns a problem with a clock that would give new certificates a wrong end. */
   private Optional<Problem> wrongClock(ReachedHost host) {
+    Instant now = context.clock().now();
     return HostProblems.of(host)
         .clockProblem(now)
         .or(
@@ -123,48 +117,29 @@ public record RenewK3sCertificates(UpSeed seed, Progress view, Instant now) {
                     .filter(any -> host.isBehind(now)));
   }
 
-  /**
-   * Restarts K3s on one host after the other, each once the node before it is ready. Where the
-   * certificates have ended, K3s is down already, so it restarts on all of these hosts at once:
-   * none of them has to wait for another.
-   */
-  private List<HostResult> restart(List<ReachedHost> hosts) {
-    Predicate<ReachedHost> hasEnded =
-        host -> K3sService.on(host).orElseThrow().certificate().hasEnded(now);
-    List<HostResult> results =
-        new ArrayList<>(HostTasks.map(hosts.stream().filter(hasEnded).toList(), this::restart));
-    for (ReachedHost host : hosts.stream().filter(hasEnded.negate()).toList()) {
-      if (results.stream().allMatch(HostResult::succeeded)) {
-        results.add(restart(host));
-      } else {
-        view.finish(host.destination(), "skipped, because another host failed");
-      }
-    }
-    return results;
-  }
-
-  private HostResult restart(ReachedHost host) {
-    K3sService k3s = K3sService.on(host).orElseThrow();
-    K3sAction restart = k3s.isAgent() ? K3sAction.RENEW : K3sAction.RESTART;
-    HostResult ended =
-        new K3sInstallScript(view, "restarting K3s to renew its certificates", "", k3s.name())
-            .run(List.of(host), any -> restart)
-            .get(0);
-    return ended.succeeded() && !isRenewed(host, k3s)
-        ? HostResult.failed(host, notRenewed(host, k3s))
-        : ended;
-  }
-
-  private static boolean isRenewed(ReachedHost host, K3sService before) {
-    return K3sService.on(host.again())
-        .filter(k3s -> k3s.certificate().end().isAfter(before.certificate().end()))
-        .isPresent();
-  }
-
   private static Problem notRenewed(ReachedHost host, K3sService k3s) {
     return host.problem(
         "K3s was restarted, but its certificates still expire on " + k3s.certificate().lastDay(),
         "renew them by hand, then run `up` again: %1$s sh -c 'rc-service %2$s stop; k3s certificate rotate; rc-service %2$s start'"
             .formatted(host.remote().rootCommand(), k3s.name()));
+  }
+
+  /** Names the nodes that are neither members nor agents that `up` has set up. */
+  private void tellOfOtherNodes(Fleet fleet) {
+    Set<String> agents = new AgentList(context.seed().folder()).all().keySet();
+    List<String> others =
+        fleet.nodes().all().stream()
+            .filter(node -> !context.isMember(node))
+            .map(K3sNode::name)
+            .filter(name -> agents.stream().noneMatch(name::equalsIgnoreCase))
+            .toList();
+    if (role == HostRole.MEMBER && !others.isEmpty()) {
+      context
+          .view()
+          .say(
+              "K3s also runs on %s, which `up` does not manage. To renew its certificates there too:\n"
+                      .formatted(String.join(", ", others))
+                  + "  rc-service k3s-agent restart || systemctl restart k3s-agent");
+    }
   }
 }

@@ -1,10 +1,10 @@
 package io.github.etcdbootstrap.owner.up.remove;
 
 import io.github.etcdbootstrap.owner.up.gate.MemberGate;
-import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.seed.AgentList;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
+import io.github.etcdbootstrap.owner.up.step.Changes;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.util.List;
 import java.util.Optional;
@@ -25,11 +25,15 @@ record AgentRemoval(
     Optional<ReachedHost> agent,
     List<ReachedHost> members,
     boolean yes) {
-  /** Says what would be removed, and which volumes are deleted with it. */
-  List<String> plan() {
-    return agent.isPresent()
-        ? description(agent.get()).toList()
-        : List.of(notReached(), login.label() + " is no longer an agent");
+  Changes changes() {
+    HostCleanup cleanup = new HostCleanup(context.view());
+    // A member is refused before the question is asked.
+    agent.ifPresent(host -> MemberGate.toErase(host, members));
+    List<String> words = agent.map(this::description).orElse(Stream.of(notReached())).toList();
+    return Changes.NONE
+        .thenRun(() -> cleanup.confirm(words, yes || agent.isEmpty()))
+        .thenRun(() -> remove(cleanup))
+        .describedAs(words);
   }
 
   private Stream<String> description(ReachedHost host) {
@@ -44,38 +48,13 @@ record AgentRemoval(
         .formatted(login.label());
   }
 
-  /** Returns false if the owner does not agree. */
-  boolean run() {
-    Progress view = context.view();
-    HostCleanup cleanup = new HostCleanup(view);
-    if (agent.isEmpty()) {
-      view.say(notReached());
-    } else if (isConfirmed(agent.get())) {
-      cleanup.clean(MemberGate.toErase(agent.get(), members));
-    } else {
-      view.say("Nothing was removed.");
-      return false;
-    }
+  private void remove(HostCleanup cleanup) {
+    agent.ifPresent(host -> cleanup.clean(MemberGate.toErase(host, members)));
     AgentList agents = new AgentList(context.seed().folder());
     String name = agent.map(ReachedHost::name).orElseGet(() -> agents.nameOf(login));
     cleanup.deleteNode(name, login.host(), members);
     HostCleanup.deleteNotes(name, members);
     agents.remove(login);
-    view.say(login.label() + " is no longer an agent");
-    return true;
-  }
-
-  private boolean isConfirmed(ReachedHost host) {
-    Progress view = context.view();
-    // A member is refused before the question is asked.
-    MemberGate.toErase(host, members);
-    List<String> description = description(host).toList();
-    view.end();
-    description.forEach(view::say);
-    boolean isConfirmed = yes || view.confirm("Continue?");
-    if (isConfirmed) {
-      view.resume(Stream.concat(Stream.of(host), members.stream()).toList());
-    }
-    return isConfirmed;
+    context.view().say(login.label() + " is no longer an agent");
   }
 }

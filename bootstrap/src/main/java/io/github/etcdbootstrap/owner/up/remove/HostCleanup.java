@@ -4,6 +4,7 @@ import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.message.MembersTable;
 import io.github.etcdbootstrap.core.model.DiskWarning;
 import io.github.etcdbootstrap.core.model.SystemNote;
+import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.owner.up.gate.ErasePermit;
@@ -11,6 +12,7 @@ import io.github.etcdbootstrap.owner.up.host.HostReport;
 import io.github.etcdbootstrap.owner.up.host.K3sNodes;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.host.StepFailure;
 import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import io.github.etcdbootstrap.owner.up.ssh.HostTasks;
 import java.time.Duration;
@@ -56,6 +58,16 @@ public record HostCleanup(Progress view) {
   private static String size(String line, ReachedHost host) {
     long kilobytes = Long.parseLong(line.replaceFirst(" .*", ""));
     return " on %s (%s)".formatted(host.name(), MembersTable.size(kilobytes << 10));
+  }
+
+  /** Says what is removed, and refuses unless the owner agrees. */
+  void confirm(List<String> description, boolean yes) {
+    description.forEach(view::say);
+    if (!yes && !view.confirm("Continue?")) {
+      throw new StepFailure(
+          ExitCode.REFUSED,
+          "Nothing was removed." + (view.isTerminal() ? "" : " To remove it, add --yes."));
+    }
   }
 
   /**

@@ -3,23 +3,26 @@ package io.github.etcdbootstrap.owner.up.remove;
 import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.Member;
+import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.Folder;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.owner.seed.EditedClusterFile;
+import io.github.etcdbootstrap.owner.up.gate.K3sGate;
 import io.github.etcdbootstrap.owner.up.gate.MemberGate;
 import io.github.etcdbootstrap.owner.up.host.HostResult;
+import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.Job.DestroyJob;
 import io.github.etcdbootstrap.owner.up.host.ListedMembers;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
-import io.github.etcdbootstrap.owner.up.host.UpOutcome;
+import io.github.etcdbootstrap.owner.up.host.StepFailure;
 import io.github.etcdbootstrap.owner.up.seed.AgentList;
 import io.github.etcdbootstrap.owner.up.seed.SshLogins;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
+import io.github.etcdbootstrap.owner.up.step.Changes;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -50,13 +53,12 @@ final class MemberRemoval {
       Member member,
       Optional<ReachedHost> host,
       List<ReachedHost> others,
-      boolean yes,
-      Instant now) {
+      boolean yes) {
     this.context = context;
     this.seed = context.seed();
     this.view = context.view();
     this.cleanup = new HostCleanup(view);
-    this.snapshot = new LastSnapshot(seed.snapshots(), view, now);
+    this.snapshot = new LastSnapshot(seed.snapshots(), view, context.clock().now());
     this.member = member;
     this.host = host;
     this.others = others;
@@ -64,32 +66,33 @@ final class MemberRemoval {
     this.spec = seed.spec().orElseThrow();
   }
 
-  /** Says what would be removed, and which volumes are deleted with it. */
-  List<String> plan() {
+  /** Asks before a member leaves or data is deleted, unless an earlier run has done both. */
+  Changes changes() {
     requireOthers();
-    return isPresent()
-        ? Stream.concat(Stream.of(description()), volumes()).toList()
-        : List.of("delete %s from %s".formatted(member.name(), seed.inventoryFile()));
+    if (!isPresent()) {
+      return Changes.here(
+          "delete %s from %s".formatted(member.name(), seed.inventoryFile()), this::remove);
+    }
+    List<String> words = Stream.concat(Stream.of(description()), volumes()).toList();
+    return Changes.NONE
+        .thenRun(() -> cleanup.confirm(words, yes))
+        .thenRun(this::remove)
+        .describedAs(words);
   }
 
   private void requireOthers() {
     if (spec.members().equals(List.of(member))) {
       throw new BadInput(
           member.name() + " is the only member",
-          "to remove the whole cluster: " + context.line().next().of(new DestroyJob()));
+          "to remove the whole cluster: " + context.next().of(new DestroyJob()));
     }
   }
 
-  /** Returns false if the member could not be removed, and then the reason is printed. */
-  boolean run() {
-    requireOthers();
-    if (!isConfirmed()) {
-      return false;
-    }
+  private void remove() {
     snapshot.save(others);
-    if (!leave()) {
-      return false;
-    }
+    host.ifPresent(
+        K3sGate.of(context, Stream.concat(host.stream(), others.stream()).toList())::permit);
+    leave();
     host.filter(HostCleanup::isNeeded)
         .ifPresent(left -> cleanup.clean(MemberGate.toErase(left, others)));
     cleanup.deleteNode(
@@ -98,25 +101,6 @@ final class MemberRemoval {
         others);
     HostCleanup.deleteNotes(member.name().value(), others);
     deleteFromSeed();
-    return true;
-  }
-
-  /** Asks before a member leaves or data is deleted, unless an earlier run has done both. */
-  private boolean isConfirmed() {
-    if (!isPresent()) {
-      return true;
-    }
-    Stream<String> volumes = volumes();
-    view.end();
-    view.say(description());
-    volumes.forEach(view::say);
-    boolean confirmed = yes || view.confirm("Continue?");
-    if (confirmed) {
-      view.resume(Stream.concat(host.stream(), others.stream()).toList());
-    } else {
-      view.say("Nothing was removed." + (context.terminal() ? "" : " To remove it, add --yes."));
-    }
-    return confirmed;
   }
 
   /** Returns true if the member has not left the cluster yet, or has data. */
@@ -151,37 +135,31 @@ final class MemberRemoval {
    * Takes the member out of the cluster, unless the others cannot do without it. If its Pi is gone
    * or has a new card, another member does that.
    */
-  private boolean leave() {
+  private void leave() {
     Optional<ReachedHost> self =
         host.filter(reached -> reached.report().sums().containsKey(Layout.LAUNCHER));
     if (self.isPresent()) {
-      return leave(self.get(), "leave");
-    } else if (!isListed()) {
-      return true;
+      leave(self.get(), "leave");
+    } else if (others.isEmpty()) {
+      throw new HostFailure(
+          "no other member answers, so %s cannot leave".formatted(member.name()),
+          "repair the cluster first: " + context.next());
+    } else if (isListed()) {
+      leave(others.get(0), "leave", member.name().value());
     }
-    return leave(
-        others.stream()
-            .findFirst()
-            .orElseThrow(
-                () ->
-                    new HostFailure(
-                        "no other member answers, so %s cannot leave".formatted(member.name()),
-                        "repair the cluster first: " + context.line().next())),
-        "leave",
-        member.name().value());
   }
 
-  private boolean leave(ReachedHost on, String... command) {
+  private void leave(ReachedHost on, String... command) {
     view.step(on.destination(), "removing %s from the cluster".formatted(member.name()));
     HostResult ended = HostResult.of(on, () -> on.program().run(view.output(on), command));
     if (ended.failure().isPresent()) {
       throw new HostFailure(
           ended.failure().get().cause(), "run the same command again: it continues from here");
     } else if (!ended.succeeded()) {
-      view.end();
-      new UpOutcome(List.of(), spec.members(), List.of(ended), seed.place()).showProblems(view);
+      throw new StepFailure(
+          ExitCode.REFUSED,
+          String.join("\n", context.outcome(HostSurvey.NONE, List.of(ended)).problems()));
     }
-    return ended.succeeded();
   }
 
   private void deleteFromSeed() {

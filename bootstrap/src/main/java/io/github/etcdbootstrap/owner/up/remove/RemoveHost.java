@@ -2,19 +2,16 @@ package io.github.etcdbootstrap.owner.up.remove;
 
 import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.model.Member;
-import io.github.etcdbootstrap.core.port.Clock;
 import io.github.etcdbootstrap.core.seed.MemberIdentity;
 import io.github.etcdbootstrap.core.text.BadInput;
-import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.ListedMembers;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.seed.AgentList;
 import io.github.etcdbootstrap.owner.up.seed.PreflightResult;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
+import io.github.etcdbootstrap.owner.up.step.Changes;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.FleetStep;
-import io.github.etcdbootstrap.owner.up.step.StepPlan;
-import io.github.etcdbootstrap.owner.up.step.StepRefused;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.util.List;
 import java.util.Optional;
@@ -28,36 +25,25 @@ import java.util.stream.Stream;
  * @param given the host to remove, if there is one
  * @param yes remove it without a question
  */
-public record RemoveHost(UpContext context, Optional<Destination> given, boolean yes, Clock clock)
+public record RemoveHost(UpContext context, Optional<Destination> given, boolean yes)
     implements FleetStep {
-  @Override
-  public StepPlan plan(Fleet fleet) {
-    if (given.isEmpty()) {
-      return StepPlan.nothing(fleet);
-    }
-    Destination typed = given.get();
-    HostSurvey others = without(typed, fleet.survey());
-    Optional<ReachedHost> host = host(typed, fleet);
-    List<String> lines =
-        member(typed, host, others.hosts())
-            .map(self -> removal(self, host, others).plan())
-            .orElseGet(() -> removal(agent(typed, host), host, others).plan());
-    return StepPlan.changes(lines, fleet.with(others));
-  }
 
   @Override
-  public Fleet run(Fleet fleet) {
+  public Changes changes(Fleet fleet) {
     if (given.isEmpty()) {
-      return fleet;
+      return Changes.NONE;
     }
     Destination typed = given.get();
-    HostSurvey others = without(typed, fleet.survey());
+    Fleet others = fleet.with(fleet.survey().only(to -> !to.equals(typed)));
     Optional<ReachedHost> host = host(typed, fleet);
-    boolean isRemoved =
-        member(typed, host, others.hosts())
-            .map(self -> removal(self, host, others).run())
-            .orElseGet(() -> removal(agent(typed, host), host, others).run());
-    return StepRefused.unless(isRemoved, fleet.with(others));
+    return member(typed, host, others.hosts())
+        .map(self -> new MemberRemoval(context, self, host, others.hosts(), yes).changes())
+        .orElseGet(
+            () ->
+                new AgentRemoval(context, agent(typed, host), host, others.hosts(), yes).changes())
+        .then(now -> Changes.found(now.with(others.survey())))
+        .expecting(others)
+        .leadingToMore();
   }
 
   /**
@@ -70,20 +56,6 @@ public record RemoveHost(UpContext context, Optional<Destination> given, boolean
         fleet.hosts().stream().filter(h -> h.destination().equals(typed)).findFirst();
     BadInput.throwIfAny(PreflightResult.otherClusters(host.stream().toList(), context.seed()));
     return host;
-  }
-
-  private static HostSurvey without(Destination typed, HostSurvey survey) {
-    return new HostSurvey(
-        survey.hosts().stream().filter(h -> !h.destination().equals(typed)).toList(),
-        survey.missing().stream().filter(h -> !h.destination().equals(typed)).toList());
-  }
-
-  private MemberRemoval removal(Member self, Optional<ReachedHost> host, HostSurvey others) {
-    return new MemberRemoval(context, self, host, others.hosts(), yes, clock.now());
-  }
-
-  private AgentRemoval removal(Destination agent, Optional<ReachedHost> host, HostSurvey others) {
-    return new AgentRemoval(context, agent, host, others.hosts(), yes);
   }
 
   /** Returns the member that runs on this host, or should run there. */
@@ -109,8 +81,7 @@ public record RemoveHost(UpContext context, Optional<Destination> given, boolean
   }
 
   private BadInput unknown(Destination typed) {
-    Stream<String> members =
-        context.seed().spec().orElseThrow().members().stream().map(member -> member.name().value());
+    Stream<String> members = context.members().stream().map(member -> member.name().value());
     Stream<String> agents = new AgentList(context.seed().folder()).all().keySet().stream();
     return new BadInput(
         "%s is neither a member in %s nor an agent"

@@ -1,8 +1,11 @@
 package io.github.etcdbootstrap.owner.up.restore;
 
-import io.github.etcdbootstrap.core.port.Clock;
+import io.github.etcdbootstrap.owner.up.gate.K3sGate;
+import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.step.Changes;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
-import io.github.etcdbootstrap.owner.up.step.UnplannedStep;
+import io.github.etcdbootstrap.owner.up.step.FleetStep;
+import io.github.etcdbootstrap.owner.up.step.HostChange;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 
 /**
@@ -11,13 +14,35 @@ import io.github.etcdbootstrap.owner.up.step.UpContext;
  *
  * @param snapshot false if the owner wants no snapshot on this machine
  */
-public record FinishRestore(UpContext context, boolean snapshot, Clock clock)
-    implements UnplannedStep {
+public record FinishRestore(UpContext context, boolean snapshot) implements FleetStep {
 
   @Override
-  public Fleet run(Fleet fleet) {
-    RestoreFinisher.of(context)
-        .tell(fleet.results(), fleet.survey().missing(), snapshot, clock.now());
-    return fleet;
+  public Changes changes(Fleet fleet) {
+    Changes start =
+        Changes.together(
+            fleet.succeeded().stream()
+                .filter(host -> host.report().hasStoppedK3s())
+                .map(host -> start(host, K3sGate.of(context, fleet.hosts()))));
+    return Changes.NONE
+        .thenRun(
+            () ->
+                RestoreFinisher.of(context)
+                    .tell(
+                        fleet.results(), fleet.survey().missing(), snapshot, context.clock().now()))
+        .then(any -> start)
+        .describedAs(start.words())
+        .leadingToMore();
+  }
+
+  /** Waits for the node too, of which the restored data says nothing that counts. */
+  private HostChange start(ReachedHost host, K3sGate gate) {
+    Runnable action =
+        () -> {
+          K3sGate.start(host);
+          gate.await(host);
+          context.view().say(host.label() + ": K3s is running again");
+        };
+    return new HostChange(host, "start K3s, which a restore has stopped", action)
+        .shownAs("starting K3s", "started K3s");
   }
 }

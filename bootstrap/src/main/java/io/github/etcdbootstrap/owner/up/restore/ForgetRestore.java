@@ -12,9 +12,7 @@ public record ForgetRestore(UpContext context) implements UnplannedStep {
 
   @Override
   public Fleet run(Fleet fleet) {
-    if (fleet.isLastPass()) {
-      RestoreFinisher.of(context).forget(fleet.results(), fleet.survey().missing());
-    }
+    RestoreFinisher.of(context).forget(fleet.results(), fleet.survey().missing());
     return fleet;
   }
 }

@@ -11,14 +11,14 @@ import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.Job.RestoreJob;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.host.StepFailure;
 import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import io.github.etcdbootstrap.owner.up.restore.PendingRestore.Stage;
 import io.github.etcdbootstrap.owner.up.seed.SeedChanges;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
+import io.github.etcdbootstrap.owner.up.step.Changes;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
-import io.github.etcdbootstrap.owner.up.step.StepPlan;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -118,6 +118,14 @@ public final class RestoreDecision {
     if (notStarted().isPresent()) {
       seed.restoredBirth(hosts).ifPresent(seed.history()::adopt);
     }
+    if (typed.isPresent()
+        && file().isEmpty()
+        && !hosts.isEmpty()
+        && !choice.hasAny(hosts)
+        && !continues(file(), hosts)) {
+      // A later run would have nothing to restore either.
+      PendingRestore.remove(snapshots);
+    }
     Optional<PendingRestore> outdated = notStarted().filter(pending -> !applies(pending, hosts));
     if (outdated.filter(pending -> pending.stage() == Stage.TYPED).isPresent()) {
       // Nobody has confirmed it, and no `up` can start an empty cluster here.
@@ -130,60 +138,54 @@ public final class RestoreDecision {
   }
 
   /**
-   * Asks the owner to confirm the restore.
+   * Chooses the data, and asks the owner to confirm its restore.
    *
    * @param spec the cluster as it will be
-   * @param changes what this run changes in the seed
    * @param yes skips the question, unless the cluster may be running or newer data may exist
-   * @param terminal true if somebody can be asked
-   * @return what this run changes, with the data that was confirmed; empty if `up` must not go on
    */
-  public Optional<SeedChanges> confirm(
-      HostSurvey survey, ClusterSpec spec, SeedChanges changes, boolean yes, boolean terminal) {
-    List<ReachedHost> hosts = survey.hosts();
-    if (hosts.isEmpty()) {
-      // The reason is printed at the end.
-      return Optional.of(changes);
-    }
-    UnreachedMembers silent = UnreachedMembers.of(spec, survey, gone());
-    Optional<String> file = file();
+  public Changes changes(Fleet fleet, ClusterSpec spec, boolean yes) {
+    UnreachedMembers silent = UnreachedMembers.of(spec, fleet.survey(), gone());
     if (typed.isEmpty()) {
       view.say(
           "Continuing to restore %s. To cancel the restore: %s"
               .formatted(
-                  file.map(SafeText::text).orElse("the newest data"),
+                  file().map(SafeText::text).orElse("the newest data"),
                   PendingRestore.cancelCommand(snapshots)));
     }
-    if (continues(file, hosts)) {
-      typed.ifPresent(any -> view.say(continuing()));
-      return Optional.of(changes);
+    if (continues(file(), fleet.hosts())) {
+      return Changes.here(continuing(), () -> typed.ifPresent(any -> view.say(continuing())));
+    } else if (isRestored(file(), fleet.hosts())) {
+      return Changes.of(
+          List.of("ask whether to restore it once more"),
+          now ->
+              isRepeatWanted(spec, view.isTerminal())
+                  ? choose(now, spec, silent, yes)
+                  : Changes.NONE);
     }
-    view.end();
-    if (isRestored(file, hosts) && !isRepeatWanted(spec, terminal)) {
-      view.resume(hosts);
-      return Optional.of(changes);
-    }
-    if (file.isEmpty() && !choice.hasAny(hosts)) {
-      // A later run would have nothing to restore either.
-      PendingRestore.remove(snapshots);
-    }
+    return choose(fleet, spec, silent, yes);
+  }
+
+  private Changes choose(Fleet fleet, ClusterSpec spec, UnreachedMembers silent, boolean yes) {
     silent.lines().forEach(view::say);
-    RestorableData data = read(file, survey, silent, spec, changes);
+    RestorableData data = read(file(), fleet.survey(), silent, spec, fleet.changes());
     data.notes().forEach(view::say);
-    if (data.refusal().isPresent()) {
-      view.say(data.refusal().get());
-      return Optional.empty();
-    }
+    StepFailure.refuseIfAny(data.refusal().stream());
     RestoreChoice.Source source = data.source().orElseThrow();
-    if (question(survey, silent, spec, source).isConfirmed(view, yes, terminal)) {
-      view.resume(hosts);
-      return Optional.of(
-          data.changes()
-              .withRestored(Optional.of(new SeedChanges.Data(source.from(), source.own()))));
-    } else if (notStarted().isPresent() || pending().isEmpty()) {
+    RestorePrompt question = question(fleet.survey(), silent, spec, source);
+    StepFailure.refuseIfAny(question.refusal().stream());
+    SeedChanges confirmed =
+        data.changes().withRestored(Optional.of(new SeedChanges.Data(source.from(), source.own())));
+    return Changes.found(fleet.with(confirmed))
+        .thenRun(() -> confirm(question, yes))
+        .describedAs(List.of(question.description()));
+  }
+
+  private void confirm(RestorePrompt question, boolean yes) {
+    boolean isConfirmed = question.isConfirmed(view, yes, view.isTerminal());
+    if (!isConfirmed && (notStarted().isPresent() || pending().isEmpty())) {
       PendingRestore.remove(snapshots);
     }
-    return Optional.empty();
+    StepFailure.refuseUnless(isConfirmed);
   }
 
   /** Returns the file that is to be restored; none for the newest data. */
@@ -263,30 +265,5 @@ public final class RestoreDecision {
       HostSurvey survey, UnreachedMembers silent, ClusterSpec spec, RestoreChoice.Source source) {
     return new RestorePrompt(
         spec, survey, silent, file(), source, isFirst(survey.hosts()), next, now);
-  }
-
-  /**
-   * Says what would be restored.
-   *
-   * @param spec the cluster as it will be
-   */
-  public StepPlan plan(Fleet fleet, ClusterSpec spec) {
-    HostSurvey survey = fleet.survey();
-    UnreachedMembers silent = UnreachedMembers.of(spec, survey, gone());
-    Optional<String> file = file();
-    if (continues(file, survey.hosts())) {
-      return StepPlan.changes(List.of(continuing()), fleet);
-    }
-    RestorableData data = read(file, survey, silent, spec, fleet.changes());
-    return data.refusal()
-        .or(() -> question(survey, silent, spec, data.source().orElseThrow()).refusal())
-        .map(StepPlan::refused)
-        .orElseGet(
-            () -> {
-              List<String> lines = new ArrayList<>(silent.lines());
-              lines.addAll(data.notes());
-              lines.add(question(survey, silent, spec, data.source().orElseThrow()).description());
-              return StepPlan.changes(lines, fleet.with(data.changes()));
-            });
   }
 }

@@ -20,13 +20,13 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Finishes a restore once `up` has run on all hosts: starts K3s again, saves a snapshot of the
- * restored cluster on this machine, and tells the owner what is left to do.
+ * Finishes a restore once `up` has run on all hosts: saves a snapshot of the restored cluster on
+ * this machine, and tells the owner what is left to do.
  */
 public record RestoreFinisher(UpSeed seed, ClusterSpec spec, Progress view, SuggestedCommand next) {
   public static RestoreFinisher of(UpContext hosts) {
     UpSeed seed = hosts.seed();
-    return new RestoreFinisher(seed, seed.spec().orElseThrow(), hosts.view(), hosts.line().next());
+    return new RestoreFinisher(seed, seed.spec().orElseThrow(), hosts.view(), hosts.next());
   }
 
   private Folder snapshots() {
@@ -41,11 +41,11 @@ public record RestoreFinisher(UpSeed seed, ClusterSpec spec, Progress view, Sugg
    * Returns true if the restored data belongs to K3s, but hosts with new cards do not have its
    * settings yet.
    */
-  public boolean isForK3s(List<ReachedHost> hosts) {
-    return pending().isPresent()
+  public static boolean isForK3s(UpSeed seed, List<ReachedHost> hosts) {
+    return PendingRestore.read(seed.snapshots().folder()).isPresent()
         && hosts.stream().anyMatch(host -> !host.report().hasK3sToken())
         && isOfK3s(hosts.get(0))
-        && hasToken(hosts);
+        && hasToken(seed, hosts);
   }
 
   private static boolean isOfK3s(ReachedHost host) {
@@ -53,7 +53,7 @@ public record RestoreFinisher(UpSeed seed, ClusterSpec spec, Progress view, Sugg
   }
 
   /** Returns true if the K3s token is on a host or beside the snapshots. */
-  private boolean hasToken(List<ReachedHost> hosts) {
+  private static boolean hasToken(UpSeed seed, List<ReachedHost> hosts) {
     return hosts.stream().anyMatch(host -> host.report().hasK3sToken())
         || seed.snapshots().token(hosts.get(0).keys(SavedTokens.ENCRYPTED)).isPresent();
   }
@@ -68,7 +68,7 @@ public record RestoreFinisher(UpSeed seed, ClusterSpec spec, Progress view, Sugg
       List<HostResult> ended, List<HostSurvey.Missing> missing, boolean snapshot, Instant now) {
     List<ReachedHost> succeeded =
         ended.stream().filter(HostResult::succeeded).map(HostResult::host).toList();
-    succeeded.stream().filter(host -> host.report().hasStoppedK3s()).forEach(this::startK3s);
+
     Optional<PendingRestore> pending = pending().filter(any -> !ended.isEmpty());
     boolean allSucceeded = succeeded.size() == ended.size();
     if (pending.isEmpty()) {
@@ -105,11 +105,6 @@ public record RestoreFinisher(UpSeed seed, ClusterSpec spec, Progress view, Sugg
     }
   }
 
-  private void startK3s(ReachedHost host) {
-    RestoreSteps.startK3s(host);
-    view.say(host.label() + ": K3s is running again");
-  }
-
   /** Handles a restore that failed on the host that was to start the cluster. */
   private void tellNotRestored(PendingRestore pending, boolean runs) {
     if (runs) {
@@ -130,7 +125,7 @@ public record RestoreFinisher(UpSeed seed, ClusterSpec spec, Progress view, Sugg
 
   private void done(
       PendingRestore pending, List<ReachedHost> hosts, List<HostSurvey.Missing> missing) {
-    if (isOfK3s(hosts.get(0)) && !hasToken(hosts)) {
+    if (isOfK3s(hosts.get(0)) && !hasToken(seed, hosts)) {
       view.say(
           "K3s needs the token of this data, which was not found. Write it into %s, then run: "
                   .formatted(seed.folder().nameOf(Seed.K3S_TOKEN))

@@ -1,6 +1,5 @@
 package io.github.etcdbootstrap.owner.up.restore;
 
-import io.github.etcdbootstrap.core.port.Clock;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.Rollout;
@@ -8,17 +7,16 @@ import io.github.etcdbootstrap.owner.up.step.UnplannedStep;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 
 /** Restores the cluster on one host if the owner has confirmed that; the others join it later. */
-public record RestoreOnFirstHost(UpContext context, Clock clock) implements UnplannedStep {
+public record RestoreOnFirstHost(UpContext context) implements UnplannedStep {
 
   @Override
   public Fleet run(Fleet fleet) {
-    Restore restore = Restore.of(context, clock.now());
+    Restore restore = Restore.of(context, context.clock().now());
     fleet.changes().restored().ifPresent(restore::confirm);
     Restore.Restored restored =
         restore.run(
             fleet.hosts(),
-            () ->
-                Rollout.to(fleet.hosts(), context, fleet.changes().newBirth(), clock).copyFiles());
+            () -> Rollout.to(fleet.hosts(), context, fleet.changes().newBirth()).copyFiles());
     restore
         .startedFrom()
         .map("what was written to etcd later than the data of %s"::formatted)

@@ -87,11 +87,6 @@ record RestorePrompt(
    * @param terminal true if somebody can be asked
    */
   boolean isConfirmed(Progress view, boolean yes, boolean terminal) {
-    Optional<Refusal> refusal = refusal();
-    if (refusal.isPresent()) {
-      view.say(refusal.get());
-      return false;
-    }
     boolean byName = runs() || mayRunElsewhere();
     view.say(description());
     source.database().stream()

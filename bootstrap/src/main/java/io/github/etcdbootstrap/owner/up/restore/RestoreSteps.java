@@ -6,13 +6,13 @@ import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.owner.files.ImportedDatabase;
+import io.github.etcdbootstrap.owner.up.gate.K3sGate;
 import io.github.etcdbootstrap.owner.up.gate.MemberGate;
 import io.github.etcdbootstrap.owner.up.host.HostReport;
 import io.github.etcdbootstrap.owner.up.host.HostResult;
 import io.github.etcdbootstrap.owner.up.host.HostSnapshot;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
-import io.github.etcdbootstrap.owner.up.host.RemoteService;
 import io.github.etcdbootstrap.owner.up.seed.SeedSnapshots;
 import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import io.github.etcdbootstrap.owner.up.ssh.HostTasks;
@@ -134,12 +134,8 @@ record RestoreSteps(SeedSnapshots here, ClusterSpec spec, Progress view, Instant
 
   private void stopK3s(ReachedHost host) {
     view.step(host.destination(), "stopping K3s while its data is replaced");
-    new RemoteService(host).run(HostScript.K3S_SERVICE.call("pause"), "K3s does not stop");
+    K3sGate.stop(host, K3sGate.Exemption.RESTORE);
     view.idle(host.destination(), "K3s is stopped");
-  }
-
-  static void startK3s(ReachedHost host) {
-    new RemoteService(host).run(HostScript.K3S_SERVICE.call("start"), "K3s does not start");
   }
 
   private void stopEtcd(ReachedHost host) {

@@ -128,6 +128,15 @@ public record MembershipHistory(Seed seed) {
     birth().ifPresent(own -> seed.put("birth-%s.yml".formatted(own.token()), own.toContent()));
   }
 
+  /** Returns whether a card has a mark that the seed lacks, as after an interrupted run. */
+  boolean lacksMarkOf(ReachedHost host) {
+    return host.report().marks().entrySet().stream()
+        .anyMatch(
+            file ->
+                Mark.read(file.getKey(), file.getValue()).isPresent()
+                    && seed.read(Seed.MARKS + "/" + file.getKey()).isEmpty());
+  }
+
   /** Adds the marks and the earlier births among the files of a host. */
   void add(Map<String, Content> files) {
     files.forEach(

@@ -4,7 +4,6 @@ import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.model.NodeFile;
 import io.github.etcdbootstrap.core.model.Ownership;
-import io.github.etcdbootstrap.core.port.Clock;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.MessageText;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
@@ -16,9 +15,10 @@ import io.github.etcdbootstrap.owner.up.host.HostFiles;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.host.Summary;
 import io.github.etcdbootstrap.owner.up.ssh.HostTasks;
+import io.github.etcdbootstrap.owner.up.step.Changes;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.FleetStep;
-import io.github.etcdbootstrap.owner.up.step.StepPlan;
+import io.github.etcdbootstrap.owner.up.step.HostRole;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 import io.github.etcdbootstrap.owner.up.system.SystemRequest;
 import java.util.ArrayList;
@@ -37,7 +37,7 @@ import java.util.stream.Stream;
  * Copies the owner's part of each Pi to this machine. A failure is only a warning, and the last
  * copy stays.
  */
-public record FetchSettings(UpContext context, Clock clock) implements FleetStep {
+public record FetchSettings(UpContext context) implements FleetStep {
   /** A card gets an ID once it has the settings of the card before it, or if there was none. */
   private static final HostPath CARD_ID = HostPath.of("/etc/etcd-bootstrap/settings-id");
 
@@ -58,18 +58,33 @@ public record FetchSettings(UpContext context, Clock clock) implements FleetStep
   }
 
   @Override
-  public StepPlan plan(Fleet fleet) {
-    Set<ReachedHost> unknown = new HashSet<>();
-    List<Found> found = read(fleet.hosts(), context.view()::say, unknown::add);
-    nameAbsentPaths(found, fleet);
-    return StepPlan.changes(lines(fleet.hosts(), found, unknown), fleet);
+  public Changes changes(Fleet fleet) {
+    return changes(fleet, true);
   }
 
-  /** Says what would be fetched from these agents. */
-  public StepPlan plan(List<ReachedHost> agents, Fleet fleet) {
+  /** Fetches the settings again after restarts, which prove that the Pis boot with them. */
+  public Changes afterRestarts(Fleet fleet) {
+    return changes(fleet, false);
+  }
+
+  private Changes changes(Fleet fleet, boolean warns) {
+    // A card that is failing is worth a copy, but a host that was refused stays untouched.
+    List<ReachedHost> hosts =
+        fleet.all().stream()
+            .filter(
+                host ->
+                    fleet.succeeded().contains(host)
+                        || fleet.usable(HostRole.AGENT).contains(host)
+                        || host.report().value("settings-id").isPresent())
+            .toList();
     Set<ReachedHost> unknown = new HashSet<>();
-    List<Found> found = read(agents, said -> {}, unknown::add);
-    return StepPlan.changes(lines(agents, found, unknown), fleet);
+    List<Found> found = read(hosts, warns ? context.view()::say : said -> {}, unknown::add);
+    if (warns) {
+      nameAbsentPaths(found, fleet);
+    }
+    return Changes.NONE
+        .thenRun(() -> save(found, unknown))
+        .describedAs(lines(hosts, found, unknown));
   }
 
   private static List<String> lines(
@@ -88,30 +103,9 @@ public record FetchSettings(UpContext context, Clock clock) implements FleetStep
     return host.label() + ": fetch your settings";
   }
 
-  @Override
-  public Fleet run(Fleet fleet) {
-    if (fleet.isLastPass()) {
-      // A card that is failing is worth a copy, but a host that was refused stays untouched.
-      List<ReachedHost> hosts =
-          fleet.hosts().stream()
-              .filter(
-                  host ->
-                      fleet.succeeded().contains(host)
-                          || host.report().value("settings-id").isPresent())
-              .toList();
-      nameAbsentPaths(fetch(hosts, context.view()::say), fleet);
-    }
-    return fleet;
-  }
-
-  /** Fetches what has changed on these hosts, without repeating the warnings about the list. */
-  public void from(List<ReachedHost> hosts) {
-    fetch(hosts, said -> {});
-  }
-
-  private List<Found> fetch(List<ReachedHost> hosts, Consumer<String> warnings) {
+  private void save(List<Found> found, Set<ReachedHost> unknown) {
     // A saved request may be why a Pi did not answer, such as one for a share that hangs.
-    List<Found> found = read(hosts, warnings, host -> folder(host).saveFingerprint(""));
+    unknown.forEach(host -> folder(host).saveFingerprint(""));
     for (Found one : found) {
       try {
         SettingsCopy saved = one.isChanged() ? save(one) : one.copy();
@@ -121,7 +115,6 @@ public record FetchSettings(UpContext context, Clock clock) implements FleetStep
         warn(OUT_OF_DATE, e.problem());
       }
     }
-    return found;
   }
 
   /** Reads all hosts at once, except new cards that have yet to get their settings. */
@@ -237,7 +230,7 @@ public record FetchSettings(UpContext context, Clock clock) implements FleetStep
     }
     SettingsCopy copy = found.copy().with(SettingsCopy.CARD, List.of(id));
     boolean isOtherCard = found.last().filter(old -> !old.card().equals(copy.card())).isPresent();
-    folder.save(copy.parts(), isOtherCard, clock.now());
+    folder.save(copy.parts(), isOtherCard, context.clock().now());
     context.view().summary().done("backed up your settings", host);
     if (isOtherCard && known.isPresent() && folder.pending(id).isEmpty()) {
       warn(
@@ -281,10 +274,7 @@ public record FetchSettings(UpContext context, Clock clock) implements FleetStep
     if (lines.stream().anyMatch(LeftOut::isNotBooted)) {
       shown.add(
           "do: to keep the boot files: "
-              + context
-                  .line()
-                  .next()
-                  .of(SystemRequest.of(SystemRequest.Work.RESTART, host.name())));
+              + context.next().of(SystemRequest.of(SystemRequest.Work.RESTART, host.name())));
     }
     shown.add("The whole list is in %s/%s".formatted(folder(host).place(), SettingsCopy.NOT_KEPT));
     Summary.list("warning: %s: a new card would lack these changes:".formatted(host.label()), shown)

@@ -1,6 +1,5 @@
 package io.github.etcdbootstrap.owner.up.settings;
 
-import io.github.etcdbootstrap.core.port.Clock;
 import io.github.etcdbootstrap.core.port.Deadline;
 import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.HostFailure;
@@ -15,10 +14,10 @@ import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.host.Summary;
 import io.github.etcdbootstrap.owner.up.k3s.AgentToken;
-import io.github.etcdbootstrap.owner.up.ssh.NoAnswer;
+import io.github.etcdbootstrap.owner.up.step.Changes;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.FleetStep;
-import io.github.etcdbootstrap.owner.up.step.StepPlan;
+import io.github.etcdbootstrap.owner.up.step.HostRole;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 import io.github.etcdbootstrap.owner.up.system.SystemRequest;
 import java.time.Duration;
@@ -34,27 +33,21 @@ import java.util.function.Function;
  * Gives a new card what the owner had set on the old one, before etcd and K3s start there. What
  * fails does not keep the Pi from being repaired, and the next run tries it again.
  */
-public record RestoreSettings(UpContext context, Clock clock) implements FleetStep {
+public record RestoreSettings(UpContext context, HostRole role) implements FleetStep {
   private static final Duration START_TIMEOUT = Duration.ofMinutes(10);
   private static final Duration PAUSE = Duration.ofSeconds(2);
 
   @Override
-  public StepPlan plan(Fleet fleet) {
-    return plan(fleet.hosts(), fleet);
-  }
-
-  /** Says what these hosts would get back. */
-  public StepPlan plan(List<ReachedHost> hosts, Fleet fleet) {
-    List<String> lines = new ArrayList<>();
-    for (ReachedHost host : hosts) {
-      Set<String> pending = pending(host);
+  public Changes changes(Fleet fleet) {
+    List<String> words = new ArrayList<>();
+    for (ReachedHost host : fleet.survey(role).hosts()) {
       try {
-        oldCard(host).ifPresent(old -> lines.add(plan(host, old.copy(), pending)));
-      } catch (NoAnswer e) {
-        lines.add(host.label() + ": bring back your settings if its card is new");
+        oldCard(host).ifPresent(old -> words.add(plan(host, old.copy(), pending(host))));
+      } catch (HostFailure e) {
+        words.add(host.label() + ": bring back your settings if its card is new");
       }
     }
-    return StepPlan.changes(lines, fleet);
+    return words.isEmpty() ? Changes.NONE : Changes.of(words, now -> Changes.found(restore(now)));
   }
 
   private String plan(ReachedHost host, SettingsCopy copy, Set<String> pending) {
@@ -71,26 +64,23 @@ public record RestoreSettings(UpContext context, Clock clock) implements FleetSt
             names.isEmpty() ? "there are none" : SettingsText.joined(names));
   }
 
-  @Override
-  public Fleet run(Fleet fleet) {
-    return fleet.isFirstPass() ? on(fleet, fleet.hosts(), /* areAgents= */ false) : fleet;
-  }
-
   /**
    * Restores the new cards among the hosts of a fleet, and returns it as it is after any restart.
-   *
-   * @param members members that can be asked for K3s' tokens
    */
-  public Fleet on(Fleet before, List<ReachedHost> members, boolean areAgents) {
+  private Fleet restore(Fleet before) {
     List<ReachedHost> hosts = new ArrayList<>();
-    List<HostSurvey.Missing> missing = new ArrayList<>(before.survey().missing());
+    List<HostSurvey.Missing> missing = new ArrayList<>(before.survey(role).missing());
     int exit = ExitCode.OK;
-    for (ReachedHost host : before.hosts()) {
+    for (ReachedHost host : before.survey(role).hosts()) {
       List<String> bootFiles = List.of();
       try {
         Optional<OldCard> old = oldCard(host);
         if (old.isPresent() && (!pending(host).isEmpty() || isAllowed(host))) {
-          bootFiles = restore(host, old.get(), isAgents -> token(members, isAgents, areAgents));
+          bootFiles =
+              restore(
+                  host,
+                  old.get(),
+                  isAgents -> token(before.hosts(), isAgents, role == HostRole.AGENT));
         }
       } catch (HostFailure e) {
         context
@@ -107,9 +97,7 @@ public record RestoreSettings(UpContext context, Clock clock) implements FleetSt
         missing.add(new HostSurvey.Missing(host.destination(), e.problem()));
       }
     }
-    HostSurvey after = new HostSurvey(hosts, missing);
-    // After a restart the other reports are minutes old, above all their clocks.
-    return before.with(hosts.equals(before.hosts()) ? after : after.again()).withExit(exit);
+    return before.with(role, new HostSurvey(hosts, missing).again()).withExit(exit);
   }
 
   /** The copy of a Pi's old card, and the card that is to get it. */
@@ -163,9 +151,7 @@ public record RestoreSettings(UpContext context, Clock clock) implements FleetSt
         "%s: the Pi of this name was stolen. Its settings, with their old passwords, are in %s"
             .formatted(host.label(), folder.place()));
     if (!context.terminal()) {
-      view.say(
-          "They were not brought back. To decide, run this on a terminal: "
-              + context.line().next());
+      view.say("They were not brought back. To decide, run this on a terminal: " + context.next());
       return false;
     } else if (view.confirm("Put them on this card?")) {
       return true;
@@ -189,8 +175,8 @@ public record RestoreSettings(UpContext context, Clock clock) implements FleetSt
       ReachedHost host, OldCard old, Function<Boolean, Optional<String>> tokens) {
     Progress view = context.view();
     view.step(host.destination(), "bringing back your settings");
-    if (host.isBehind(clock.now())) {
-      host.setClock(clock.now());
+    if (host.isBehind(context.clock().now())) {
+      host.setClock(context.clock().now());
     }
     Set<String> pending = pending(host);
     String settings =
@@ -264,8 +250,7 @@ public record RestoreSettings(UpContext context, Clock clock) implements FleetSt
   }
 
   private void adviseRestart(ReachedHost host, List<String> names) {
-    String command =
-        context.line().next().of(SystemRequest.of(SystemRequest.Work.RESTART, host.name()));
+    String command = context.next().of(SystemRequest.of(SystemRequest.Work.RESTART, host.name()));
     context
         .view()
         .sayLast(
@@ -283,7 +268,9 @@ public record RestoreSettings(UpContext context, Clock clock) implements FleetSt
 
     MemberGate.toStop(host).restart();
     context.view().step(host.destination(), "restarting with your boot files", START_TIMEOUT);
-    for (Deadline end = Deadline.in(clock, START_TIMEOUT); !end.isOver(); clock.sleep(PAUSE)) {
+    for (Deadline end = Deadline.in(context.clock(), START_TIMEOUT);
+        !end.isOver();
+        context.clock().sleep(PAUSE)) {
       for (ReachedHost again :
           HostSurvey.poll(context.ssh(), List.of(host.destination()), context.terminal())
               .awaited()

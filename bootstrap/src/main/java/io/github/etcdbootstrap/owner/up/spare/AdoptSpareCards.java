@@ -1,8 +1,6 @@
 package io.github.etcdbootstrap.owner.up.spare;
 
 import io.github.etcdbootstrap.core.model.Member;
-import io.github.etcdbootstrap.core.port.Clock;
-import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.seed.SpareCards;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.SafeText;
@@ -12,9 +10,10 @@ import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.seed.AgentList;
 import io.github.etcdbootstrap.owner.up.seed.MacAddresses;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
+import io.github.etcdbootstrap.owner.up.step.Changes;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.FleetStep;
-import io.github.etcdbootstrap.owner.up.step.StepPlan;
+import io.github.etcdbootstrap.owner.up.step.HostRole;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,8 +30,7 @@ import java.util.stream.Stream;
  * @param named the host that the owner has named for a spare card in any other Pi
  * @param stolen the member whose Pi was stolen, which is removed and not replaced
  */
-public record AdoptSpareCards(
-    UpContext context, Optional<String> named, Optional<String> stolen, Clock clock)
+public record AdoptSpareCards(UpContext context, Optional<String> named, Optional<String> stolen)
     implements FleetStep {
   /**
    * A search takes some seconds. So an agent that has been silent for longer is taken for switched
@@ -59,33 +57,30 @@ public record AdoptSpareCards(
   }
 
   @Override
-  public StepPlan plan(Fleet reached) {
+  public Changes changes(Fleet reached) {
     Fleet fleet = withoutReplacedPis(reached);
     Found found = find(fleet);
-    List<String> lines = new ArrayList<>();
+    List<String> words = new ArrayList<>();
     found.adopted.forEach(
         (pi, member) ->
-            lines.add(
-                "%s: make its spare card that of %s, and restart it; the other changes depend on it"
+            words.add(
+                "%s: make its spare card that of %s, and restart it"
                     .formatted(pi.host().login(), member.name())));
-    if (!lines.isEmpty()) {
-      return new StepPlan(lines, ExitCode.CHANGES_PENDING, Optional.empty());
-    }
-    found.others.forEach(pi -> lines.add(pi + ": ask whether this Pi replaces a silent member"));
-    return StepPlan.changes(lines, fleet);
+    found.others.forEach(pi -> words.add(pi + ": ask whether this Pi replaces a silent member"));
+    return Changes.found(fleet)
+        .then(now -> Changes.found(askAndAdopt(now, found)))
+        .describedAs(words)
+        .reaching(found.adopted.isEmpty() ? Changes.Reach.LATER_STEPS : Changes.Reach.EVERYTHING);
   }
 
-  @Override
-  public Fleet run(Fleet reached) {
-    Fleet fleet = withoutReplacedPis(reached);
-    Found found = find(fleet);
+  private Fleet askAndAdopt(Fleet fleet, Found found) {
     if (found.silent.stream().anyMatch(this::mayHaveUnknownCard)
         && context.seed().hasRun(fleet.hosts())
         && hasNoCards()) {
       context.view().say("If you have put in a spare card, " + NO_CARDS);
     }
     SparePrompt question =
-        new SparePrompt(macAddresses(), fleet.hosts(), context.line().next(), clock.now());
+        new SparePrompt(macAddresses(), fleet.hosts(), context.next(), context.clock().now());
     for (SparePi pi : found.others) {
       if (found.silent.isEmpty()) {
         context.view().say(pi + " stays a spare card: no other host is silent.");
@@ -144,14 +139,7 @@ public record AdoptSpareCards(
 
   /** Leaves K3s agents to a later step, which repairs them. */
   private HostSurvey members(HostSurvey restarted) {
-    List<Member> members = context.seed().spec().orElseThrow().members();
-    return new HostSurvey(
-        restarted.hosts().stream()
-            .filter(host -> members.stream().anyMatch(host.destination()::leadsTo))
-            .toList(),
-        restarted.missing().stream()
-            .filter(host -> members.stream().anyMatch(host.destination()::leadsTo))
-            .toList());
+    return restarted.only(to -> context.members().stream().anyMatch(to::leadsTo));
   }
 
   /** Looks for Pis with spare cards if a host is silent, in the first pass only. */
@@ -163,7 +151,7 @@ public record AdoptSpareCards(
                 cluster ->
                     Stream.concat(
                         cluster.members().stream().filter(m -> isSilent(m, fleet.survey())),
-                        cards.all().isEmpty() ? Stream.empty() : silentAgents(fleet.hosts())))
+                        cards.all().isEmpty() ? Stream.empty() : silentAgents(fleet)))
             .filter(host -> stolen.filter(host.name()::matchesHostname).isEmpty())
             .toList();
     Found found = new Found(new LinkedHashMap<>(), new ArrayList<>(), new ArrayList<>(silent));
@@ -196,28 +184,22 @@ public record AdoptSpareCards(
     return found;
   }
 
-  private Stream<Member> silentAgents(List<ReachedHost> members) {
+  private Stream<Member> silentAgents(Fleet fleet) {
     AgentList list = new AgentList(context.seed().folder());
-    Map<String, Destination> logins = list.all();
-    List<Member> agents =
-        list.hosts().stream().filter(agent -> isWorthASearch(agent, members)).toList();
-    List<Destination> asked =
-        agents.stream().map(agent -> logins.get(agent.name().value())).toList();
     List<Destination> missing =
-        context
-            .requested(
-                HostSurvey.of(context.ssh(), asked, context.terminal(), context.view()).missing())
-            .stream()
+        context.requested(fleet.survey(HostRole.AGENT).missing()).stream()
             .filter(HostSurvey.Missing::mayBeStarting)
             .map(HostSurvey.Missing::destination)
             .toList();
-    return agents.stream().filter(agent -> missing.contains(logins.get(agent.name().value())));
+    return list.hosts().stream()
+        .filter(agent -> missing.contains(list.all().get(agent.name().value())))
+        .filter(agent -> isWorthASearch(agent, fleet.hosts()));
   }
 
   private boolean isWorthASearch(Member agent, List<ReachedHost> members) {
     return named.isPresent()
         || K3sNodes.lastSign(members, agent)
-            .filter(clock.now().minus(LONGEST_SILENCE)::isAfter)
+            .filter(context.clock().now().minus(LONGEST_SILENCE)::isAfter)
             .isEmpty();
   }
 

@@ -42,7 +42,11 @@ final class Frame {
   /** Returns the line that runs a call in a frame. */
   static String line(HostCall call) {
     String frame = "echo; echo %s; \"$@\"; printf \"\\n%s%%s\\n\" $?".formatted(BEGIN, END);
-    return "sh -c %s up %s".formatted(Shell.quote(frame), call.script().line(call.arguments()));
+    String script =
+        call.script().isTooLongForALine()
+            ? HostScript.readingLine(call.arguments())
+            : call.script().line(call.arguments());
+    return "sh -c %s up %s".formatted(Shell.quote(frame), script);
   }
 
   /** Returns a listener that passes on only the lines within the frame. */

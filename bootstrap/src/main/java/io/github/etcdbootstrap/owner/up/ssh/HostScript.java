@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.owner.up.ssh;
 
 import io.github.etcdbootstrap.core.host.CommandInput;
 import io.github.etcdbootstrap.core.host.OutputListener;
+import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.model.SharedAddress;
 import io.github.etcdbootstrap.core.port.Layout;
@@ -42,7 +43,7 @@ public enum HostScript {
   K3S_SERVICE(Reads.NEVER),
   K3S_SETTINGS(Reads.ALWAYS),
   K3S_TRIAL(Reads.NEVER),
-  K3S_VERSION("agent|file"),
+  K3S_VERSION("file"),
   K3S_VOLUMES(Layout.RUNNER.parent().child("k3s-volumes"), "list"),
   KEEP_CONFIG(Reads.NEVER),
   KEYS("show"),
@@ -63,6 +64,7 @@ public enum HostScript {
   SHUTDOWN(Reads.NEVER),
   SNAPSHOT(Reads.NEVER),
   STATUS(Reads.ALWAYS),
+  STORED(Reads.ALWAYS),
   TAKE_DOWN(Reads.NEVER),
   UNPACK_FILES(Reads.NEVER),
   UNPACK_SETTINGS(Reads.NEVER),
@@ -100,18 +102,20 @@ public enum HostScript {
 
   /** Returns a call without input, and with a timeout of a minute. */
   public HostCall call(List<String> arguments) {
+    CommandInput input =
+        isTooLongForALine() ? stdin -> stdin.write(Content.of(text()).bytes()) : CommandInput.NONE;
     return new HostCall(
-        this,
-        arguments,
-        Duration.ofMinutes(1),
-        CommandInput.NONE,
-        OutputListener.NONE,
-        Optional.empty());
+        this, arguments, Duration.ofMinutes(1), input, OutputListener.NONE, Optional.empty());
   }
 
   /** Returns the file of a script that is installed on the host. */
   public Optional<HostPath> installed() {
     return installed;
+  }
+
+  /** Returns whether the host gets the text of this script as its input. */
+  boolean isTooLongForALine() {
+    return this == LOOK || this == K3S;
   }
 
   boolean onlyReads(List<String> arguments) {
@@ -121,7 +125,16 @@ public enum HostScript {
   /** Returns the script as one line, which any login shell can run. */
   public String line(List<String> arguments) {
     return installed.map(HostPath::value).orElseGet(() -> "sh -c " + Shell.quote(text()) + " up")
-        + arguments.stream().map(word -> " " + Shell.quote(word)).collect(Collectors.joining());
+        + quoted(arguments);
+  }
+
+  /** Returns the line for a host that reads the script from its input. */
+  static String readingLine(List<String> arguments) {
+    return "sh -c 'exec sh -c \"$(cat)\" up \"$@\"' up" + quoted(arguments);
+  }
+
+  private static String quoted(List<String> arguments) {
+    return arguments.stream().map(word -> " " + Shell.quote(word)).collect(Collectors.joining());
   }
 
   /**

@@ -6,13 +6,8 @@ public interface Check extends FleetStep {
   void check(Fleet fleet);
 
   @Override
-  default StepPlan plan(Fleet fleet) {
-    return StepPlan.nothing(run(fleet));
-  }
-
-  @Override
-  default Fleet run(Fleet fleet) {
+  default Changes changes(Fleet fleet) {
     check(fleet);
-    return fleet;
+    return Changes.NONE;
   }
 }

@@ -1,60 +1,94 @@
 package io.github.etcdbootstrap.owner.up.step;
 
 import io.github.etcdbootstrap.core.port.ExitCode;
+import io.github.etcdbootstrap.core.text.Unchecked;
+import io.github.etcdbootstrap.owner.up.host.EtcdContents;
 import io.github.etcdbootstrap.owner.up.host.HostResult;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
+import io.github.etcdbootstrap.owner.up.host.K3sNodes;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.seed.SeedChanges;
+import io.github.etcdbootstrap.owner.up.ssh.Destination;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
- * The state that each step of `up` passes on to the next. Nothing changes in it: each step returns
- * another one.
- *
- * @param survey the hosts that were reached, and those that were not
- * @param results how this program ended on each host; none before it has run there
- * @param hasLeader false if etcd turned out to have no leader, so that K3s cannot use it
- * @param changes what this run changes in the seed and the data
- * @param pass the number of this pass; most runs have only one
- * @param next what another pass has to do after this one, such as `etcd 3.6.14`; empty if none
- *     follows
- * @param exit the most serious exit code so far; with `--plan`, 3 if an earlier step changes
- *     something
+ * The state that each step of `up` passes on to the next. Nothing changes in it: each `with`
+ * returns a copy.
  */
-public record Fleet(
-    HostSurvey survey,
-    List<HostResult> results,
-    boolean hasLeader,
-    SeedChanges changes,
-    int pass,
-    Optional<String> next,
-    int exit) {
+public final class Fleet implements Cloneable {
+  private Map<HostRole, HostSurvey> surveys =
+      Map.of(HostRole.MEMBER, HostSurvey.NONE, HostRole.AGENT, HostSurvey.NONE);
+  private List<HostResult> results = List.of();
+  private List<Destination> failed = List.of();
+  private EtcdContents stored = new EtcdContents(List.of());
+  private SeedChanges changes = SeedChanges.NONE;
+  private Optional<String> next = Optional.empty();
+  private boolean hasLeader = true;
+  private boolean isChanged;
+  private boolean isFirstPass = true;
+  private int exit = ExitCode.OK;
+
+  private Fleet() {}
+
   /** Returns what is known before any host has been reached. */
   public static Fleet unknown() {
-    return new Fleet(
-        new HostSurvey(List.of(), List.of()),
-        List.of(),
-        true,
-        SeedChanges.NONE,
-        1,
-        Optional.empty(),
-        ExitCode.OK);
+    return new Fleet();
   }
 
-  /** Returns the hosts that were reached. */
+  private Fleet copy(Consumer<Fleet> change) {
+    Fleet copy = (Fleet) Unchecked.of(this::clone);
+    change.accept(copy);
+    return copy;
+  }
+
+  /** Returns the hosts of a role that were reached, and those that were not. */
+  public HostSurvey survey(HostRole role) {
+    return surveys.get(role);
+  }
+
+  /** Returns the same for the members. */
+  public HostSurvey survey() {
+    return survey(HostRole.MEMBER);
+  }
+
+  /** Returns the members that were reached. */
   public List<ReachedHost> hosts() {
-    return survey.hosts();
+    return survey().hosts();
   }
 
-  /** Returns the hosts whose etcd was healthy when they were asked. */
+  /** Returns the members and agents that were reached. */
+  public List<ReachedHost> all() {
+    return survey().plus(survey(HostRole.AGENT)).hosts();
+  }
+
+  /** Returns the members whose etcd was healthy when they were asked. */
   public List<ReachedHost> healthy() {
     return hosts().stream().filter(host -> host.report().isHealthy()).toList();
   }
 
-  /** Returns the hosts on which this program succeeded. */
+  /**
+   * Returns how this program ended on each member, with the member as it was before; none until it
+   * has run.
+   */
+  public List<HostResult> results() {
+    return results;
+  }
+
+  /** Returns the members on which this program succeeded, or has only changes to make in a plan. */
   public List<ReachedHost> succeeded() {
-    return results.stream().filter(HostResult::succeeded).map(HostResult::host).toList();
+    return hosts().stream()
+        .filter(host -> hasEnded(host, ExitCode.OK) || hasEnded(host, ExitCode.CHANGES_PENDING))
+        .toList();
+  }
+
+  private boolean hasEnded(ReachedHost host, int code) {
+    return results.stream()
+        .anyMatch(end -> end.exit() == code && end.host().destination().equals(host.destination()));
   }
 
   /** Returns the healthy members of a cluster that K3s can use. */
@@ -62,48 +96,151 @@ public record Fleet(
     return hasLeader ? succeeded() : List.of();
   }
 
+  /**
+   * Returns the hosts on which K3s can work. Agents need a server, or each step would wait for them
+   * in vain.
+   */
+  public List<ReachedHost> usable(HostRole role) {
+    return role == HostRole.MEMBER
+        ? usable()
+        : survey(role).hosts().stream()
+            .filter(host -> isAnyServerUp() && !host.report().isInMemory())
+            .toList();
+  }
+
+  public List<ReachedHost> allUsable() {
+    return Stream.of(HostRole.values()).flatMap(role -> usable(role).stream()).toList();
+  }
+
+  public boolean isAnyServerUp() {
+    return usable().stream().anyMatch(host -> host.report().answersAsK3s());
+  }
+
+  /** Returns whether a change to this host has failed, which the owner has been told. */
+  public boolean hasFailed(ReachedHost host) {
+    return failed.contains(host.destination());
+  }
+
+  /** Returns what is in etcd. It is read when a step first needs it, and again after a change. */
+  public EtcdContents stored() {
+    return stored;
+  }
+
+  public K3sNodes nodes() {
+    return stored.nodes();
+  }
+
+  /** Returns false if etcd turned out to have no leader, so that K3s cannot use it. */
+  public boolean hasLeader() {
+    return hasLeader;
+  }
+
+  /** Returns what this run changes in the seed and the data. */
+  public SeedChanges changes() {
+    return changes;
+  }
+
+  /** Returns whether this run has made a change, so that its first look may be minutes old. */
+  public boolean isChanged() {
+    return isChanged;
+  }
+
+  /** Returns what another pass has to do after this one, such as `etcd 3.6.14`. */
+  public Optional<String> next() {
+    return next;
+  }
+
+  /**
+   * Returns the most serious exit code so far; with `--plan`, 3 if an earlier step changes
+   * something.
+   */
+  public int exit() {
+    return exit;
+  }
+
+  /** Returns true unless a step has failed or refused. */
+  public boolean isGoingWell() {
+    return exit == ExitCode.OK || exit == ExitCode.CHANGES_PENDING;
+  }
+
   public boolean isFirstPass() {
-    return pass == 1;
+    return isFirstPass;
   }
 
   public boolean isLastPass() {
     return next.isEmpty();
   }
 
-  /** Returns true unless this pass was the last, or a step has failed. */
-  public boolean needsAnotherPass() {
-    return next.isPresent() && (exit == ExitCode.OK || exit == ExitCode.CHANGES_PENDING);
+  public Fleet with(HostSurvey members) {
+    return with(HostRole.MEMBER, members);
   }
 
-  public Fleet with(HostSurvey other) {
-    return new Fleet(other, results, hasLeader, changes, pass, next, exit);
+  public Fleet with(HostRole role, HostSurvey survey) {
+    Map<HostRole, HostSurvey> both = new EnumMap<>(surveys);
+    both.put(role, survey);
+    Fleet after = copy(fleet -> fleet.surveys = both);
+    return role == HostRole.MEMBER ? after.rereading() : after;
   }
 
   public Fleet with(List<HostResult> ended) {
-    return new Fleet(survey, ended, hasLeader, changes, pass, next, exit);
+    return copy(fleet -> fleet.results = ended).rereading();
   }
 
   public Fleet with(SeedChanges others) {
-    return new Fleet(survey, results, hasLeader, others, pass, next, exit);
+    return copy(fleet -> fleet.changes = others);
+  }
+
+  /** Forgets what was read from etcd. */
+  public Fleet rereading() {
+    List<ReachedHost> asked =
+        hosts().stream()
+            .filter(host -> hasLeader && (host.report().isHealthy() || hasEnded(host, ExitCode.OK)))
+            .toList();
+    return copy(fleet -> fleet.stored = new EtcdContents(asked));
+  }
+
+  /**
+   * Looks at these hosts again. One that no longer answers counts as missing, and fails the run.
+   */
+  public Fleet lookAgain(List<ReachedHost> hosts) {
+    List<Destination> which = hosts.stream().map(ReachedHost::destination).toList();
+    Fleet after = this;
+    for (HostRole role : HostRole.values()) {
+      after = after.with(role, survey(role).again(host -> which.contains(host.destination())));
+    }
+    return after.hosts().size() < hosts().size() ? after.withExit(ExitCode.FAILED) : after;
   }
 
   public Fleet withoutLeader() {
-    return new Fleet(survey, results, false, changes, pass, next, exit);
+    return copy(fleet -> fleet.hasLeader = false).rereading();
   }
 
   public Fleet withNext(Optional<String> other) {
-    return new Fleet(survey, results, hasLeader, changes, pass, other, exit);
+    return copy(fleet -> fleet.next = other);
   }
 
   /** Adds the exit code of a step. */
   public Fleet withExit(int other) {
-    return new Fleet(
-        survey, results, hasLeader, changes, pass, next, ExitCode.gravest(exit, other));
+    return copy(fleet -> fleet.exit = ExitCode.gravest(exit, other));
+  }
+
+  Fleet withFailed(List<ReachedHost> hosts) {
+    return copy(
+        fleet ->
+            fleet.failed =
+                Stream.concat(failed.stream(), hosts.stream().map(ReachedHost::destination))
+                    .toList());
+  }
+
+  Fleet changed() {
+    return copy(fleet -> fleet.isChanged = true);
   }
 
   /** Returns what the next pass begins with. */
   public Fleet forNextPass() {
-    SeedChanges left = changes.withRestored(Optional.empty());
-    return new Fleet(survey, List.of(), true, left, pass + 1, Optional.empty(), exit);
+    return copy(fleet -> fleet.isFirstPass = false)
+        .with(List.of())
+        .with(changes.withRestored(Optional.empty()))
+        .withNext(Optional.empty());
   }
 }

@@ -6,7 +6,6 @@ import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
-import io.github.etcdbootstrap.owner.up.seed.AgentList;
 import io.github.etcdbootstrap.owner.up.seed.Inventory;
 import io.github.etcdbootstrap.owner.up.seed.SshLogins;
 import io.github.etcdbootstrap.owner.up.seed.StartingHosts;
@@ -61,12 +60,6 @@ public record HostSearch(
                             ssh,
                             before.missing().stream().map(HostSurvey.Missing::destination).toList(),
                             terminal)));
-  }
-
-  /** Connects to all agents. */
-  public HostSurvey surveyAgents() {
-    return HostSurvey.of(
-        ssh, List.copyOf(new AgentList(seed.folder()).all().values()), terminal, view);
   }
 
   /** Tries again to connect to the hosts that did not answer before. */

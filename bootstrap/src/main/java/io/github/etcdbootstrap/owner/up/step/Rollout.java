@@ -77,22 +77,21 @@ public final class Rollout {
    *
    * @param newBirth the token of the cluster's birth if this run has created it
    */
-  public static Rollout to(
-      List<ReachedHost> to, UpContext context, Optional<String> newBirth, Clock clock) {
+  public static Rollout to(List<ReachedHost> to, UpContext context, Optional<String> newBirth) {
     UpSeed seed = context.seed();
     ClusterSpec spec = seed.spec().orElseThrow();
     Map<ReachedHost, HostFiles> files = new LinkedHashMap<>();
     to.forEach(host -> files.put(host, context.files(host, spec)));
     Rollout rollout =
         new Rollout(
-            files, seed.hasRun(to), newBirth, seed.history()::recordStart, clock, context.view());
+            files,
+            seed.hasRun(to),
+            newBirth,
+            seed.history()::recordStart,
+            context.clock(),
+            context.view());
     rollout.missingRelease = failed -> context.downloads().forRepair(failed, spec);
     return rollout;
-  }
-
-  /** Returns true if the etcd of this host is healthy and needs no new files. */
-  private boolean isUpToDate(ReachedHost host) {
-    return host.report().isHealthy() && files.get(host).isIrrelevantToEtcd();
   }
 
   /**
@@ -100,8 +99,9 @@ public final class Rollout {
    *
    * @param rejoining true if members of a cluster that was given up should join the restored one,
    *     which the owner has confirmed
+   * @param unchanged the results of the hosts that have nothing to change
    */
-  public List<HostResult> run(boolean rejoining) {
+  public List<HostResult> run(boolean rejoining, List<HostResult> unchanged) {
     List<HostResult> results = new ArrayList<>(copyFiles());
     if (rejoining) {
       // The restored member may never have run. The others refuse until it does, and are retried.
@@ -114,7 +114,13 @@ public final class Rollout {
       results.addAll(together(ready, this::apply));
       return results;
     }
-    results.addAll(unchanged(ready));
+    unchanged.stream()
+        .filter(result -> ready.contains(result.host()))
+        .forEach(
+            result -> {
+              results.add(result);
+              progress.finish(result.host().destination(), UNCHANGED);
+            });
     List<ReachedHost> rest = new ArrayList<>(without(results));
     rest.forEach(host -> progress.idle(host.destination(), "queued"));
     // Hosts that are down come first: a healthy one restarts only while a majority stays healthy.
@@ -174,19 +180,6 @@ public final class Rollout {
     return last;
   }
 
-  /** Returns the current state of the hosts that still answer. */
-  public static List<ReachedHost> lookAgain(List<HostResult> results) {
-    return HostTasks.map(results, Rollout::lookAgain).stream().flatMap(Optional::stream).toList();
-  }
-
-  private static Optional<ReachedHost> lookAgain(HostResult result) {
-    try {
-      return Optional.of(result.host().again());
-    } catch (HostFailure e) {
-      return Optional.empty();
-    }
-  }
-
   /** Returns true if `apply` has run on any host. */
   public boolean hasApplied() {
     return hasApplied;
@@ -238,19 +231,6 @@ public final class Rollout {
       progress.finish(host.destination(), "Java installed");
       progress.summary().done("installed Java", host);
     }
-  }
-
-  /** Asks the healthy hosts at the same time, and returns those that need no change. */
-  private List<HostResult> unchanged(List<ReachedHost> ready) {
-    List<ReachedHost> upToDate = ready.stream().filter(this::isUpToDate).toList();
-    List<HostResult> unchanged =
-        HostTasks.map(upToDate, this::plan).stream().filter(HostResult::succeeded).toList();
-    unchanged.forEach(result -> progress.finish(result.host().destination(), UNCHANGED));
-    return unchanged;
-  }
-
-  private HostResult plan(ReachedHost host) {
-    return checking(host, () -> run(host, OutputListener.NONE, "plan"));
   }
 
   private <R> R checking(ReachedHost host, Supplier<R> check) {

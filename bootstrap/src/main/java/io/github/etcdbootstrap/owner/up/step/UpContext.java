@@ -1,5 +1,6 @@
 package io.github.etcdbootstrap.owner.up.step;
 
+import io.github.etcdbootstrap.core.k3s.K3sNode;
 import io.github.etcdbootstrap.core.message.CardAdvice;
 import io.github.etcdbootstrap.core.model.BootFiles;
 import io.github.etcdbootstrap.core.model.ClusterSpec;
@@ -13,6 +14,8 @@ import io.github.etcdbootstrap.owner.up.host.HostResult;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.host.StepFailure;
+import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import io.github.etcdbootstrap.owner.up.host.UpOutcome;
 import io.github.etcdbootstrap.owner.up.seed.ErasedCards;
 import io.github.etcdbootstrap.owner.up.seed.Inventory;
@@ -41,6 +44,36 @@ public record UpContext(
     boolean terminal,
     Clock clock,
     EtcdDownloads downloads) {
+  /** Returns the members in the inventory; none while a plan has no seed yet. */
+  public List<Member> members() {
+    return seed.spec().map(ClusterSpec::members).orElse(List.of());
+  }
+
+  public boolean isMember(K3sNode node) {
+    return members().stream()
+        .anyMatch(member -> node.isOn(member.name().value(), member.address().value()));
+  }
+
+  /** Returns the command that messages suggest. */
+  public SuggestedCommand next() {
+    return line.next();
+  }
+
+  /** Throws the messages of this program on some hosts, unless it has succeeded on all. */
+  public void requireSuccess(List<HostResult> results) {
+    UpOutcome outcome = outcome(HostSurvey.NONE, results);
+    if (!outcome.succeeded()) {
+      throw new StepFailure(outcome.exit(), String.join("\n", outcome.problems()));
+    }
+  }
+
+  /** Saves a snapshot on this machine, and says where. */
+  public void saveSnapshot(String before, ReachedHost member) {
+    view.say(
+        "Saved a snapshot before %s: %s"
+            .formatted(before, seed.snapshots().create("saved", member, clock.now())));
+  }
+
   public HostSearch search() {
     return new HostSearch(seed, line, ssh, view, terminal, clock);
   }
@@ -68,11 +101,7 @@ public record UpContext(
 
   /** Returns how a run ended on the hosts that this command is about. */
   public UpOutcome outcome(HostSurvey survey, List<HostResult> results) {
-    return new UpOutcome(
-        requested(survey.missing()),
-        seed.spec().map(ClusterSpec::members).orElse(List.of()),
-        results,
-        seed.place());
+    return new UpOutcome(requested(survey.missing()), members(), results, seed.place());
   }
 
   /** Says how hosts with dead cards get new ones. */

@@ -19,14 +19,14 @@ enum Access {
   ETCD_CERTIFICATES(RemainingAccess::none),
 
   /**
-   * Those of servers and agents are replaced by {@link K3sKeys}, which then reads the list of
-   * accepted ones on each server. Those of `k3s token create` are deleted.
+   * Those of servers and agents are replaced by {@link ReplaceK3sKeys}, which then reads the list
+   * of accepted ones on each server. Those of `k3s token create` are deleted.
    */
   K3S_TOKENS(RemainingAccess::k3sTokens),
 
   /**
-   * Replaced by {@link K3sKeys}, which checks that each server uses the new ones. No kubeconfig and
-   * no token of a service account from before is valid then.
+   * Replaced by {@link ReplaceK3sKeys}, which checks that each server uses the new ones. No
+   * kubeconfig and no token of a service account from before is valid then.
    */
   K3S_AUTHORITIES(RemainingAccess::k3sAuthorities),
 

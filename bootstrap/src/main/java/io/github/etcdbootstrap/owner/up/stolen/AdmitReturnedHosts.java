@@ -2,21 +2,19 @@ package io.github.etcdbootstrap.owner.up.stolen;
 
 import io.github.etcdbootstrap.core.model.CertificateFiles;
 import io.github.etcdbootstrap.core.port.Layout;
-import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.ListedMembers;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
-import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import io.github.etcdbootstrap.owner.up.seed.PreflightResult;
-import io.github.etcdbootstrap.owner.up.seed.UpSeed;
 import io.github.etcdbootstrap.owner.up.ssh.HostCall;
 import io.github.etcdbootstrap.owner.up.ssh.HostScript;
+import io.github.etcdbootstrap.owner.up.step.Changes;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.FleetStep;
-import io.github.etcdbootstrap.owner.up.step.StepPlan;
+import io.github.etcdbootstrap.owner.up.step.HostChange;
+import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Lets hosts join again that left the cluster before it got another CA, such as a stolen Pi that is
@@ -24,41 +22,32 @@ import java.util.Optional;
  * host does not replace those of a member by itself, since the other members would no longer trust
  * it.
  */
-public record AdmitReturnedHosts(UpSeed seed, Progress view, SuggestedCommand next)
-    implements FleetStep {
+public record AdmitReturnedHosts(UpContext context) implements FleetStep {
   /** K3s has to end its containers. */
   private static final Duration DELETION_TIMEOUT = Duration.ofMinutes(10);
 
   @Override
-  public StepPlan plan(Fleet fleet) {
-    return StepPlan.ofHosts(
-        host ->
-            Optional.of("delete its old keys, since it left before the cluster got another CA")
-                .filter(any -> hasReturned(host, fleet.hosts())),
-        fleet);
-  }
-
-  @Override
-  public Fleet run(Fleet fleet) {
-    List<ReachedHost> hosts =
+  public Changes changes(Fleet fleet) {
+    String words = "delete its old keys, since it left before the cluster got another CA";
+    return Changes.inTurn(
         fleet.hosts().stream()
-            .map(host -> hasReturned(host, fleet.hosts()) ? admit(host) : host)
-            .toList();
-    return fleet.with(new HostSurvey(hosts, fleet.survey().missing()));
+            .filter(host -> hasReturned(host, fleet.hosts()))
+            .map(host -> new HostChange(host, words, () -> admit(host))));
   }
 
   private boolean hasReturned(ReachedHost host, List<ReachedHost> hosts) {
     return host.report().hasData()
         && !host.report().isHealthy()
         && !host.report().tokens().isEmpty()
-        && PreflightResult.otherClusters(List.of(host), seed).isEmpty()
+        && PreflightResult.otherClusters(List.of(host), context.seed()).isEmpty()
         && hasOtherAuthority(host)
         && hasLeft(host, hosts);
   }
 
   private boolean hasOtherAuthority(ReachedHost host) {
     String installed = host.read(Layout.ETC.child(CertificateFiles.CA));
-    return !installed.isEmpty() && !installed.equals(seed.trustedAuthorities().text().strip());
+    return !installed.isEmpty()
+        && !installed.equals(context.seed().trustedAuthorities().text().strip());
   }
 
   private static boolean hasLeft(ReachedHost host, List<ReachedHost> hosts) {
@@ -67,8 +56,8 @@ public record AdmitReturnedHosts(UpSeed seed, Progress view, SuggestedCommand ne
     return members.areKnown() && !members.has(host);
   }
 
-  /** Deletes the old keys, and returns the host as it is without them. */
-  private ReachedHost admit(ReachedHost host) {
+  private void admit(ReachedHost host) {
+    Progress view = context.view();
     HostCall delete = HostScript.DELETE_OLD_KEYS.call(host.k3sDataDir().value());
     host.requireSuccess(
         host.run(delete.within(DELETION_TIMEOUT)),
@@ -80,8 +69,7 @@ public record AdmitReturnedHosts(UpSeed seed, Progress view, SuggestedCommand ne
     if (host.report().runsK3s()) {
       view.say(
           "%s: K3s was removed with its old keys. To install it there again: %s"
-              .formatted(host.label(), next.with("--k3s")));
+              .formatted(host.label(), context.next().with("--k3s")));
     }
-    return host.again();
   }
 }

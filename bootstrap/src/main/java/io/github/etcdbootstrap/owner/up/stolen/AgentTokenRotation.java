@@ -8,7 +8,6 @@ import io.github.etcdbootstrap.core.model.Ownership;
 import io.github.etcdbootstrap.core.port.Folder;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.text.RandomBytes;
-import io.github.etcdbootstrap.owner.up.host.HostFiles;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.k3s.AgentToken;
 import io.github.etcdbootstrap.owner.up.ssh.HostScript;
@@ -63,7 +62,7 @@ record AgentTokenRotation(OwnersFolder noted) {
       if (!changed.equals(text)) {
         int mode = file.equals(ServerSettings.SERVICE) ? 0700 : 0600;
         NodeFile whole = new NodeFile(file, Content.of(changed + "\n"), Ownership.root(mode));
-        server.receive(new HostFiles(List.of(whole), List.of()));
+        server.receive(List.of(whole));
       }
       isReplaced |= changed.contains(next.text());
     }

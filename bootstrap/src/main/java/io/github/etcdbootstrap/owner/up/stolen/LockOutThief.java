@@ -1,7 +1,6 @@
 package io.github.etcdbootstrap.owner.up.stolen;
 
 import io.github.etcdbootstrap.core.model.Member;
-import io.github.etcdbootstrap.core.port.Clock;
 import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.Refusal;
@@ -10,33 +9,28 @@ import io.github.etcdbootstrap.owner.seed.CaRotation.State;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.Job.LockoutJob;
 import io.github.etcdbootstrap.owner.up.host.K3sNodes;
-import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.host.StepFailure;
 import io.github.etcdbootstrap.owner.up.login.StolenKeys;
-import io.github.etcdbootstrap.owner.up.seed.AgentList;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
-import io.github.etcdbootstrap.owner.up.ssh.Destination;
+import io.github.etcdbootstrap.owner.up.step.Changes;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.FleetStep;
-import io.github.etcdbootstrap.owner.up.step.StepPlan;
-import io.github.etcdbootstrap.owner.up.step.StepRefused;
+import io.github.etcdbootstrap.owner.up.step.HostRole;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
-import io.github.etcdbootstrap.owner.up.volumes.VolumeBackupSetup;
+import io.github.etcdbootstrap.owner.up.volumes.EnableVolumeBackups;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Removes stolen ssh keys and a stolen member, and begins to replace all keys. This is the first
- * part of a {@link Lockout}. Without a theft, it takes ssh keys that were stolen earlier off hosts
- * that still let them in.
+ * part of a {@link Lockout}.
  *
  * @param reported the theft that the owner reports with this run
  * @param yes true if the owner is not asked
  */
-public record LockOutThief(
-    UpContext context, Optional<LockoutJob> reported, boolean yes, Clock clock)
+public record LockOutThief(UpContext context, Optional<LockoutJob> reported, boolean yes)
     implements FleetStep {
   /**
    * The theft that the owner has reported.
@@ -49,76 +43,73 @@ public record LockOutThief(
       Optional<StolenMember> member, Optional<StolenAgent> agent, HostSurvey left) {}
 
   @Override
-  public StepPlan plan(Fleet fleet) {
+  public Changes changes(Fleet before) {
     Optional<Theft> running = Theft.read(context.seed().folder());
-    if (running.isPresent()) {
-      HostSurvey others =
-          running
-              .get()
-              .member()
-              .map(member -> new StolenMember(context, member).without(fleet.survey()))
-              .orElse(fleet.survey());
-      return StepPlan.changes(
-          List.of("continue to lock out " + running.get().words()), fleet.with(others));
-    } else if (reported.isEmpty()) {
-      return StepPlan.ofHosts(stolenKeys()::plan, fleet);
-    }
-    HostSurvey survey = fleet.survey().settled(clock, context.view());
-    Report report = read(survey);
-    return refusal(report, survey, withAgents(List.of()))
-        .map(StepPlan::refused)
-        .orElseGet(
-            () ->
-                StepPlan.changes(
-                    List.of(new LockoutPrompt(theft(report), report.left.hosts()).description()),
-                    fleet.with(report.left)));
-  }
-
-  @Override
-  public Fleet run(Fleet before) {
-    UpSeed seed = context.seed();
-    boolean isRunning = Lockout.isRunning(seed);
-    if (!isRunning && reported.isEmpty()) {
-      boolean isRemoved = stolenKeys().removeFrom(before.hosts());
-      return isRemoved ? before : before.withExit(ExitCode.CHANGES_PENDING);
+    if (running.isEmpty() && reported.isEmpty()) {
+      return Changes.NONE;
     }
     // The stolen member may have been the leader.
-    Fleet fleet = before.with(before.survey().settled(clock, context.view()));
-    if (!isRunning && !report(fleet.survey())) {
-      throw new StepRefused();
+    Fleet fleet = before.with(before.survey().settled(context.clock(), context.view()));
+    if (running.isPresent()) {
+      return lockOut(fleet, running.get(), "continue to lock out " + running.get().words(), true);
     }
-    Theft theft = Theft.read(seed.folder()).orElseThrow();
-    Progress view = context.view();
-    if (fleet.isFirstPass()) {
-      view.say("locking out " + theft.words());
-    }
+    Report report = read(fleet.survey());
+    StepFailure.refuseIfAny(
+        refusal(report, fleet.survey(), fleet.survey(HostRole.AGENT).hosts()).stream());
+    Theft theft = theft(report);
+    LockoutPrompt prompt = new LockoutPrompt(theft, report.left.hosts());
+    Fleet left =
+        fleet
+            .with(report.left)
+            .with(
+                HostRole.AGENT,
+                fleet
+                    .survey(HostRole.AGENT)
+                    .only(
+                        to -> report.agent.filter(stolen -> stolen.login().equals(to)).isEmpty()));
+    return lockOut(left, theft, prompt.description(), false)
+        .onlyIf(() -> report(prompt, report, left))
+        .expecting(left);
+  }
+
+  private Changes lockOut(Fleet fleet, Theft theft, String words, boolean isContinued) {
+    UpSeed seed = context.seed();
     Optional<StolenMember> stolen = theft.member().map(member -> new StolenMember(context, member));
-    HostSurvey others = stolen.map(member -> member.without(fleet.survey())).orElse(fleet.survey());
-    if (!removeThief(stolen, others.hosts())) {
-      // The cluster may need a repair before this can succeed. But while new keys are being handed
-      // out, a repair would copy them to where the thief can read them.
-      boolean mayRepair = isRunning && seed.maker().next().state().isEmpty();
-      return StepRefused.unless(mayRepair, fleet.with(others).withExit(ExitCode.REFUSED));
-    }
-    if (Lockout.needsAuthority(seed)) {
-      seed.maker().makeNext();
-    }
-    return fleet.with(others);
+    FleetStep work =
+        others -> {
+          if (fleet.isFirstPass()) {
+            context.view().say("locking out " + theft.words());
+          }
+          if (!removeThief(stolen, others)) {
+            // The cluster may need a repair before this can succeed. But while new keys are being
+            // handed out, a repair would copy them to where the thief can read them.
+            StepFailure.refuseUnless(isContinued && seed.maker().next().state().isEmpty());
+            return Changes.found(others.withExit(ExitCode.REFUSED));
+          }
+          if (Lockout.needsAuthority(seed)) {
+            seed.maker().makeNext();
+          }
+          return Changes.NONE;
+        };
+    return Changes.found(
+            stolen.map(member -> fleet.with(member.without(fleet.survey()))).orElse(fleet))
+        .then(work)
+        .describedAs(List.of(words))
+        .leadingToMore();
   }
 
   /** Removes stolen ssh keys and the stolen member. Returns false if that fails, and says why. */
-  private boolean removeThief(Optional<StolenMember> stolen, List<ReachedHost> others) {
-    StolenKeys keys = stolenKeys();
+  private boolean removeThief(Optional<StolenMember> stolen, Fleet others) {
     try {
-      // Without stolen ssh keys, nothing on the agents is in the way.
-      return (keys.all().isEmpty() || keys.removeFrom(withAgents(others)))
-          && stolen
-              .filter(StolenMember::isInSeed)
-              .map(member -> member.remove(others))
-              .orElse(true);
+      // A thief who can log in to an agent could fetch the new keys of K3s.
+      if (!stolenKeys().removeFrom(others.all())) {
+        return false;
+      }
+      stolen.filter(StolenMember::isInSeed).ifPresent(member -> member.remove(others.hosts()));
+      return true;
     } catch (HostFailure e) {
       context.view().end();
-      context.view().say(e.problem());
+      context.view().say(StepFailure.of(e).text());
       return false;
     }
   }
@@ -127,36 +118,16 @@ public record LockOutThief(
     return new StolenKeys(context.seed().folder(), context.view(), context.terminal());
   }
 
-  /** Adds the agents that answer: a thief who can log in there could fetch the new keys of K3s. */
-  private List<ReachedHost> withAgents(List<ReachedHost> members) {
-    List<Destination> logins = List.copyOf(new AgentList(context.seed().folder()).all().values());
-    HostSurvey agents = HostSurvey.of(context.ssh(), logins, context.terminal(), context.view());
-    return Stream.concat(members.stream(), agents.hosts().stream()).toList();
-  }
-
   /** Asks the owner, removes stolen ssh keys, and notes what the other old keys are. */
-  private boolean report(HostSurvey survey) {
-    Progress view = context.view();
-    Report report = read(survey);
-    List<ReachedHost> agents = withAgents(List.of());
-    Optional<Refusal> refusal = refusal(report, survey, agents);
-    view.end();
-    if (refusal.isPresent()) {
-      view.say(refusal.get());
-      return false;
-    }
-    List<ReachedHost> members = report.left.hosts();
-    Theft theft = theft(report);
-    if (!new LockoutPrompt(theft, members).isConfirmed(view, yes, context.terminal())
-        || theft.isSshDone()
-            && !stolenKeys().ask(Stream.concat(members.stream(), agents.stream()).toList())) {
-      return false;
-    }
-    List<String> tokens = K3sKeys.tokensOf(members);
+  private boolean report(LockoutPrompt prompt, Report report, Fleet left) {
+    Theft theft = prompt.theft();
+    StepFailure.refuseUnless(
+        prompt.isConfirmed(context.view(), yes, context.terminal())
+            && (!theft.isSshDone() || stolenKeys().ask(left.all())));
+    List<String> tokens = ReplaceK3sKeys.tokensOf(left.hosts());
     report.agent.ifPresent(StolenAgent::remove);
-    VolumeBackupSetup.replacePasswords(context.seed().folder(), theft.node());
+    EnableVolumeBackups.replacePasswords(context.seed().folder(), theft.node());
     theft.report(context.seed().folder(), tokens);
-    view.resume(members);
     return true;
   }
 
@@ -192,10 +163,10 @@ public record LockOutThief(
     K3sNodes nodes = members.stream().findFirst().map(K3sNodes::of).orElse(K3sNodes.NONE);
     Optional<String> node =
         report.agent.map(host -> host.nodeIn(nodes)).or(() -> member.map(m -> nodeOf(m, nodes)));
-    String keys = members.stream().findFirst().map(K3sKeys::keysOf).orElse("");
+    String keys = members.stream().findFirst().map(ReplaceK3sKeys::keysOf).orElse("");
     String authority =
         members.stream()
-            .map(K3sKeys::authorityOf)
+            .map(ReplaceK3sKeys::authorityOf)
             .filter(sum -> !sum.isEmpty())
             .findFirst()
             .orElse("");

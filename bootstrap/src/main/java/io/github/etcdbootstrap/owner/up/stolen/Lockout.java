@@ -12,6 +12,8 @@ import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.seed.AgentList;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
+import io.github.etcdbootstrap.owner.up.step.Changes;
+import io.github.etcdbootstrap.owner.up.step.FleetStep;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.util.List;
 import java.util.Optional;
@@ -23,7 +25,7 @@ import java.util.Optional;
  *   <li>{@link LockOutThief} removes stolen ssh keys, with which anybody could fetch the new keys.
  *   <li>It removes a stolen member, so that nothing waits for it.
  *   <li>etcd gets another certificate authority, with the steps of `up` that follow `certs rotate`.
- *   <li>{@link FinishLockout} gives K3s a new token and new authorities. By then nobody else can
+ *   <li>{@link ReplaceK3sKeys} gives K3s a new token and new authorities. By then nobody else can
  *       read or change them.
  *   <li>All members are offered the old keys, and must refuse them.
  * </ol>
@@ -62,22 +64,43 @@ public final class Lockout {
   }
 
   /**
-   * Returns whether K3s' token for agents may be repaired now. A lockout replaces that token
-   * itself, so during one only a K3s that no longer starts is repaired. The repair gives K3s a new
-   * token, which the thief may still read, so the lockout is told to replace that one too.
+   * Limits the repair of K3s' token for agents. A lockout replaces that token itself, so during one
+   * only a K3s that no longer starts is repaired. The repair gives K3s a new token, which the thief
+   * may still read, so the lockout is told to replace that one too.
    */
-  public static boolean admitsTokenRepair(UpSeed seed, List<ReachedHost> members) {
-    Optional<Theft> running = Theft.read(seed.folder());
-    if (running.isEmpty()) {
-      return true;
-    } else if (members.stream().noneMatch(host -> host.report().hasEndedK3s())) {
-      return false;
-    }
-    Theft theft = running.get();
-    if (theft.isK3sHere() && K3sKeys.keysOf(members.get(0)).equals(theft.k3sKeys())) {
-      theft.withK3sKeys(Theft.CHANGING_KEYS, seed.folder());
-    }
-    return true;
+  public static FleetStep admitting(UpSeed seed, FleetStep repair) {
+    return fleet -> {
+      Optional<Theft> running = Theft.read(seed.folder());
+      if (running.isEmpty()) {
+        return repair.changes(fleet);
+      } else if (fleet.usable().stream().noneMatch(host -> host.report().hasEndedK3s())) {
+        return Changes.NONE;
+      }
+      return repair
+          .changes(fleet)
+          .onlyIf(
+              () -> {
+                running
+                    .filter(
+                        theft ->
+                            theft.isK3sHere()
+                                && ReplaceK3sKeys.keysOf(fleet.usable().get(0))
+                                    .equals(theft.k3sKeys()))
+                    .ifPresent(theft -> theft.withK3sKeys(Theft.CHANGING_KEYS, seed.folder()));
+                return true;
+              });
+    };
+  }
+
+  /** Returns true while the servers may have different keys, so that no agent could join. */
+  public static boolean isReplacingKeysOfK3s(UpSeed seed, ReachedHost member) {
+    return Theft.read(seed.folder())
+        .filter(theft -> !theft.isK3sDone() && !theft.k3sKeys().equals(Theft.CHANGING_KEYS))
+        .filter(
+            theft ->
+                !member.report().isHealthy()
+                    || !theft.k3sKeys().equals(ReplaceK3sKeys.keysOf(member)))
+        .isPresent();
   }
 
   /**
@@ -94,6 +117,6 @@ public final class Lockout {
   }
 
   static String notDone(UpContext context) {
-    return "The old keys can still be used. Once the above is fixed: " + context.line().next();
+    return "The old keys can still be used. Once the above is fixed: " + context.next();
   }
 }

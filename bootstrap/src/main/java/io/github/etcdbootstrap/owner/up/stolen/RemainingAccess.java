@@ -63,7 +63,7 @@ record RemainingAccess(UpContext context, Theft theft, List<ReachedHost> members
         : Optional.of(
             "no ssh key was removed. If one was stolen, the new keys may be stolen too. Run this"
                 + " again on a terminal, without --yes: "
-                + context.line().next().of(LockoutJob.KEYS_ONLY));
+                + context.next().of(LockoutJob.KEYS_ONLY));
   }
 
   Optional<String> spareCards() {
@@ -112,7 +112,7 @@ record RemainingAccess(UpContext context, Theft theft, List<ReachedHost> members
     return context
         .seed()
         .alert()
-        .map(any -> "choose a new address for messages: " + context.line().next().with("--alert"));
+        .map(any -> "choose a new address for messages: " + context.next().with("--alert"));
   }
 
   Optional<String> volumeStore() {

@@ -9,14 +9,12 @@ import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.seed.SeedCertificates;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.owner.seed.EditedClusterFile;
-import io.github.etcdbootstrap.owner.up.host.HostResult;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.Job.LockoutJob;
 import io.github.etcdbootstrap.owner.up.host.Job.RestoreJob;
 import io.github.etcdbootstrap.owner.up.host.ListedMembers;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
-import io.github.etcdbootstrap.owner.up.host.UpOutcome;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.util.ArrayList;
@@ -45,8 +43,7 @@ record StolenMember(UpContext context, Member member) {
           member.name() + " is the only member, so the cluster was stolen with it",
           "restore a snapshot on another Pi: %s; then lock out anybody who has the old keys: %s"
               .formatted(
-                  context.line().next().of(RestoreJob.NEWEST),
-                  context.line().next().of(LockoutJob.KEYS_ONLY)));
+                  context.next().of(RestoreJob.NEWEST), context.next().of(LockoutJob.KEYS_ONLY)));
     }
     return new StolenMember(context, member);
   }
@@ -61,7 +58,7 @@ record StolenMember(UpContext context, Member member) {
                     .map(member -> member.name().value())
                     .collect(Collectors.joining(", "))),
         "name one of them; or none, if it was a laptop, a stick or a replaced card: "
-            + context.line().next().of(LockoutJob.KEYS_ONLY));
+            + context.next().of(LockoutJob.KEYS_ONLY));
   }
 
   /** Refuses to lock out a Pi that answers. */
@@ -70,7 +67,7 @@ record StolenMember(UpContext context, Member member) {
         "%s answers at %s, so it is not stolen".formatted(name, address),
         "if another Pi has its address, or somebody else uses it, take it off your network,"
             + " then run this again",
-        "if only its old card is gone: " + context.line().next().of(LockoutJob.KEYS_ONLY));
+        "if only its old card is gone: " + context.next().of(LockoutJob.KEYS_ONLY));
   }
 
   /** Returns why the member cannot be removed; empty if the others can do without it. */
@@ -82,7 +79,7 @@ record StolenMember(UpContext context, Member member) {
     List<ReachedHost> healthyHosts =
         others.stream().filter(host -> host.report().isHealthy()).toList();
     int healthy = healthyHosts.size();
-    int members = context.seed().spec().orElseThrow().members().size();
+    int members = context.members().size();
     return healthy > members / 2 || healthyHosts.stream().limit(1).anyMatch(this::isGoneFor)
         ? Optional.empty()
         : Optional.of(
@@ -91,7 +88,7 @@ record StolenMember(UpContext context, Member member) {
                     .formatted(member.name(), healthy, members),
                 "switch on the others, then run this again",
                 "if they are gone too, first start the cluster again without them: "
-                    + context.line().next().of(RestoreJob.NEWEST)));
+                    + context.next().of(RestoreJob.NEWEST)));
   }
 
   /** Returns whether the cluster does not list it any more, as after a restore without it. */
@@ -111,14 +108,11 @@ record StolenMember(UpContext context, Member member) {
   }
 
   boolean isInSeed() {
-    return context.seed().spec().orElseThrow().members().contains(member);
+    return context.members().contains(member);
   }
 
-  /**
-   * Removes it with the command `leave` on a healthy member, and then from the seed. Returns false
-   * if that member refused, and has said why.
-   */
-  boolean remove(List<ReachedHost> others) {
+  /** Removes it with the command `leave` on a healthy member, and then from the seed. */
+  void remove(List<ReachedHost> others) {
     ReachedHost host =
         others.stream()
             .filter(other -> other.report().isHealthy())
@@ -132,17 +126,9 @@ record StolenMember(UpContext context, Member member) {
     view.step(host.destination(), "removing %s from the cluster".formatted(member.name()));
     // An older program there does not know yet how to remove another member.
     host.receive(context.files(host, context.seed().spec().orElseThrow()));
-    HostResult ended =
-        HostResult.of(
-            host, () -> host.program().run(view.output(host), "leave", member.name().value()));
-    if (ended.succeeded()) {
-      removeFromSeed();
-    } else {
-      view.end();
-      new UpOutcome(List.of(), List.of(), List.of(ended), context.seed().place())
-          .showProblems(view);
-    }
-    return ended.succeeded();
+    context.requireSuccess(
+        List.of(host.program().run(view.output(host), "leave", member.name().value())));
+    removeFromSeed();
   }
 
   /** Removes its certificates first: without them an interrupted run finds the member again. */

@@ -4,7 +4,7 @@ import io.github.etcdbootstrap.core.k3s.LocalVolume;
 import io.github.etcdbootstrap.core.model.DiskWarning;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.owner.up.gate.MemberGate;
-import io.github.etcdbootstrap.owner.up.host.K3sNodes;
+import io.github.etcdbootstrap.owner.up.host.EtcdContents;
 import io.github.etcdbootstrap.owner.up.host.MaintenanceRecords;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
@@ -51,7 +51,11 @@ record CardReplacement(Machine machine, ReachedHost member, SuggestedCommand nex
   private List<LocalVolume> volumes() {
     return machine.node().stream()
         .flatMap(
-            node -> K3sNodes.volumes(member).stream().filter(volume -> volume.node().equals(node)))
+            node ->
+                new EtcdContents(List.of(member))
+                    .volumes().stream()
+                        .filter(volume -> !volume.isByHand())
+                        .filter(volume -> volume.node().equals(node)))
         .toList();
   }
 
@@ -69,6 +73,6 @@ record CardReplacement(Machine machine, ReachedHost member, SuggestedCommand nex
     To replace it, %2$s, and run:
       %3$s\
     """
-        .formatted(name, context.cardAdvice().untilOn(List.of(name)), context.line().next());
+        .formatted(name, context.cardAdvice().untilOn(List.of(name)), context.next());
   }
 }

@@ -6,6 +6,7 @@ import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.core.text.WaitTime;
+import io.github.etcdbootstrap.owner.up.gate.K3sGate;
 import io.github.etcdbootstrap.owner.up.gate.MemberGate;
 import io.github.etcdbootstrap.owner.up.gate.StopPermit;
 import io.github.etcdbootstrap.owner.up.host.HostReport;
@@ -14,7 +15,6 @@ import io.github.etcdbootstrap.owner.up.host.K3sService;
 import io.github.etcdbootstrap.owner.up.host.ListedMembers;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
-import io.github.etcdbootstrap.owner.up.k3s.K3sInstallScript;
 import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.time.Duration;
@@ -79,8 +79,7 @@ record MachineRestart(
             : machine
                 .host()
                 .problem(
-                    "it has not restarted",
-                    "switch it off and on, then run: " + context.line().next()));
+                    "it has not restarted", "switch it off and on, then run: " + context.next()));
   }
 
   private ReachedHost awaitEtcd(Deadline end) {
@@ -106,7 +105,7 @@ record MachineRestart(
             .host()
             .problem(
                 "it has restarted, but its etcd is not healthy: " + shown,
-                "repair it: " + context.line().next()));
+                "repair it: " + context.next()));
   }
 
   /** Returns why the etcd of a host is not healthy, as far as the host tells. */
@@ -169,6 +168,7 @@ record MachineRestart(
   }
 
   private void order(boolean isOff, String message) {
+    k3s().permit(machine.host());
     StopPermit permit = MemberGate.toStop(machine.host(), announced);
     context.view().step(machine.destination(), message);
     if (isOff) {
@@ -193,7 +193,7 @@ record MachineRestart(
         .problem(
             "it has not come back after the restart. The others keep working",
             "switch it off and on. If its card is dead, put in a new one; then run: "
-                + context.line().next());
+                + context.next());
   }
 
   /**
@@ -202,15 +202,20 @@ record MachineRestart(
    * @param after the machine as it was reached last
    */
   void awaitNode(Machine after) {
-    Optional<K3sService> k3s = K3sService.on(machine.host());
-    if (k3s.isEmpty()) {
+    if (K3sService.on(machine.host()).isEmpty()) {
       return;
     }
     context.view().step(machine.destination(), "waiting for its K3s node");
     // K3s may still be starting, so the earlier report tells where its files are.
     ReachedHost host =
         new ReachedHost(after.destination(), after.host().remote(), machine.host().report());
-    new K3sInstallScript(context.view(), "waiting for K3s", "", k3s.get().name())
-        .require(host, Optional.empty(), "its K3s node is not ready after the restart");
+    k3s().await(host);
+  }
+
+  private K3sGate k3s() {
+    return K3sGate.of(
+        context,
+        Stream.concat(others.stream(), Stream.of(machine.host()).filter(any -> machine.isMember()))
+            .toList());
   }
 }

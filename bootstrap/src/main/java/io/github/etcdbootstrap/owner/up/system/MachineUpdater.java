@@ -7,7 +7,7 @@ import io.github.etcdbootstrap.core.port.Clock;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.owner.up.gate.MemberGate;
-import io.github.etcdbootstrap.owner.up.host.ListedVolumes;
+import io.github.etcdbootstrap.owner.up.host.EtcdContents;
 import io.github.etcdbootstrap.owner.up.host.MaintenanceRecords;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
@@ -59,7 +59,7 @@ record MachineUpdater(
           .make(view(), listedVolumes(member), VolumeSettings.orDefault(context.seed().folder()));
       notes.save(before.awaitingCard(machine().cardId()), member);
       restart.switchOff();
-      new CardReplacement(machine(), member, context.line().next()).forgetWarning();
+      new CardReplacement(machine(), member, context.next()).forgetWarning();
       return machines.without(machine());
     }
     boolean isUpdate = task.work() == SystemRequest.Work.UPDATE;
@@ -88,7 +88,9 @@ record MachineUpdater(
   private List<LocalVolume> listedVolumes(ReachedHost member) {
     return machine().node().stream()
         .flatMap(
-            node -> ListedVolumes.of(member).stream().filter(volume -> volume.node().equals(node)))
+            node ->
+                new EtcdContents(List.of(member))
+                    .volumes().stream().filter(volume -> volume.node().equals(node)))
         .toList();
   }
 

@@ -4,9 +4,11 @@ import io.github.etcdbootstrap.core.port.Clock;
 import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.owner.up.gate.K3sGate;
 import io.github.etcdbootstrap.owner.up.gate.MemberGate;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.host.StepFailure;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 import io.github.etcdbootstrap.owner.up.system.NodeDrainer.Pod;
 import io.github.etcdbootstrap.owner.up.system.SystemRequest.Work;
@@ -61,15 +63,15 @@ final class RollingUpdate {
     return machines.memberBeside(tasks.get(0).machine());
   }
 
+  /** Returns why it must not begin. */
+  List<Problem> problems() {
+    return Stream.concat(
+            tasks.stream().flatMap(task -> task.problems().stream()), lonePods().stream())
+        .toList();
+  }
+
   /** Does everything, and returns the exit code. */
   int run() {
-    List<Problem> problems =
-        Stream.concat(tasks.stream().flatMap(task -> task.problems().stream()), lonePods().stream())
-            .toList();
-    if (!problems.isEmpty()) {
-      problems.forEach(view::say);
-      return ExitCode.REFUSED;
-    }
     boolean mayRestart = tasks.stream().anyMatch(PendingWork::mayRestart);
     announcePause();
     if (mayRestart && !isAgreed && !isConfirmed()) {
@@ -78,9 +80,7 @@ final class RollingUpdate {
       return context.terminal() ? ExitCode.OK : ExitCode.REFUSED;
     }
     if (mayRestart) {
-      view.say(
-          "Saved a snapshot before that: "
-              + context.seed().snapshots().create("saved", member(), clock.now()));
+      context.saveSnapshot("that", member());
     }
     restarts.ifPresent(wanted -> wanted.save(member()));
     view.resume(machines.all().stream().map(Machine::host).toList());
@@ -95,17 +95,18 @@ final class RollingUpdate {
       return ExitCode.OK;
     } catch (HostFailure e) {
       view.end();
-      view.say(e.problem());
-      view.say(
-          "Nothing else was touched. To continue: " + context.line().next().again(Stream.of()));
+      view.say(StepFailure.of(e).text());
+      view.say("Nothing else was touched. To continue: " + context.next().again(Stream.of()));
       return ExitCode.FAILED;
     }
   }
 
   private void run(PendingWork task) {
     if (task.mayRestart()) {
-      // The gate is asked again just before the restart. This spares the pods a needless move.
+      // The gates are asked again just before the restart. This spares the pods a needless move.
       MemberGate.toStop(task.machine().host(), announced);
+      K3sGate.of(context, machines.members().map(Machine::host).toList())
+          .permit(task.machine().host());
     }
     if (task.mayRestart() && !task.machine().isDown()) {
       machines

@@ -1,10 +1,8 @@
 package io.github.etcdbootstrap.owner.up.system;
 
-import io.github.etcdbootstrap.core.port.Clock;
 import io.github.etcdbootstrap.core.port.Deadline;
 import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.HostFailure;
-import io.github.etcdbootstrap.core.port.MessageText;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.owner.files.SingleRun;
@@ -12,9 +10,9 @@ import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.ssh.HostTasks;
 import io.github.etcdbootstrap.owner.up.ssh.SshException;
+import io.github.etcdbootstrap.owner.up.step.Changes;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.FleetStep;
-import io.github.etcdbootstrap.owner.up.step.StepPlan;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 import io.github.etcdbootstrap.owner.up.system.HostShutdown.Step;
 import java.time.Duration;
@@ -22,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -31,8 +30,7 @@ import java.util.stream.IntStream;
  *
  * @param grace the longest time that a pod gets to end
  */
-public record ShutDownCluster(UpContext context, Duration grace, boolean yes, Clock clock)
-    implements FleetStep {
+public record ShutDownCluster(UpContext context, Duration grace, boolean yes) implements FleetStep {
   private static final Duration BACKUP_TIMEOUT = Duration.ofSeconds(90);
 
   /** The script cuts a shutdown short that hangs for a minute. */
@@ -41,43 +39,39 @@ public record ShutDownCluster(UpContext context, Duration grace, boolean yes, Cl
   private static final Duration PAUSE = Duration.ofSeconds(2);
 
   @Override
-  public StepPlan plan(Fleet fleet) {
+  public Changes changes(Fleet fleet) {
     ShutdownTargets targets = ShutdownTargets.find(context);
-    List<String> lines = new ArrayList<>();
-    if (!targets.machines().isEmpty()) {
-      lines.add("save a snapshot in " + context.seed().snapshots().folder().place());
-      lines.add(description(targets));
+    context.view().end();
+    if (targets.machines().isEmpty()) {
+      return Changes.found(fleet.withExit(report(targets.leftOut())));
     }
-    targets.leftOut().forEach(problem -> lines.add(MessageText.of(problem)));
-    int exit = targets.leftOut().isEmpty() ? ExitCode.CHANGES_PENDING : ExitCode.FAILED;
-    return new StepPlan(lines, exit, Optional.of(fleet));
+    List<String> words =
+        List.of(
+            "save a snapshot in " + context.seed().snapshots().folder().place(),
+            description(targets));
+    return Changes.of(words, now -> Changes.found(shutDown(now, targets)))
+        .expecting(now -> now.withExit(report(targets.leftOut())));
   }
 
-  @Override
-  public Fleet run(Fleet fleet) {
+  /** Does a whole run, unless another shutdown is running: this one would find the Pis half off. */
+  public int once(IntSupplier run) {
     // A command that waits for the owner's answer must not hold up that of a UPS.
-    if (!yes) {
-      return shutDown(fleet);
-    }
-    String lock = context.seed().folder().nameOf(".shutdown");
-    return fleet.withExit(SingleRun.of(lock, this::awaitOther, () -> shutDown(fleet).exit()));
+    return yes
+        ? SingleRun.of(context.seed().folder().nameOf(".shutdown"), this::awaitOther, run)
+        : run.getAsInt();
   }
 
   private boolean awaitOther(BooleanSupplier hasEnded) {
     context
         .view()
         .say("Another shutdown of this cluster is running: this one ends with its exit code.");
-    return Deadline.in(clock, grace.plus(BACKUP_TIMEOUT).multipliedBy(2).plus(OFF_TIMEOUT))
+    return Deadline.in(
+            context.clock(), grace.plus(BACKUP_TIMEOUT).multipliedBy(2).plus(OFF_TIMEOUT))
         .await(PAUSE, hasEnded);
   }
 
-  private Fleet shutDown(Fleet fleet) {
+  private Fleet shutDown(Fleet fleet, ShutdownTargets targets) {
     Progress view = context.view();
-    ShutdownTargets targets = ShutdownTargets.find(context);
-    view.end();
-    if (targets.machines().isEmpty()) {
-      return fleet.withExit(report(targets.leftOut()));
-    }
     view.say(description(targets));
     if (!yes) {
       targets.leftOut().forEach(problem -> view.warning(problem.cause()));
@@ -105,7 +99,7 @@ public record ShutDownCluster(UpContext context, Duration grace, boolean yes, Cl
   private String backUp(ShutdownTargets targets) {
     String why = "etcd runs on no member";
     // There is time for one more try after a member that hangs.
-    Deadline lastTry = Deadline.in(clock, BACKUP_TIMEOUT.plusSeconds(30));
+    Deadline lastTry = Deadline.in(context.clock(), BACKUP_TIMEOUT.plusSeconds(30));
     for (ReachedHost member : targets.runningMembers()) {
       context
           .view()
@@ -114,7 +108,7 @@ public record ShutDownCluster(UpContext context, Duration grace, boolean yes, Cl
         Optional<String> file =
             HostTasks.within(
                 BACKUP_TIMEOUT,
-                () -> context.seed().snapshots().create("saved", member, clock.now()));
+                () -> context.seed().snapshots().create("saved", member, context.clock().now()));
         if (file.isPresent()) {
           return "A snapshot of etcd is in "
               + file.get()
@@ -197,7 +191,7 @@ public record ShutDownCluster(UpContext context, Duration grace, boolean yes, Cl
 
   private Optional<Problem> awaitOff(Machine machine) {
     context.view().step(machine.destination(), "switching off", OFF_TIMEOUT);
-    if (Deadline.in(clock, OFF_TIMEOUT).await(PAUSE, () -> isSilent(machine))) {
+    if (Deadline.in(context.clock(), OFF_TIMEOUT).await(PAUSE, () -> isSilent(machine))) {
       context.view().idle(machine.destination(), "off");
       return Optional.empty();
     }
@@ -215,7 +209,7 @@ public record ShutDownCluster(UpContext context, Duration grace, boolean yes, Cl
     } catch (SshException e) {
       if (e.isRejected()) {
         // It still runs, and wants a password. sshd locks out a machine that keeps trying.
-        clock.sleep(OFF_TIMEOUT.dividedBy(2));
+        context.clock().sleep(OFF_TIMEOUT.dividedBy(2));
       }
       return e.mayBeStarting();
     }

@@ -65,7 +65,7 @@ record ShutdownTargets(List<Machine> machines, List<Problem> leftOut) {
 
   private static List<Listed> listed(UpContext context) {
     Stream<Listed> members =
-        context.seed().spec().orElseThrow().members().stream()
+        context.members().stream()
             .map(member -> new Listed(member.name().value(), context.loginOf(member), true));
     Stream<Listed> agents =
         new AgentList(context.seed().folder())
@@ -124,7 +124,7 @@ record ShutdownTargets(List<Machine> machines, List<Problem> leftOut) {
 
   /** Names members and nodes that the seed lacks: a machine for a UPS may have an old copy. */
   private List<Problem> unlisted(UpContext context, List<Listed> listed, ReachedHost member) {
-    List<Member> members = context.seed().spec().orElseThrow().members();
+    List<Member> members = context.members();
     Supplier<List<String>> names =
         () ->
             Stream.concat(unlistedMembers(members, member), unlistedNodes(listed, member))

@@ -1,23 +1,21 @@
 package io.github.etcdbootstrap.owner.up.system;
 
 import io.github.etcdbootstrap.core.model.SystemNote;
-import io.github.etcdbootstrap.core.port.Clock;
 import io.github.etcdbootstrap.core.port.ExitCode;
-import io.github.etcdbootstrap.core.port.HostFailure;
-import io.github.etcdbootstrap.core.port.MessageText;
 import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.MaintenanceRecords;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
-import io.github.etcdbootstrap.owner.up.seed.AgentList;
-import io.github.etcdbootstrap.owner.up.ssh.Destination;
+import io.github.etcdbootstrap.owner.up.host.StepFailure;
 import io.github.etcdbootstrap.owner.up.ssh.HostTasks;
+import io.github.etcdbootstrap.owner.up.step.Changes;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.FleetStep;
-import io.github.etcdbootstrap.owner.up.step.StepPlan;
+import io.github.etcdbootstrap.owner.up.step.HostChange;
+import io.github.etcdbootstrap.owner.up.step.HostRole;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -25,129 +23,122 @@ import java.util.stream.Stream;
 
 /**
  * Updates or restarts the system of one machine after the other, each only while all others are
- * healthy. Without a request it finishes what an interrupted run has left. It comes last, since the
- * connections of earlier steps end with a restart.
+ * healthy. Without a request it finishes what an interrupted run has left.
+ *
+ * @param afterRestarts follows once the machines have shown that they boot
  */
-public record UpdateSystems(UpContext context, SystemRequest request, boolean yes, Clock clock)
+public record UpdateSystems(
+    UpContext context, SystemRequest request, boolean yes, FleetStep afterRestarts)
     implements FleetStep {
-  @Override
-  public StepPlan plan(Fleet fleet) {
-    if (fleet.healthy().isEmpty()) {
-      return StepPlan.nothing(fleet);
-    }
-    MaintenanceRecords notes = MaintenanceRecords.of(fleet.healthy().get(0));
-    if (awaitingCard(fleet, notes).isPresent()) {
-      return StepPlan.nothing(fleet);
-    }
-    if (!request.isWanted() && !notes.areUnfinished()) {
-      return StepPlan.nothing(fleet);
-    }
-    Machines machines = Machines.of(fleet.hosts(), agents(notes).hosts());
-    List<PendingWork> tasks = tasks(machines, notes, restarts(machines));
-    List<String> lines =
-        tasks.stream()
-            .map(task -> "%s: %s".formatted(task.machine().host().label(), task.words()))
-            .toList();
-    List<String> problems =
-        tasks.stream()
-            .flatMap(task -> task.problems().stream())
-            .map(problem -> MessageText.of(problem).stripTrailing())
-            .toList();
-    StepPlan refused = new StepPlan(problems, ExitCode.REFUSED, Optional.of(fleet));
-    return problems.isEmpty()
-        ? StepPlan.changes(lines, fleet)
-        : StepPlan.changes(lines, fleet).and(refused);
-  }
 
   @Override
-  public Fleet run(Fleet fleet) {
-    if (!fleet.isLastPass()) {
-      return fleet;
-    }
-    Optional<Machine> down = downMemberToRestart(fleet);
+  public Changes changes(Fleet before) {
+    Optional<Machine> down = downMemberToRestart(before);
     if (down.isPresent()) {
-      return fleet.withExit(restartAlone(down.get()));
-    } else if (fleet.usable().isEmpty()) {
-      return fleet.withExit(touchNothing());
+      return Changes.here(down.get().name() + ": restart", () -> restartAlone(down.get()));
+    } else if (before.usable().isEmpty()) {
+      return touchNothing();
     }
-    ReachedHost member = fleet.usable().get(0);
-    MaintenanceRecords notes = MaintenanceRecords.of(member).withReports(fleet.usable(), member);
-    Optional<String> away = awaitingCard(fleet, notes);
+    MaintenanceRecords notes = before.stored().notes();
+    Optional<String> away = awaitingCard(before, notes);
     if (away.isPresent()) {
-      context.view().sayLast(() -> CardReplacement.farewell(away.get(), context));
-      return fleet;
+      return Changes.NONE.thenRun(
+          () -> context.view().sayLast(() -> CardReplacement.farewell(away.get(), context)));
     } else if (!request.isWanted() && !notes.areUnfinished()) {
-      return fleet;
+      return Changes.NONE;
     }
-    HostSurvey members = fleet.survey().again();
-    HostSurvey agents = agents(notes).locked(context.view());
-    Machines machines = Machines.of(members.hosts(), agents.hosts());
+    Fleet fleet = before.lookAgain(before.all());
+    HostSurvey agents = fleet.survey(HostRole.AGENT);
+    Machines machines = Machines.of(fleet.hosts(), agents.hosts());
     boolean isAllWell =
-        fleet.exit() == ExitCode.OK
-            && members.missing().isEmpty()
+        fleet.isGoingWell()
+            && fleet.survey().missing().isEmpty()
             && (agents.missing().isEmpty() || request.only().isPresent() || !request.isWanted());
     // A card that is about to die is often why not all is well. The gate still decides.
     if (!isAllWell && request.work() != SystemRequest.Work.REPLACE) {
-      return fleet.withExit(touchNothing()).withExit(openClosedNodes(machines));
+      return uncordon(machines, notes).then(any -> touchNothing());
     }
-    return work(fleet, machines, notes);
+    return fleet.healthy().isEmpty()
+        ? Changes.NONE.then(any -> touchNothing())
+        : work(fleet, machines, notes);
   }
 
-  private Fleet work(Fleet fleet, Machines machines, MaintenanceRecords notes) {
+  private Changes work(Fleet fleet, Machines machines, MaintenanceRecords notes) {
     Optional<RequestedRestarts> restarts = restarts(machines);
     List<PendingWork> tasks = tasks(machines, notes, restarts);
     if (tasks.isEmpty()) {
-      if (restarts.isPresent()) {
-        RequestedRestarts.forget(fleet.usable().get(0));
-        context.view().say("All have restarted since the same command was interrupted.");
-      } else if (request.isWanted()) {
-        context.view().say("The system of all machines is up to date.");
-      }
-      return fleet;
+      return Changes.NONE.thenRun(
+          () -> {
+            if (restarts.isPresent()) {
+              RequestedRestarts.forget(fleet.usable().get(0));
+              context.view().say("All have restarted since the same command was interrupted.");
+            } else if (request.isWanted()) {
+              context.view().say("The system of all machines is up to date.");
+            }
+          });
     }
     RollingUpdate round =
-        new RollingUpdate(context, machines, tasks, restarts, yes || !request.isWanted(), clock);
-    int exit = round.run();
-    if (exit != ExitCode.OK || notes.areUnfinished()) {
-      openClosedNodes(round.machines().again());
+        new RollingUpdate(
+            context, machines, tasks, restarts, yes || !request.isWanted(), context.clock());
+    List<Problem> problems = round.problems();
+    if (!problems.isEmpty()) {
+      problems.forEach(context.view()::say);
+      Fleet refused = fleet.withExit(ExitCode.REFUSED);
+      return Changes.found(refused).then(any -> uncordon(machines, notes));
     }
-    List<ReachedHost> members = round.machines().members().map(Machine::host).toList();
-    return fleet.with(new HostSurvey(members, fleet.survey().missing())).withExit(exit);
+    return Changes.of(
+        tasks.stream().map(task -> task.machine().host().label() + ": " + task.words()).toList(),
+        now -> run(round, now));
   }
 
-  /** Says that the request was not carried out, if there is one, and returns the exit code. */
-  private int touchNothing() {
-    if (!request.isWanted()) {
-      return ExitCode.OK;
+  private Changes run(RollingUpdate round, Fleet before) {
+    int exit = round.run();
+    Machines machines = round.machines().again();
+    Fleet fleet = before.withExit(exit);
+    for (HostRole role : HostRole.values()) {
+      List<ReachedHost> hosts =
+          machines.all().stream()
+              .filter(one -> one.isMember() == (role == HostRole.MEMBER))
+              .map(Machine::host)
+              .toList();
+      fleet = fleet.with(role, new HostSurvey(hosts, fleet.survey(role).missing()));
     }
-    context
-        .view()
-        .say(
-            "No machine was touched, since not all are healthy. Once they are:\n  "
-                + context.line().next().again(Stream.of()));
-    return ExitCode.FAILED;
+    boolean hasRestarted =
+        exit == ExitCode.OK && request.isWanted() && request.work() != SystemRequest.Work.REPLACE;
+    return Changes.found(fleet)
+        .then(now -> uncordon(machines, now.stored().notes()))
+        .then(hasRestarted ? afterRestarts : any -> Changes.NONE);
+  }
+
+  /** Fails if there is a request, since it is not carried out. */
+  private Changes touchNothing() {
+    if (request.isWanted()) {
+      throw new StepFailure(
+          ExitCode.FAILED,
+          "No machine was touched, since not all are healthy. Once they are:\n  "
+              + context.next().again(Stream.of()));
+    }
+    return Changes.NONE;
   }
 
   /**
-   * Lets pods in again on all of these machines that this program has closed, and returns the exit
-   * code. The note of an unfinished update stays for a later run.
+   * Uncordons the nodes that this program has cordoned. The note of an unfinished update stays for
+   * a later run.
    */
-  private int openClosedNodes(Machines machines) {
-    for (Machine machine : machines.all()) {
-      try {
-        ReachedHost member = machines.memberBeside(machine);
-        MaintenanceRecords notes = MaintenanceRecords.of(member);
-        SystemNote note = notes.about(machine.name());
-        if (note.isUnfinished()) {
-          machines.open(machine);
-          notes.save(note.opened(), member);
-        }
-      } catch (HostFailure e) {
-        context.view().say(e.problem());
-        return ExitCode.FAILED;
-      }
-    }
-    return ExitCode.OK;
+  private static Changes uncordon(Machines machines, MaintenanceRecords notes) {
+    return Changes.inTurn(
+        machines.all().stream()
+            .filter(machine -> notes.about(machine.name()).isUnfinished())
+            .map(
+                machine ->
+                    new HostChange(
+                        machine.host(),
+                        "uncordon",
+                        () -> {
+                          machines.open(machine);
+                          notes.save(
+                              notes.about(machine.name()).opened(), machines.memberBeside(machine));
+                        })));
   }
 
   /** Returns the member that the owner wants to restart or switch off, if its etcd is down. */
@@ -162,20 +153,16 @@ public record UpdateSystems(UpContext context, SystemRequest request, boolean ye
   }
 
   /** Restarts a member that is down. That may repair it, so it needs neither etcd nor K3s. */
-  private int restartAlone(Machine down) {
-    if (!yes && !context.view().confirm("%s is down. Restart it?".formatted(down.name()))) {
-      return ExitCode.REFUSED;
-    }
+  private void restartAlone(Machine down) {
+    StepFailure.refuseUnless(
+        yes || context.view().confirm("%s is down. Restart it?".formatted(down.name())));
     context.view().resume(List.of(down.host()));
-    new MachineRestart(context, down, List.of(), Set.of(), clock)
+    new MachineRestart(context, down, List.of(), Set.of(), context.clock())
         .run(request.work() == SystemRequest.Work.OFF);
     context.view().end();
     context
         .view()
-        .say(
-            "%s is healthy again. Check the rest: %s"
-                .formatted(down.name(), context.line().next()));
-    return ExitCode.OK;
+        .say("%s is healthy again. Check the rest: %s".formatted(down.name(), context.next()));
   }
 
   /**
@@ -190,17 +177,6 @@ public record UpdateSystems(UpContext context, SystemRequest request, boolean ye
             .filter(name -> request.only().filter(typed -> typed.host().equals(name)).isPresent())
             .filter(name -> fleet.hosts().stream().noneMatch(host -> host.name().equals(name)))
             .findFirst();
-  }
-
-  /** Agents are only asked if it may be about them. */
-  private HostSurvey agents(MaintenanceRecords notes) {
-    List<Destination> agents =
-        new AgentList(context.seed().folder())
-            .all().entrySet().stream()
-                .filter(agent -> request.isWanted() || notes.about(agent.getKey()).isUnfinished())
-                .map(Map.Entry::getValue)
-                .toList();
-    return HostSurvey.of(context.ssh(), agents, context.terminal(), context.view());
   }
 
   /** Returns the machines that the request is about. */
@@ -223,7 +199,9 @@ public record UpdateSystems(UpContext context, SystemRequest request, boolean ye
     return request.isRestart()
         ? Optional.of(
             RequestedRestarts.of(
-                meant(machines), machines.memberBeside(machines.all().get(0)), clock.now()))
+                meant(machines),
+                machines.memberBeside(machines.all().get(0)),
+                context.clock().now()))
         : Optional.empty();
   }
 
@@ -235,8 +213,7 @@ public record UpdateSystems(UpContext context, SystemRequest request, boolean ye
       return meant.stream()
           .map(
               machine ->
-                  new CardReplacement(
-                      machine, machines.memberBeside(machine), context.line().next()))
+                  new CardReplacement(machine, machines.memberBeside(machine), context.next()))
           .map(card -> PendingWork.of(card, notes))
           .toList();
     }

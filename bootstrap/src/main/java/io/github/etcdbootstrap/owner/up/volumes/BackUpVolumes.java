@@ -8,12 +8,11 @@ import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.owner.up.host.K3sNodes;
-import io.github.etcdbootstrap.owner.up.host.ListedVolumes;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.step.Changes;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.FleetStep;
-import io.github.etcdbootstrap.owner.up.step.StepPlan;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -27,19 +26,24 @@ import java.util.Optional;
  */
 public record BackUpVolumes(UpContext context, Optional<String> claim) implements FleetStep {
   @Override
-  public StepPlan plan(Fleet fleet) {
-    return StepPlan.changes(
-        volumes(fleet).stream().map(volume -> "copy the volume " + name(volume)).toList(), fleet);
+  public Changes changes(Fleet fleet) {
+    if (fleet.healthy().isEmpty()) {
+      throw new HostFailure(
+          "no member of etcd is healthy, so K3s' volumes are unknown",
+          "repair the cluster: " + context.next());
+    }
+    List<LocalVolume> volumes = volumes(fleet);
+    return Changes.of(
+        volumes.stream().map(volume -> "copy the volume " + name(volume)).toList(),
+        now -> Changes.found(copy(now, volumes)));
   }
 
-  @Override
-  public Fleet run(Fleet fleet) {
+  private Fleet copy(Fleet fleet, List<LocalVolume> volumes) {
     Progress view = context.view();
-    List<LocalVolume> volumes = volumes(fleet);
-    K3sNodes nodes = K3sNodes.of(member(fleet));
+    K3sNodes nodes = fleet.nodes();
     Map<LocalVolume, String> failed = new LinkedHashMap<>();
     volumes.forEach(volume -> failed.put(volume, "its Pi does not answer, or K3s names none"));
-    for (ReachedHost host : fleet.survey().plus(context.search().surveyAgents()).hosts()) {
+    for (ReachedHost host : fleet.all()) {
       Optional<String> node = nodes.node(host).map(K3sNode::name);
       List<LocalVolume> own =
           volumes.stream().filter(volume -> node.equals(Optional.of(volume.node()))).toList();
@@ -66,7 +70,7 @@ public record BackUpVolumes(UpContext context, Optional<String> claim) implement
   private List<LocalVolume> volumes(Fleet fleet) {
     VolumeSettings settings = VolumeSettings.orDefault(context.seed().folder());
     List<LocalVolume> copied =
-        ListedVolumes.of(member(fleet)).stream()
+        fleet.stored().volumes().stream()
             .filter(volume -> !volume.claim().isEmpty() && settings.covers(volume))
             .toList();
     List<LocalVolume> wanted =
@@ -77,16 +81,6 @@ public record BackUpVolumes(UpContext context, Optional<String> claim) implement
           "pass one that `status` shows; one that was made by hand needs `also` in volumes.yml");
     }
     return wanted;
-  }
-
-  private ReachedHost member(Fleet fleet) {
-    return fleet.healthy().stream()
-        .findFirst()
-        .orElseThrow(
-            () ->
-                new HostFailure(
-                    "no member of etcd is healthy, so K3s' volumes are unknown",
-                    "repair the cluster: " + context.line().next()));
   }
 
   private static String name(LocalVolume volume) {

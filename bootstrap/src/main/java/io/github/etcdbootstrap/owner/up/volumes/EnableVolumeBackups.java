@@ -1,49 +1,181 @@
 package io.github.etcdbootstrap.owner.up.volumes;
 
+import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.k3s.K3sNode;
-import io.github.etcdbootstrap.core.model.ClusterSpec;
+import io.github.etcdbootstrap.core.k3s.VolumeReport;
+import io.github.etcdbootstrap.core.model.NodeFile;
+import io.github.etcdbootstrap.core.port.MessageText;
+import io.github.etcdbootstrap.core.seed.OwnersFolder;
+import io.github.etcdbootstrap.owner.up.host.HostFiles;
 import io.github.etcdbootstrap.owner.up.host.K3sNodes;
+import io.github.etcdbootstrap.owner.up.host.Progress;
+import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.ssh.HostScript;
+import io.github.etcdbootstrap.owner.up.step.Changes;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.FleetStep;
-import io.github.etcdbootstrap.owner.up.step.StepPlan;
+import io.github.etcdbootstrap.owner.up.step.HostChange;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /**
- * Lets K3s' nodes copy their volumes each night, and members store the copies.
+ * Lets K3s' nodes copy their volumes each night, and members store the copies, or takes that off
+ * again.
  *
- * @param beginsWithK3s true if {@link InstallK3s} turns the copies on with the first K3s
+ * @param isForStores false for the nodes. They come first, since the stores need their passwords
  */
-public record EnableVolumeBackups(UpContext context, boolean beginsWithK3s) implements FleetStep {
-  private static final String BEGIN =
-      "copy K3s' volumes to other Pis every night. To do without, add: --volume-copies off";
+public record EnableVolumeBackups(UpContext context, boolean isForStores) implements FleetStep {
+  static final Duration INSTALL_TIMEOUT = Duration.ofMinutes(15);
+  private static final String SET_UP = "set up copies of K3s' volumes";
 
-  @Override
-  public StepPlan plan(Fleet fleet) {
-    List<K3sNode> nodes = K3sNodes.ofAny(fleet.healthy()).all();
-    boolean begins =
-        beginsWithK3s
-            && nodes.isEmpty()
-            && VolumeSettings.isOpen(context.seed().folder(), fleet.hosts().size());
-    return StepPlan.changes(begins ? List.of(BEGIN) : List.of(), fleet)
-        .and(StepPlan.ofHosts(host -> copies().plan(host, nodes), fleet));
+  /** The script notes there when it made the last copies. */
+  private static final String COPIED = "/var/lib/etcd-bootstrap/volumes/copied";
+
+  /**
+   * Draws other passwords for all copies after a theft. Each Pi gets its own when `up` reaches it.
+   *
+   * @param lost a node whose Pi was stolen. Its copies stay until they are on another card
+   */
+  public static void replacePasswords(OwnersFolder seed, Optional<String> lost) {
+    new VolumeKeys(seed).replaceAll(lost);
   }
 
   @Override
-  public Fleet run(Fleet fleet) {
-    if (!fleet.isLastPass() || fleet.usable().isEmpty()) {
-      return fleet;
+  public Changes changes(Fleet fleet) {
+    List<ReachedHost> hosts = isForStores ? fleet.usable() : fleet.allUsable();
+    Optional<VolumeFiles> files =
+        VolumeFiles.in(context.seed().folder(), context.members())
+            .filter(wanted -> !isForStores || wanted.useMembers());
+    if (files.isEmpty()) {
+      return Changes.together(
+          hosts.stream()
+              .filter(script()::isSetUpOn)
+              .map(
+                  host ->
+                      new HostChange(host, "turn off copies of K3s' volumes", () -> remove(host))
+                          .shownAs("", "turned off the copies of volumes")));
+    } else if (isForStores) {
+      List<NodeFile> needed = files.get().ofStore();
+      return Changes.together(
+          hosts.stream()
+              .filter(host -> !isSetUp(host, needed) || host.report().hasStaleVolumeStore())
+              .map(host -> new HostChange(host, SET_UP, () -> install(host, needed))));
     }
-    return fleet
-        .withExit(copies().onNodes(fleet.usable(), () -> K3sNodes.ofAny(fleet.usable()).all()))
-        .withExit(copies().onMembers(fleet.usable()));
+    K3sNodes nodes = fleet.nodes();
+    Changes changes =
+        Changes.together(
+            hosts.stream()
+                .flatMap(
+                    host ->
+                        nodes
+                            .node(host)
+                            .flatMap(
+                                node ->
+                                    onNode(
+                                        host,
+                                        node,
+                                        files.get().ofNode(node, K3sNode.storage(nodes.all()))))
+                            .stream()));
+    boolean arePasswordsKnown =
+        hosts.stream()
+            .flatMap(host -> nodes.node(host).stream())
+            .allMatch(node -> keys().of(node.name()).isPresent());
+    return arePasswordsKnown ? changes : changes.leadingToMore();
   }
 
-  private VolumeBackupSetup copies() {
-    return new VolumeBackupSetup(
-        context.seed(),
-        context.seed().spec().map(ClusterSpec::members).orElse(List.of()),
-        context.view(),
-        context.line().next());
+  private VolumeScript script() {
+    return isForStores ? VolumeScript.VOLUME_STORE : VolumeScript.K3S_VOLUMES;
+  }
+
+  private VolumeKeys keys() {
+    return new VolumeKeys(context.seed().folder());
+  }
+
+  private boolean isSetUp(ReachedHost host, List<NodeFile> files) {
+    return VolumeFiles.lacking(host, files).isEmpty() && script().isSetUpOn(host);
+  }
+
+  private Optional<HostChange> onNode(ReachedHost host, K3sNode node, List<NodeFile> files) {
+    OwnStoreTrial trial = new OwnStoreTrial(context.seed().folder(), context.view());
+    if (!isSetUp(host, files)
+        || keys().knownFile(node.name()).filter(host.report()::has).isEmpty()
+        || trial.isDue(host)) {
+      return Optional.of(new HostChange(host, SET_UP, () -> setUp(host, node, files, trial)));
+    }
+    return Optional.of(
+            new HostChange(
+                host,
+                "give up the copies of its volumes that have a stolen password",
+                () -> keys().noteNewCopies(node.name())))
+        .filter(any -> keys().needsNewCopies(node.name()) && areAllCopied(host, node));
+  }
+
+  /** The password comes last: this machine has one only for nodes that can make copies. */
+  private void setUp(ReachedHost host, K3sNode node, List<NodeFile> files, OwnStoreTrial trial) {
+    if (isSetUp(host, files) || install(host, files)) {
+      keys().makeFolder();
+      NodeFile password = keys().file(host, node.name());
+      if (!host.report().has(password)) {
+        // Without this file the next hour makes new copies.
+        host.receive(new HostFiles(List.of(password), List.of(COPIED)));
+      }
+      trial.on(host);
+    }
+  }
+
+  /**
+   * Returns whether the present password of a node opens a copy of each volume, and a good one if
+   * there has ever been one.
+   */
+  private static boolean areAllCopied(ReachedHost host, K3sNode node) {
+    List<VolumeReport.Volume> volumes = node.copies().volumes();
+    if (volumes.isEmpty()) {
+      return false;
+    }
+    List<VolumeCopy> copies =
+        VolumeCopy.readAll(
+            host.run(HostScript.K3S_VOLUMES.call("list").within(LostVolumes.LIST_TIMEOUT)).out());
+    return volumes.stream()
+        .allMatch(
+            volume ->
+                copies.stream()
+                    .filter(copy -> copy.isGood() || volume.good().isEmpty())
+                    .anyMatch(copy -> copy.isOf(volume.claim())));
+  }
+
+  /**
+   * Sends missing files, and lets the script install the programs that it needs. A failure is only
+   * a warning, since K3s works without copies.
+   */
+  private boolean install(ReachedHost host, List<NodeFile> files) {
+    Progress view = context.view();
+    view.detail(host.destination(), "setting up copies of K3s' volumes");
+    host.receive(VolumeFiles.lacking(host, files));
+    Commands.Outcome installed = host.run(script().call("install").within(INSTALL_TIMEOUT));
+    if (installed.succeeded()) {
+      view.summary().done("set up the nightly copies of volumes", host);
+    } else {
+      String what =
+          isForStores
+              ? "it cannot store copies of K3s' volumes"
+              : "K3s' volumes there are not copied";
+      String remedy =
+          "fix that there and run `%s`, or turn copies off: %s"
+              .formatted(context.next(), context.next().with("--volume-copies off"));
+      view.warning(
+          "%s: %s: %s\n%s"
+              .formatted(host.label(), what, installed.reason(), MessageText.toDo(remedy)));
+    }
+    return installed.succeeded();
+  }
+
+  /** Takes off what a script has set up. Copies that exist stay. */
+  private void remove(ReachedHost host) {
+    host.requireSuccess(
+        host.run(script().call("remove").within(INSTALL_TIMEOUT)),
+        "copies of K3s' volumes cannot be turned off",
+        "fix that there, then run the same command again");
   }
 }

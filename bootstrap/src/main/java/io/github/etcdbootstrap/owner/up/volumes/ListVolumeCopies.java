@@ -21,10 +21,9 @@ public record ListVolumeCopies(UpContext context, Optional<String> claim) implem
   @Override
   public Fleet run(Fleet fleet) {
     Progress view = context.view();
-    List<ReachedHost> reached = fleet.survey().plus(context.search().surveyAgents()).hosts();
+    List<ReachedHost> reached = fleet.all();
     VolumeCopyTable list =
-        VolumeCopyTable.of(
-            context.seed(), context.seed().spec().orElseThrow().members(), reached, claim, view);
+        VolumeCopyTable.of(context.seed(), context.members(), reached, claim, view);
     view.end();
     String none =
         "The stores that answer have no copy"

@@ -45,15 +45,6 @@ public record LostVolumes(
   /** The answer that puts the volumes of another disk on the card. */
   private static final String CARD = "card";
 
-  public LostVolumes(UpSeed seed, List<Member> members, Progress view, Clock clock) {
-    this(seed, members, view, clock, List.of());
-  }
-
-  /** Returns a copy that can ask these members. */
-  public LostVolumes asking(List<ReachedHost> hosts) {
-    return new LostVolumes(seed, members, view, clock, hosts);
-  }
-
   /**
    * Restores the volumes of a host whose folder is missing or empty, and no others.
    *
@@ -169,7 +160,8 @@ public record LostVolumes(
     }
     host.receive(VolumeFiles.lacking(host, files));
     host.requireSuccess(
-        host.run(HostScript.K3S_VOLUMES.call("install").within(VolumeBackupSetup.INSTALL_TIMEOUT)),
+        host.run(
+            HostScript.K3S_VOLUMES.call("install").within(EnableVolumeBackups.INSTALL_TIMEOUT)),
         "restic cannot be installed",
         "fix that, then run the same command again");
   }

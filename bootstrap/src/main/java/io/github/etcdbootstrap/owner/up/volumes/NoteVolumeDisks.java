@@ -3,13 +3,10 @@ package io.github.etcdbootstrap.owner.up.volumes;
 import io.github.etcdbootstrap.core.k3s.K3sNode;
 import io.github.etcdbootstrap.core.k3s.LocalVolume;
 import io.github.etcdbootstrap.core.port.Folder;
-import io.github.etcdbootstrap.owner.up.host.K3sNodes;
-import io.github.etcdbootstrap.owner.up.host.ListedVolumes;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.UnplannedStep;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -18,21 +15,9 @@ import java.util.TreeMap;
 public record NoteVolumeDisks(UpContext context) implements UnplannedStep {
   @Override
   public Fleet run(Fleet fleet) {
-    List<ReachedHost> members = fleet.succeeded();
-    if (!fleet.isLastPass() || members.stream().noneMatch(host -> host.report().hasK3s())) {
-      return fleet;
-    }
-    List<LocalVolume> listed = ListedVolumes.of(members.get(0));
-    if (listed.isEmpty()) {
-      return fleet;
-    }
-    K3sNodes nodes = K3sNodes.ofAny(members);
-    List<ReachedHost> hosts = new ArrayList<>(members);
-    if (nodes.agents().anyMatch(agent -> !unreported(agent, listed).isEmpty())) {
-      hosts.addAll(context.search().surveyAgents().hosts());
-    }
-    for (ReachedHost host : hosts) {
-      nodes.node(host).ifPresent(node -> note(context.seed().folder(), host, node, listed));
+    List<LocalVolume> listed = fleet.stored().volumes();
+    for (ReachedHost host : listed.isEmpty() ? List.<ReachedHost>of() : fleet.allUsable()) {
+      fleet.nodes().node(host).ifPresent(node -> note(context.seed().folder(), host, node, listed));
     }
     return fleet;
   }

@@ -9,7 +9,6 @@ import io.github.etcdbootstrap.core.port.MessageText;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.port.SmallFiles;
 import io.github.etcdbootstrap.core.text.SafeText;
-import io.github.etcdbootstrap.owner.up.host.HostFiles;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.ssh.HostScript;
@@ -28,12 +27,22 @@ record OwnStoreTrial(SmallFiles seed, Progress view) {
   private static final Duration TIMEOUT = Duration.ofMinutes(15);
   private static final int LONGEST_REASON = 400;
 
-  void on(ReachedHost host) {
-    List<NodeFile> files = OwnStore.filesIn(seed);
+  private NodeFile tried() {
     String sums =
-        files.stream().map(file -> file.content().sum() + "\n").collect(Collectors.joining());
-    NodeFile tried = new NodeFile(TRIED, Content.of(sums), Ownership.root(0600));
-    if (files.isEmpty() || host.report().has(tried) || !OwnStore.problemsIn(seed).isEmpty()) {
+        OwnStore.filesIn(seed).stream()
+            .map(file -> file.content().sum() + "\n")
+            .collect(Collectors.joining());
+    return new NodeFile(TRIED, Content.of(sums), Ownership.root(0600));
+  }
+
+  boolean isDue(ReachedHost host) {
+    return !OwnStore.filesIn(seed).isEmpty()
+        && !host.report().has(tried())
+        && OwnStore.problemsIn(seed).isEmpty();
+  }
+
+  void on(ReachedHost host) {
+    if (!isDue(host)) {
       return;
     }
     String name = seed.nameOf(Seed.VOLUME_STORE);
@@ -41,7 +50,7 @@ record OwnStoreTrial(SmallFiles seed, Progress view) {
     Commands.Outcome ended = host.run(HostScript.K3S_VOLUMES.call("try").within(TIMEOUT));
     view.idle(host.destination(), "");
     if (ended.succeeded()) {
-      host.receive(new HostFiles(List.of(tried), List.of()));
+      host.receive(List.of(tried()));
       view.say("%s: the place in %s works".formatted(host.label(), name));
     } else {
       view.say(

@@ -4,9 +4,9 @@ import io.github.etcdbootstrap.core.port.Folder;
 import io.github.etcdbootstrap.core.port.MessageText;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.owner.up.host.Progress;
+import io.github.etcdbootstrap.owner.up.step.Changes;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.FleetStep;
-import io.github.etcdbootstrap.owner.up.step.StepPlan;
 import java.util.List;
 
 /**
@@ -14,22 +14,18 @@ import java.util.List;
  * `seed/volume-store`. The run goes on in any case.
  */
 public record ReadOwnStore(Folder seed, Progress view) implements FleetStep {
-  @Override
-  public StepPlan plan(Fleet fleet) {
-    tell(fleet);
-    return StepPlan.nothing(fleet);
-  }
 
   @Override
-  public Fleet run(Fleet fleet) {
-    if (fleet.isFirstPass()) {
-      OwnStore.fetchFiles(seed, fleet.hosts());
-      tell(fleet);
-    }
-    return fleet;
+  public Changes changes(Fleet fleet) {
+    return fleet.isFirstPass()
+        ? Changes.NONE
+            .thenRun(() -> OwnStore.fetchFiles(seed, fleet.hosts()))
+            .thenRun(() -> tell(fleet))
+            .expecting(this::tell)
+        : Changes.NONE;
   }
 
-  private void tell(Fleet fleet) {
+  private Fleet tell(Fleet fleet) {
     List<Problem> problems = OwnStore.problemsIn(seed);
     for (Problem problem : problems) {
       view.say(
@@ -39,5 +35,6 @@ public record ReadOwnStore(Folder seed, Progress view) implements FleetStep {
     if (problems.isEmpty() && !OwnStore.isKnownTo(fleet.hosts(), seed)) {
       OwnStore.warningsIn(seed).forEach(view::say);
     }
+    return fleet;
   }
 }

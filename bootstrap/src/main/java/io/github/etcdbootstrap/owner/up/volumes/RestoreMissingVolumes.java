@@ -2,16 +2,16 @@ package io.github.etcdbootstrap.owner.up.volumes;
 
 import io.github.etcdbootstrap.core.k3s.K3sNode;
 import io.github.etcdbootstrap.core.k3s.LocalVolume;
-import io.github.etcdbootstrap.core.port.Clock;
+import io.github.etcdbootstrap.owner.up.host.EtcdContents;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.Job.VolumeRestoreJob;
 import io.github.etcdbootstrap.owner.up.host.K3sNodes;
 import io.github.etcdbootstrap.owner.up.host.K3sService;
-import io.github.etcdbootstrap.owner.up.host.ListedVolumes;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.seed.AgentList;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
+import io.github.etcdbootstrap.owner.up.step.HostRole;
 import io.github.etcdbootstrap.owner.up.step.UnplannedStep;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.util.List;
@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  * deleted since, on servers and agents. {@link FinishRestore} starts K3s afterwards. New cards get
  * their volumes when K3s is installed there.
  */
-public record RestoreMissingVolumes(UpContext context, Clock clock) implements UnplannedStep {
+public record RestoreMissingVolumes(UpContext context) implements UnplannedStep {
 
   @Override
   public Fleet run(Fleet fleet) {
@@ -37,16 +37,16 @@ public record RestoreMissingVolumes(UpContext context, Clock clock) implements U
     if (!isRestored || members.isEmpty()) {
       return fleet;
     }
-    K3sNodes nodes = K3sNodes.ofAny(members);
-    List<LocalVolume> listed = ListedVolumes.of(members.get(0));
+    // This asks again after a failure to find the leader: K3s must not start without the answer.
+    EtcdContents stored = new EtcdContents(members);
+    K3sNodes nodes = stored.nodes();
+    List<LocalVolume> listed = stored.volumes();
     LostVolumes volumes =
         new LostVolumes(
-            context.seed(),
-            context.seed().spec().orElseThrow().members(),
-            context.view(),
-            clock,
-            members);
-    for (ReachedHost host : Stream.concat(members.stream(), agents(listed).stream()).toList()) {
+            context.seed(), context.members(), context.view(), context.clock(), members);
+    for (ReachedHost host :
+        Stream.concat(members.stream(), agents(fleet.survey(HostRole.AGENT), listed).stream())
+            .toList()) {
       tellOfUnlisted(host, nodes, listed);
       Optional<K3sNode> node = nodes.node(host);
       if (node.isPresent() && (host.report().hasStoppedK3s() || K3sService.on(host).isPresent())) {
@@ -76,11 +76,8 @@ public record RestoreMissingVolumes(UpContext context, Clock clock) implements U
   }
 
   /** Returns the agents that answer, and names the others. */
-  private List<ReachedHost> agents(List<LocalVolume> listed) {
+  private List<ReachedHost> agents(HostSurvey survey, List<LocalVolume> listed) {
     Map<String, Destination> agents = new AgentList(context.seed().folder()).all();
-    HostSurvey survey =
-        HostSurvey.of(
-            context.ssh(), List.copyOf(agents.values()), context.terminal(), context.view());
     for (HostSurvey.Missing off : survey.missing()) {
       List<String> claims =
           listed.stream()
@@ -102,7 +99,6 @@ public record RestoreMissingVolumes(UpContext context, Clock clock) implements U
                         off.destination().label(),
                         String.join(", ", claims),
                         context
-                            .line()
                             .next()
                             .of(new VolumeRestoreJob("NAMESPACE/CLAIM", Optional.empty()))));
       }

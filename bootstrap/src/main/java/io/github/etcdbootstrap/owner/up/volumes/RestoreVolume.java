@@ -2,21 +2,16 @@ package io.github.etcdbootstrap.owner.up.volumes;
 
 import io.github.etcdbootstrap.core.k3s.K3sNode;
 import io.github.etcdbootstrap.core.k3s.LocalVolume;
-import io.github.etcdbootstrap.core.port.Clock;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.core.text.Shell;
-import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.Job.VolumeRestoreJob;
 import io.github.etcdbootstrap.owner.up.host.K3sNodes;
-import io.github.etcdbootstrap.owner.up.host.ListedVolumes;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
-import io.github.etcdbootstrap.owner.up.seed.AgentList;
-import io.github.etcdbootstrap.owner.up.ssh.Destination;
+import io.github.etcdbootstrap.owner.up.step.Changes;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.FleetStep;
-import io.github.etcdbootstrap.owner.up.step.StepPlan;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.util.List;
 import java.util.Optional;
@@ -27,21 +22,21 @@ import java.util.stream.Collectors;
  *
  * @param wanted the volume that was typed; empty for most runs
  */
-public record RestoreVolume(
-    UpContext context, Optional<VolumeRestoreJob> wanted, boolean yes, Clock clock)
+public record RestoreVolume(UpContext context, Optional<VolumeRestoreJob> wanted, boolean yes)
     implements FleetStep {
   @Override
-  public StepPlan plan(Fleet fleet) {
-    return StepPlan.changes(
-        wanted.map(volume -> "restore the volume " + volume.claim()).stream().toList(), fleet);
+  public Changes changes(Fleet fleet) {
+    return wanted
+        .map(
+            job ->
+                Changes.of(
+                    List.of("restore the volume " + job.claim()),
+                    now -> Changes.found(restore(now))))
+        .orElse(Changes.NONE);
   }
 
-  @Override
-  public Fleet run(Fleet fleet) {
-    if (wanted.isEmpty() || !fleet.isLastPass()) {
-      return fleet;
-    }
-    K3sNodes nodes = K3sNodes.ofAny(fleet.usable());
+  private Fleet restore(Fleet fleet) {
+    K3sNodes nodes = fleet.nodes();
     ReachedHost server =
         fleet.usable().stream()
             .filter(host -> nodes.server(host).isPresent())
@@ -51,18 +46,18 @@ public record RestoreVolume(
                     new HostFailure(
                         "no volume is restored, since no server of K3s is up",
                         "repair the cluster with `up`, then run the same command again"));
-    LocalVolume volume = find(ListedVolumes.of(server), wanted.get().claim());
+    LocalVolume volume = find(fleet.stored().volumes(), wanted.get().claim());
     K3sNode node = nodeOf(volume, nodes);
     EarlierVolume earlier =
         new EarlierVolume(
             context.seed(),
-            context.seed().spec().orElseThrow().members(),
+            context.members(),
             fleet.usable(),
-            host(fleet.usable(), nodes, node.name()),
+            host(fleet, node),
             server,
             volume,
             context.view(),
-            clock);
+            context.clock());
     return fleet.withExit(earlier.restore(node, wanted.get().day(), yes));
   }
 
@@ -105,27 +100,14 @@ public record RestoreVolume(
   }
 
   /** Returns the member or agent that has the volume. */
-  private ReachedHost host(List<ReachedHost> members, K3sNodes nodes, String node) {
-    Optional<ReachedHost> member =
-        members.stream()
-            .filter(host -> nodes.node(host).filter(on -> on.name().equals(node)).isPresent())
-            .findFirst();
-    Optional<Destination> agent =
-        Optional.ofNullable(new AgentList(context.seed().folder()).all().get(node));
-    return member
-        .or(
-            () ->
-                agent.flatMap(
-                    login ->
-                        HostSurvey.of(
-                                context.ssh(), List.of(login), context.terminal(), context.view())
-                            .hosts()
-                            .stream()
-                            .findFirst()))
+  private static ReachedHost host(Fleet fleet, K3sNode node) {
+    return fleet.allUsable().stream()
+        .filter(host -> fleet.nodes().node(host).equals(Optional.of(node)))
+        .findFirst()
         .orElseThrow(
             () ->
                 new HostFailure(
-                    "the volume is on %s, which does not answer".formatted(node),
+                    "the volume is on %s, which does not answer".formatted(node.name()),
                     "switch it on, then run the same command again"));
   }
 }

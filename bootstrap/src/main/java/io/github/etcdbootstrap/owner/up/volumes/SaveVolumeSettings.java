@@ -4,11 +4,10 @@ import io.github.etcdbootstrap.core.port.Folder;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.owner.up.step.Changes;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.FleetStep;
-import io.github.etcdbootstrap.owner.up.step.StepPlan;
 import io.github.etcdbootstrap.owner.up.volumes.VolumeSettings.Copies;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -33,20 +32,16 @@ public record SaveVolumeSettings(OwnersFolder seed, Optional<Copies> wanted) imp
   }
 
   @Override
-  public StepPlan plan(Fleet fleet) {
+  public Changes changes(Fleet fleet) {
     if (wanted.isEmpty() || VolumeSettings.in(seed).map(VolumeSettings::copies).equals(wanted)) {
-      return StepPlan.nothing(fleet);
+      return Changes.NONE;
     }
-    return StepPlan.changes(
-        List.of("turn copies of K3s' volumes to `%s`".formatted(wanted.get())), fleet);
-  }
-
-  @Override
-  public Fleet run(Fleet fleet) {
-    if (wanted.isPresent()) {
-      seed.make(Folder.Access.ALL);
-      VolumeSettings.save(seed, wanted.get());
-    }
-    return fleet;
+    return Changes.here(
+            "turn copies of K3s' volumes to `%s`".formatted(wanted.get()),
+            () -> {
+              seed.make(Folder.Access.ALL);
+              VolumeSettings.save(seed, wanted.get());
+            })
+        .leadingToMore();
   }
 }

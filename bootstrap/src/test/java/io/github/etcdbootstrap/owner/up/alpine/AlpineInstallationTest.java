@@ -17,10 +17,13 @@ import io.github.etcdbootstrap.owner.up.model.ModelPi;
 import io.github.etcdbootstrap.owner.up.model.ModelRun;
 import io.github.etcdbootstrap.owner.up.seed.ErasedCards;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
+import io.github.etcdbootstrap.owner.up.ssh.HostCall;
 import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import io.github.etcdbootstrap.owner.up.ssh.SshException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -76,6 +79,25 @@ class AlpineInstallationTest {
     HostSurvey.Missing off =
         new HostSurvey.Missing(Destination.of(first.login()), new Problem("off", ""));
     assertThat(new ErasedCards(fleet.seed()).explained(off)).isEqualTo(off);
+  }
+
+  /** A Pi has no clock chip. */
+  @Test
+  void setsTheClockBeforeItJudgesTheMirror() {
+    String disks = second.connect().run(HostScript.INSTALL.call()).out();
+    second.behind = Duration.ofDays(400);
+    fleet.observers.add(
+        new ModelFleet.Observer() {
+          @Override
+          public Optional<Commands.Outcome> before(ModelPi pi, HostCall call) {
+            return Optional.of(
+                    new Commands.Outcome(
+                        "", 0, disks + "\nlacks update certificate verify failed", ""))
+                .filter(any -> call.script() == HostScript.INSTALL && pi.behind.toDays() > 0);
+          }
+        });
+
+    assertThat(fleet.type("up").expect(0).calls(ERASE)).hasSize(2);
   }
 
   @Test

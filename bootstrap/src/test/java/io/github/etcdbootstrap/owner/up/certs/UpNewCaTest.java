@@ -86,9 +86,7 @@ class UpNewCaTest {
   void aMemberThatJoinsInBetweenGetsBothCertificates(int steps) {
     IntStream.range(0, steps).forEach(step -> maker(fleet).next().advance());
 
-    fleet.type("up --yes " + fleet.pi(4).login()).says("step 2 of 3");
-    // A step that is taken a second time ends the run.
-    fleet.type("up").expect(0);
+    fleet.type("up --yes " + fleet.pi(4).login()).expect(0).says("step 2 of 3");
 
     assertThat(fleet.pi(4).member().trusted()).isEqualTo(fleet.pi(1).member().trusted());
     fleet.type("up --plan").expect(0);

@@ -17,6 +17,7 @@ import static io.github.etcdbootstrap.owner.up.ssh.HostScript.LIST_TRUSTED_CAS;
 import static io.github.etcdbootstrap.owner.up.ssh.HostScript.LOCK;
 import static io.github.etcdbootstrap.owner.up.ssh.HostScript.NETWORK;
 import static io.github.etcdbootstrap.owner.up.ssh.HostScript.NODE;
+import static io.github.etcdbootstrap.owner.up.ssh.HostScript.STORED;
 import static io.github.etcdbootstrap.owner.up.ssh.HostScript.VITALS;
 
 import io.github.etcdbootstrap.core.k3s.K3sNode;
@@ -81,6 +82,10 @@ record ReportCases(Contract on) {
         "k3s token",
         "k3s-installed yes",
         "k3s-runs yes",
+        "k3s-answers yes",
+        "!k3s-first-start yes",
+        "file k3s.yaml",
+        "file conf.yml",
         "k3s-service k3s " + ModelK3s.DATA,
         "file k3s.crt",
         "!k3s-need missing.*",
@@ -90,6 +95,8 @@ record ReportCases(Contract on) {
         "k3s token",
         "k3s-installed yes",
         "k3s-agent /etc/init.d/k3s-agent",
+        "k3s-agent-runs yes k3s version v1.34.3.k3s1.*",
+        "file agent.yaml",
         "k3s-service k3s-agent " + ModelK3s.DATA,
         "file k3s.crt",
         "!(k3s-runs|etcd|health|data|peer|token|release) .+");
@@ -133,6 +140,12 @@ record ReportCases(Contract on) {
         ETCDCTL.call("get", "--write-out=json", "--prefix", K3sNode.KEYS),
         0,
         ".*\"kvs\":(.*?\"value\":\"azhz){4}.*");
+    on.expect(
+        2,
+        STORED.call(),
+        0,
+        ".*\"kvs\":(.*?\"value\":\"azhz){4}.*",
+        "/etcd-bootstrap/system/x-k3s-m-1");
     on.expect(3, ETCDCTL.call("del", "/notes/a"), 0, "1");
     on.expect(3, ETCDCTL.call("del", "/notes/a"), 0, "0");
   }

@@ -13,7 +13,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Fails if `up` gets a second way to take a member down, beside {@link MemberGate}. */
+/**
+ * Fails if `up` gets a second way to take a member down, beside {@link MemberGate}, or to restart
+ * K3s, beside {@link K3sGate}.
+ */
 class OneGateTest {
   /** A command that takes a member down, or a call of a script that does. */
   private static final Pattern WAY_DOWN =
@@ -52,20 +55,50 @@ class OneGateTest {
           "ReplaceAuthority.java",
           1L);
 
+  /** A call of a script that starts or stops K3s. Java cannot send a host any other command. */
+  private static final Pattern K3S_CALL =
+      Pattern.compile("HostScript\\.(K3S|K3S_SERVICE)\\b|new K3sScript");
+
+  /** A command that stops or restarts K3s, or a service whose name is in a variable. */
+  private static final Pattern K3S_STOP =
+      Pattern.compile("rc[-_]service [^;|&\\n]*(k3s|\\$)\\S* (stop|restart)\\b|k3s-killall");
+
   @Test
   void onlyPermitsTakeAMemberDown() throws IOException {
+    assertThat(count(WAY_DOWN)).isEqualTo(new TreeMap<>(KNOWN));
+  }
+
+  @Test
+  void onlyItsGateRestartsK3s() throws IOException {
+    assertThat(count(K3S_CALL)).containsOnlyKeys("K3sGate.java", "K3sScript.java");
+    assertThat(count(K3S_STOP).keySet())
+        .filteredOn(file -> !file.endsWith(".java"))
+        .containsOnly(
+            // The gate's own scripts
+            "k3s",
+            "k3s-service",
+            // A shutdown, and a host that was locked out
+            "shutdown",
+            "delete-old-keys",
+            // Other services, and advice for the owner
+            "unpack-settings",
+            "update",
+            "k3s-start-functions");
+  }
+
+  private static Map<String, Long> count(Pattern command) throws IOException {
     Map<String, Long> found = new TreeMap<>();
     try (Stream<Path> files =
         Stream.concat(Files.walk(Path.of("src/main")), Files.walk(Path.of("../openrc")))) {
       for (Path file : files.filter(Files::isRegularFile).filter(OneGateTest::isOfUp).toList()) {
         String code = Files.readString(file).replaceAll("(?m)^\\s*(#|//|/?\\*).*", "");
-        long count = WAY_DOWN.matcher(code).results().count();
+        long count = command.matcher(code).results().count();
         if (count > 0) {
           found.put(file.getFileName().toString(), count);
         }
       }
     }
-    assertThat(found).isEqualTo(new TreeMap<>(KNOWN));
+    return found;
   }
 
   /** Selects the classes of `up`, and all scripts. */

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Collections;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,12 +48,14 @@ class K3sNodesTest {
     Commands.Outcome printed =
         new Commands(Commands.PATH).run(Duration.ofMinutes(1), "sh", "-c", line);
     host.answer("etcdctl .*", printed.exit(), printed.out());
+    host.answer("stored.*", printed.exit(), "{\"header\":{}}\n" + printed.out());
     return reached;
   }
 
   @Test
   void readsAThousandVolumes() throws IOException {
-    assertThat(K3sNodes.volumes(printing(answer("volume", 1000, 2), 0))).hasSize(1000);
+    assertThat(new EtcdContents(List.of(printing(answer("volume", 1000, 2), 0))).volumes())
+        .hasSize(1000);
   }
 
   @Test
@@ -80,6 +83,7 @@ class K3sNodesTest {
   void throwsIfTheAnswerCannotBeParsed(String answer) throws IOException {
     ReachedHost member = printing(answer, 0);
     assertThatThrownBy(() -> K3sNodes.of(member)).isInstanceOf(NoAnswer.class);
-    assertThatThrownBy(() -> K3sNodes.volumes(member)).isInstanceOf(NoAnswer.class);
+    assertThatThrownBy(() -> new EtcdContents(List.of(member)).volumes())
+        .isInstanceOf(NoAnswer.class);
   }
 }

@@ -15,6 +15,8 @@ import io.github.etcdbootstrap.member.plan.ExampleCluster;
 import io.github.etcdbootstrap.owner.up.ReachedHosts;
 import io.github.etcdbootstrap.owner.up.RecordedProgress;
 import io.github.etcdbootstrap.owner.up.alert.FirstMessage;
+import io.github.etcdbootstrap.owner.up.model.ModelFleets;
+import io.github.etcdbootstrap.owner.up.model.ModelPi;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import java.nio.file.Path;
 import java.util.List;
@@ -53,7 +55,7 @@ class UpOutcomeTest {
   void namesTheHostOfEachPlannedChange() {
     HostResult two = ended("two", ExitCode.CHANGES_PENDING, "write ca.pem\nreplace conf.yml\n");
     assertThat(new UpOutcome(List.of(), List.of(), List.of(QUIET, two), "seed").plans())
-        .containsExactly("one: nothing to change", "two: write ca.pem", "two: replace conf.yml");
+        .containsExactly("two: write ca.pem", "two: replace conf.yml");
   }
 
   /** A host names its own copy of the seed, which the owner does not edit. */
@@ -66,7 +68,7 @@ class UpOutcomeTest {
             List.of(),
             List.of(QUIET, ended("three", ExitCode.REFUSED, refused)),
             "seed");
-    assertThat(outcome.plans()).containsExactly("one: nothing to change");
+    assertThat(outcome.plans()).isEmpty();
     assertThat(outcome.problems())
         .containsExactly(
             "three: refused: no\n  do: mv seed/birth.yml x",
@@ -130,7 +132,11 @@ class UpOutcomeTest {
   void aHealthyHostSendsTheFirstMessageOnce(@TempDir Path folder) {
     FirstMessage message = new FirstMessage(OwnersFolder.at(folder.toString()));
     message.request();
-    for (HostResult end : List.of(ended("one", ExitCode.FAILED, ""), QUIET, QUIET)) {
+    ModelPi pi = ModelFleets.bare().pi(1);
+    pi.write("/etc/etcd/alert", "/bin/cat");
+    HostResult healthy =
+        HostResult.of(pi.reached(), ExitCode.OK, new Message(Message.Kind.RESULT, ""));
+    for (HostResult end : List.of(ended("one", ExitCode.FAILED, ""), healthy, healthy)) {
       UpOutcome outcome = new UpOutcome(List.of(), List.of(), List.of(end), "seed");
       assertThat(message.send(outcome, view, new SuggestedCommand(""))).isZero();
     }

@@ -78,12 +78,11 @@ class KubeconfigTest {
 
   @Test
   void namesAServerThatAnswers() throws IOException {
-    List<ReachedHost> all = reached();
-    assertThat(kubeconfig().update(all)).isEmpty();
+    assertThat(kubeconfig().update(reached())).isEmpty();
 
     start(2);
     start(3);
-    assertThat(kubeconfig().update(all)).contains(all.get(1));
+    assertThat(kubeconfig().update(reached())).map(ReachedHost::name).contains("x-k3s-m-2");
     assertThat(text()).contains("https://192.168.7.12:6443\n");
     assertThat(Files.getPosixFilePermissions(seed.resolve("kubeconfig")))
         .isEqualTo(PosixFilePermissions.fromString("rw-------"));
@@ -91,15 +90,14 @@ class KubeconfigTest {
 
   @Test
   void changesTheServerOnlyWhenItIsDown() throws IOException {
-    List<ReachedHost> all = reached();
     start(2);
-    kubeconfig().update(all);
+    kubeconfig().update(reached());
 
     start(1);
-    assertThat(kubeconfig().update(all)).contains(all.get(1));
+    assertThat(kubeconfig().update(reached())).map(ReachedHost::name).contains("x-k3s-m-2");
 
     fleet.pi(2).k3s().stop();
-    assertThat(kubeconfig().update(all)).contains(all.get(0));
+    assertThat(kubeconfig().update(reached())).map(ReachedHost::name).contains("x-k3s-m-1");
     assertThat(text()).contains("https://192.168.7.11:6443\n").doesNotContain("192.168.7.12");
   }
 

@@ -112,7 +112,7 @@ class UpK3sOptionsTest {
     plan("").expect(ExitCode.REFUSED);
     plan("-d /mnt/k3s --node-ip 192.168.7.11").expect(ExitCode.REFUSED);
     plan("-d /mnt/k3s --debug").expect(ExitCode.CHANGES_PENDING).says("add     --debug");
-    plan("-d /mnt/k3s").expect(0);
+    plan("-d /mnt/k3s").neverSays("restart K3s", "refused");
   }
 
   @Test

@@ -202,6 +202,7 @@ final class ModelConnection implements RemoteHost {
       case SAVE_FILE -> files.save(word[0], word[2], input(call));
       case SET_CLOCK -> pi.system().setClock(word[0]);
       case SNAPSHOT -> save(call, pi.member().snapshot());
+      case STORED -> pi.member().quorum().stored();
       case TAKE_DOWN -> pi.system().takeDown(word[0]);
       case UNPACK_FILES -> files.unpack(words, input(call));
       case UPDATE -> pi.system().update(word[0]);

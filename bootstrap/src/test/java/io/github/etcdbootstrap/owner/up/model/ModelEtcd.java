@@ -1,8 +1,10 @@
 package io.github.etcdbootstrap.owner.up.model;
 
 import io.github.etcdbootstrap.core.k3s.K3sNode;
+import io.github.etcdbootstrap.core.k3s.LocalVolume;
 import io.github.etcdbootstrap.core.model.Birth;
 import io.github.etcdbootstrap.core.model.EtcdId;
+import io.github.etcdbootstrap.core.model.SystemNote;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -127,6 +129,14 @@ public final class ModelEtcd {
       }
       default -> throw ScriptExit.notModelled(words);
     };
+  }
+
+  String stored() {
+    return String.join(
+        "\n",
+        get("--write-out=json", withPrefix(K3sNode.KEYS)),
+        get("--write-out=json", withPrefix(LocalVolume.KEYS)),
+        get("", withPrefix(SystemNote.KEYS)));
   }
 
   private String get(String format, Map<String, Object> found) {

@@ -129,8 +129,6 @@ record ModelK3sScripts(ModelPi pi, ModelK3s k3s) {
 
   String version(String action, String argument) {
     return switch (action) {
-      case "agent" ->
-          k3s.isAgent() && pi.k3s.isPresent() ? "k3s version " + pi.read(ModelK3s.PROGRAM) : "";
       case "file" -> "k3s version " + pi.read(argument);
       default -> "https://github.com/k3s-io/k3s/releases/tag/" + release(argument);
     };

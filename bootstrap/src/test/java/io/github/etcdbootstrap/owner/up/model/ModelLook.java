@@ -4,6 +4,7 @@ import io.github.etcdbootstrap.core.model.Birth;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.program.Program;
 import io.github.etcdbootstrap.owner.up.host.SeedRevision;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -12,6 +13,16 @@ import java.util.stream.Collectors;
 final class ModelLook {
   /** The files whose checksums the script prints, taken from its own text. */
   private static final Predicate<String> SUMMED = summedFiles();
+
+  private static final Set<String> SHOWN =
+      Set.of(
+          "conf.yml",
+          "chrony.conf",
+          "chronyd",
+          "k3s.yaml",
+          "agent.yaml",
+          "agent-token",
+          "server-ca.crt");
 
   private final ModelPi pi;
   private final StringBuilder report = new StringBuilder();
@@ -115,6 +126,12 @@ final class ModelLook {
       say("k3s-service", k3s.service() + " " + ModelK3s.DATA);
       report.append(file("k3s.crt", k3s.certificate().get().text()));
     }
+    sayIf(runsServer && k3s.isReady(), "k3s-answers", "yes");
+    sayIf(pi.has(ModelK3s.SETTINGS + "/first-start"), "k3s-first-start", "yes");
+    sayIf(
+        k3s.isAgent() && pi.k3s.isPresent(),
+        "k3s-agent-runs",
+        "yes k3s version " + pi.read(ModelK3s.PROGRAM));
     report.append(pi.sharedAddress().report());
     sayIf(pi.volumes().hasStaleStore(), "stale-store", "yes");
   }
@@ -133,7 +150,7 @@ final class ModelLook {
     }
     if (path.startsWith(ModelProgram.MARKS)
         || isInSeed && (name.equals(Birth.FILE) || name.equals(SeedRevision.FILE))
-        || name.equals("chrony.conf")) {
+        || SHOWN.contains(name)) {
       report.append(file(name, content.text()));
     }
   }

@@ -164,8 +164,6 @@ public record ModelSystem(ModelPi pi) {
 
   String network(String action) {
     return switch (action) {
-      case "ports" ->
-          pi.k3s().isReady() && !pi.k3s().isAgent() ? "tcp 0 0 :::6443 :::* LISTEN" : "";
       case "routes" -> "default via 192.168.7.1 dev eth0";
       default -> "2: eth0    inet %s/24 scope global eth0".formatted(pi.address);
     };

@@ -20,6 +20,10 @@ import io.github.etcdbootstrap.owner.up.restore.PendingRestore.Stage;
 import io.github.etcdbootstrap.owner.up.seed.SeedChanges;
 import io.github.etcdbootstrap.owner.up.seed.SeedSnapshots;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
+import io.github.etcdbootstrap.owner.up.step.Changes;
+import io.github.etcdbootstrap.owner.up.step.Fleet;
+import io.github.etcdbootstrap.owner.up.step.FleetStep;
+import io.github.etcdbootstrap.owner.up.step.StepExecutor;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -100,11 +104,16 @@ abstract class RestoreDecisionFixture {
     RestoreDecision decision = decision(typed);
     decision.note();
     decision.judge(survey.hosts());
-    return decision.isWanted(survey.hosts())
-        ? decision
-            .confirm(survey, spec, SeedChanges.NONE, true, terminal)
-            .flatMap(SeedChanges::restored)
-        : Optional.empty();
+    progress.terminal = terminal;
+    FleetStep step =
+        fleet ->
+            decision.isWanted(fleet.hosts()) ? decision.changes(fleet, spec, true) : Changes.NONE;
+    Fleet after =
+        StepExecutor.run(
+            List.of(io.github.etcdbootstrap.owner.up.step.Stage.essential(step)),
+            Fleet.unknown().with(survey),
+            progress);
+    return after.changes().restored().filter(any -> after.isGoingWell());
   }
 
   Optional<PendingRestore> pending() {

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.owner.up.restore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.core.port.MessageText;
 import io.github.etcdbootstrap.owner.up.ReachedHosts;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import java.time.Instant;
@@ -17,9 +18,12 @@ class RestorePromptTest extends RestoreDecisionFixture {
 
   private boolean isConfirmed(
       HostSurvey survey, RestoreChoice.Source source, boolean yes, boolean terminal) {
+    return prompt(survey, source).isConfirmed(progress, yes, terminal);
+  }
+
+  private RestorePrompt prompt(HostSurvey survey, RestoreChoice.Source source) {
     UnreachedMembers silent = UnreachedMembers.of(spec, survey, gone);
-    return new RestorePrompt(spec, survey, silent, Optional.of("x.db"), source, false, NEXT, NOW)
-        .isConfirmed(progress, yes, terminal);
+    return new RestorePrompt(spec, survey, silent, Optional.of("x.db"), source, false, NEXT, NOW);
   }
 
   @Test
@@ -60,7 +64,7 @@ class RestorePromptTest extends RestoreDecisionFixture {
     hosts.forEach(host -> host.report(DATA));
     RestoreChoice.Source own =
         new RestoreChoice.Source("x-k3s-m-1", true, Optional.empty(), Optional.empty());
-    assertThat(isConfirmed(survey(3), own, true, true)).isFalse();
-    assertThat(said().get(0)).contains("a quorum of members has its data", "etcd-bootstrap up");
+    assertThat(MessageText.of(prompt(survey(3), own).refusal().orElseThrow()))
+        .contains("a quorum of members has its data", "etcd-bootstrap up");
   }
 }

@@ -9,9 +9,12 @@ import io.github.etcdbootstrap.core.port.Folder;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.text.TimeFormat;
-import io.github.etcdbootstrap.owner.up.FakeRemote;
+import io.github.etcdbootstrap.owner.up.ReachedHosts;
 import io.github.etcdbootstrap.owner.up.RecordedProgress;
 import io.github.etcdbootstrap.owner.up.host.HostSnapshot;
+import io.github.etcdbootstrap.owner.up.model.ModelFleets;
+import io.github.etcdbootstrap.owner.up.model.ModelPi;
+import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -36,8 +39,8 @@ class SeedSnapshotsTest {
   private static final String TOKEN = "K10ab::server:secret";
 
   @TempDir private Path seed;
-  private final List<String> done = new ArrayList<>();
-  private final List<FakeRemote> hosts = FakeRemote.hosts(3, done);
+
+  private final List<ModelPi> hosts = ModelFleets.bare().pis.subList(0, 3);
 
   /** Adds a snapshot to a host. Older programs did not save its revision. */
   private void takes(int host, String stem, String revision, String birth) {
@@ -45,10 +48,15 @@ class SeedSnapshotsTest {
   }
 
   private void takes(int host, String stem, String revision, String birth, String data) {
-    FakeRemote remote = hosts.get(host - 1);
-    remote.look.add("snapshot %s.db 9 no %s %s".formatted(stem, revision, birth));
-    remote.says.put(THERE + stem + ".birth.yml", birth(birth));
-    remote.files.put(THERE + stem + ".db", snapshot(data));
+    ModelPi remote = hosts.get(host - 1);
+    remote.report("snapshot %s.db 9 no %s %s".formatted(stem, revision, birth));
+    remote.write(THERE + stem + ".birth.yml", birth(birth));
+    putDatabase(remote, stem, snapshot(data));
+  }
+
+  private static void putDatabase(ModelPi pi, String stem, byte[] bytes) {
+    pi.connect()
+        .run(HostScript.FILE.call("write", THERE + stem + ".db").withInput(Content.of(bytes)));
   }
 
   private static String birth(String token) {
@@ -66,7 +74,7 @@ class SeedSnapshotsTest {
   private List<String> bring() {
     RecordedProgress progress = new RecordedProgress();
     OwnersFolder folder = OwnersFolder.at(seed.toString());
-    new SeedSnapshots(folder).fetchNewest(FakeRemote.reached(hosts), NOW, progress);
+    new SeedSnapshots(folder).fetchNewest(ReachedHosts.of(hosts), NOW, progress);
     return progress.said;
   }
 
@@ -83,9 +91,11 @@ class SeedSnapshotsTest {
   /** One clock was ten years ahead, and another one is years behind. */
   @Test
   void copiesTheNewestBackupOnceWithItsOtherFiles() throws IOException {
+    List<ModelPi> senders = new ArrayList<>();
+    hosts.forEach(pi -> pi.afterCall("file print .*", () -> senders.add(pi)));
     takes(1, "scheduled-20360131T040000Z", "7", "k3s-a");
     takes(2, "scheduled-20220131T080000Z", "9", "k3s-a");
-    hosts.get(1).says.put(THERE + "scheduled-20220131T080000Z.k3s-token", "secret");
+    hosts.get(1).write(THERE + "scheduled-20220131T080000Z.k3s-token", "secret");
     takes(3, "saved-20270131T080000Z", "8", "k3s-a");
     takes(3, "scheduled-20270130T080000Z", "", "k3s-a");
 
@@ -101,7 +111,7 @@ class SeedSnapshotsTest {
                 + "/snapshots (");
     assertThat(bring()).isEmpty();
 
-    assertThat(done).containsExactly("x-k3s-m-2 gives scheduled-20220131T080000Z.db");
+    assertThat(senders).containsExactly(hosts.get(1));
     assertThat(here())
         .containsExactly(
             "scheduled-20220131T080000Z.birth.yml",
@@ -135,7 +145,7 @@ class SeedSnapshotsTest {
     takes(1, "scheduled-20270101T080000Z", "8", "k3s-a");
     bring();
     Files.writeString(seed.resolve("birth.yml"), birth("k3s-b"));
-    hosts.get(0).says.put(THERE + "scheduled-20270102T120000Z.k3s-token", TOKEN);
+    hosts.get(0).write(THERE + "scheduled-20270102T120000Z.k3s-token", TOKEN);
     for (int day = 2; day <= 31; day++) {
       takes(1, "scheduled-202701%02dT120000Z".formatted(day), "" + day, "k3s-b");
       bring();
@@ -147,9 +157,12 @@ class SeedSnapshotsTest {
 
   @Test
   void neverDeletesWhatTheOwnerHasSavedHere() throws IOException {
-    hosts.get(0).kept = snapshot("by hand");
+
     new SeedSnapshots(OwnersFolder.at(seed.toString()))
-        .create(HostSnapshot.MANUAL, hosts.get(0).reached(), Instant.parse("2027-01-01T00:00:00Z"));
+        .create(
+            HostSnapshot.MANUAL,
+            ModelFleets.etcd(1).pi(1).reached(),
+            Instant.parse("2027-01-01T00:00:00Z"));
     for (int day = 2; day <= 31; day++) {
       takes(1, "scheduled-202701%02dT120000Z".formatted(day), "" + day, "");
       bring();
@@ -161,9 +174,9 @@ class SeedSnapshotsTest {
   @Test
   void findsTheK3sTokenOnOtherMachines() throws IOException {
     takes(1, "scheduled-20270131T040000Z", "7", "k3s-a", "x" + KEY);
-    hosts.get(0).says.put(THERE + "scheduled-20270131T040000Z.k3s-token", TOKEN);
+    hosts.get(0).write(THERE + "scheduled-20270131T040000Z.k3s-token", TOKEN);
     bring();
-    hosts.get(0).look.removeIf(line -> line.startsWith("snapshot"));
+    hosts.get(0).reported = List.of();
     String filler = "x".repeat((64 << 10) - 9);
     takes(2, "scheduled-20270131T080000Z", "8", "k3s-a", filler + KEY);
     bring();
@@ -184,7 +197,7 @@ class SeedSnapshotsTest {
     String whole = "scheduled-20270131T040000Z";
     takes(1, whole, "7", "k3s-a");
     takes(2, "scheduled-20270131T080000Z", "8", "k3s-a");
-    hosts.get(1).files.replaceAll((name, bytes) -> new byte[0]);
+    putDatabase(hosts.get(1), "scheduled-20270131T080000Z", new byte[0]);
     SeedSnapshots here = new SeedSnapshots(OwnersFolder.at(seed.toString()));
     bring();
     assertThat(here.newest(NOW).map(HostSnapshot::stem)).contains(whole);
@@ -207,7 +220,7 @@ class SeedSnapshotsTest {
         damaged[1] ^= 1;
         takes(2, "scheduled-20270131T090000Z", "1", "k3s-b");
       }
-      hosts.get(0).files.put(THERE + next + ".db", damaged);
+      putDatabase(hosts.get(0), next, damaged);
       assertThat(bring())
           .first()
           .asString()

@@ -6,6 +6,7 @@ import static io.github.etcdbootstrap.owner.up.settings.OwnersRuns.section;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.etcdbootstrap.core.model.ChronySettings;
+import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.owner.seed.SettingsFolder;
 import io.github.etcdbootstrap.owner.up.seed.AgentList;
 import java.io.IOException;
@@ -192,7 +193,9 @@ class RestoreSettingsTest extends OnFolderPi {
     pi.insertNewCard();
     pi.shell("echo 10.0.0.5 printer >etc/hosts");
 
-    assertThat(section(owner.up(), "Lost:")).contains("worker in /etc/hosts").hasLineCount(1);
+    // The agent is off.
+    String said = owner.fleet.type("up").expect(ExitCode.FAILED).out();
+    assertThat(section(said, "Lost:")).contains("worker in /etc/hosts").hasLineCount(1);
     assertThat(pi.path("etc/hosts"))
         .hasContent("10.0.0.5 printer\n127.0.0.1 app\n10.0.0.9 nas registry.home # cellar");
   }

@@ -43,7 +43,7 @@ class HostScriptTest {
   @ParameterizedTest
   @EnumSource(HostScript.class)
   void staysWithinDropbearsLimit(HostScript script) {
-    String arguments = "x".repeat(script == HostScript.LOOK ? 0 : 1000);
+    String arguments = "x".repeat(1000);
     assertThat(Frame.line(script.call(arguments)).length()).isLessThan(9000);
   }
 

@@ -150,6 +150,6 @@ class RolloutTest {
             new FakeClock(),
             new RecordedProgress());
 
-    assertThat(rollout.run(isRestored)).hasSize(3).allMatch(HostResult::succeeded);
+    assertThat(rollout.run(isRestored, List.of())).hasSize(3).allMatch(HostResult::succeeded);
   }
 }

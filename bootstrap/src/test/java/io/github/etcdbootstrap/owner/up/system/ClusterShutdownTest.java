@@ -5,19 +5,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.text.Unchecked;
+import io.github.etcdbootstrap.owner.files.SingleRun;
 import io.github.etcdbootstrap.owner.up.ReachedHosts;
 import io.github.etcdbootstrap.owner.up.model.ModelFleet;
 import io.github.etcdbootstrap.owner.up.model.ModelFleets;
 import io.github.etcdbootstrap.owner.up.model.ModelPi;
+import io.github.etcdbootstrap.owner.up.model.ModelRun;
 import io.github.etcdbootstrap.owner.up.ssh.HostCall;
 import io.github.etcdbootstrap.owner.up.ssh.HostTasks;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 class ClusterShutdownTest {
   private static final String SHUTDOWN = "cluster shutdown --yes";
@@ -144,5 +148,43 @@ class ClusterShutdownTest {
     CompletableFuture<String> never = new CompletableFuture<>();
     assertThat(HostTasks.within(Duration.ofMillis(10), never::join)).isEmpty();
     never.complete("late");
+  }
+
+  @Test
+  void takesTheSnapshotFromAnyMemberThatCanGiveOne() {
+    fleet.pis.subList(0, 2).forEach(pi -> pi.answer("snapshot.*", 1, ""));
+    fleet.pi(3).unreported = "health .*";
+
+    fleet
+        .type(SHUTDOWN)
+        .expect(0)
+        .says("may lack the last writes, since x-k3s-m-3 was not healthy");
+  }
+
+  @Test
+  @Timeout(60)
+  void aSecondShutdownEndsAsTheFirstDoes() {
+    CompletableFuture<Integer> isWaiting = new CompletableFuture<>();
+    CompletableFuture<Integer> first = new CompletableFuture<>();
+    List<CompletableFuture<ModelRun>> second = new ArrayList<>();
+    fleet.observers.add(
+        new ModelFleet.Observer() {
+          @Override
+          public void waiting() {
+            isWaiting.complete(0);
+            first.join();
+          }
+        });
+
+    first.complete(
+        SingleRun.of(
+            fleet.seed().nameOf(".shutdown"),
+            any -> false,
+            () -> {
+              second.add(HostTasks.start(() -> fleet.type(SHUTDOWN)));
+              return Unchecked.of(isWaiting::get);
+            }));
+
+    assertThat(second.get(0).join().expect(0).calls()).isEmpty();
   }
 }

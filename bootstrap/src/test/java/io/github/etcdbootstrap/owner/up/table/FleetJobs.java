@@ -13,6 +13,7 @@ import io.github.etcdbootstrap.core.seed.SpareCards;
 import io.github.etcdbootstrap.core.text.Unchecked;
 import io.github.etcdbootstrap.hosts.support.Jobs;
 import io.github.etcdbootstrap.owner.seed.SeedMaker;
+import io.github.etcdbootstrap.owner.up.k3s.K3sFleets;
 import io.github.etcdbootstrap.owner.up.model.ModelFleet;
 import io.github.etcdbootstrap.owner.up.model.ModelFleets;
 import io.github.etcdbootstrap.owner.up.model.ModelK3s;
@@ -132,6 +133,18 @@ final class FleetJobs {
     return List.of(
         onHostsToo("k3s").doneOn(MEMBERS, pi -> pi.k3s().isReady()),
         onHostsToo("k3s-upgrade").doneOn(NODES, pi -> pi.k3s().version().equals("v1.35.1+k3s1")),
+        FleetJob.of("add-server", "root@192.168.7.15 --k3s --yes --k3s-extra-args --debug")
+            .after(
+                fleet ->
+                    MEMBERS.forEach(
+                        number -> K3sFleets.editService(fleet, number, "--secrets-encryption")))
+            .done(
+                fleet ->
+                    fleet
+                        .pi(5)
+                        .k3s()
+                        .arguments()
+                        .containsAll(List.of("--secrets-encryption", "--debug"))),
         onHostsToo("add-agent").done(fleet -> fleet.pi(5).k3s().isReady()),
         onHostsToo("remove-agent")
             .done(fleet -> fleet.etcd().orElseThrow().node("x-k3s-m-4").isEmpty()),
@@ -142,6 +155,7 @@ final class FleetJobs {
             .done(fleet -> fleet.pi(3).read(ModelFleets.PHOTOS + "/data").equals("tree")),
         FleetJob.of("k3s-certificates", "")
             .after(fleet -> NODES.forEach(number -> fleet.pi(number).k3s().expireAt(inDays(28))))
+            .interruptingK3s()
             .doneOn(NODES, pi -> pi.k3s().expiry().isAfter(inDays(300))));
   }
 
@@ -196,6 +210,10 @@ final class FleetJobs {
             .byMistake()
             .takenBackBy(noAddress)
             .done(fleet -> false),
+        FleetJob.of("card-and-options", "--k3s --yes --k3s-extra-args --disable=runtimes")
+            .after(fleet -> copied(fleet).newCard())
+            .takenBackBy(noOptions)
+            .doneOn(MEMBERS, pi -> pi.k3s().arguments().contains("--disable=runtimes")),
         FleetJob.of("option-of-dead-card", "")
             .after(FleetJobs::loseFileOfOption)
             .byMistake()

@@ -1,0 +1,76 @@
+package io.github.etcdbootstrap.owner.up.agent;
+
+import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.owner.up.host.HostProblems;
+import io.github.etcdbootstrap.owner.up.host.Job;
+import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.k3s.K3sRequest;
+import io.github.etcdbootstrap.owner.up.k3s.NetworkCheck;
+import io.github.etcdbootstrap.owner.up.seed.AgentList;
+import io.github.etcdbootstrap.owner.up.seed.Inventory;
+import io.github.etcdbootstrap.owner.up.seed.MacAddresses;
+import io.github.etcdbootstrap.owner.up.step.Changes;
+import io.github.etcdbootstrap.owner.up.step.Fleet;
+import io.github.etcdbootstrap.owner.up.step.FleetStep;
+import io.github.etcdbootstrap.owner.up.step.HostRole;
+import io.github.etcdbootstrap.owner.up.step.UpContext;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Checks K3s agents, and hosts that become agents, before anything is changed there. Then it puts
+ * them on the list of agents.
+ */
+public record CheckAgents(UpContext context, K3sRequest request) implements FleetStep {
+  @Override
+  public Changes changes(Fleet fleet) {
+    List<ReachedHost> agents =
+        fleet.survey(HostRole.AGENT).hosts().stream()
+            .filter(host -> !host.report().isInMemory())
+            .toList();
+    NetworkCheck networks =
+        new NetworkCheck(
+            fleet.isAnyServerUp() ? List.of() : request.line().options(), fleet.nodes());
+    BadInput.throwIfAny(agents.stream().flatMap(host -> problems(host, networks)).toList());
+    Inventory.newMembers(agents);
+    return Changes.NONE.thenRun(
+        () -> {
+          agents.forEach(
+              host -> new AgentList(context.seed().folder()).add(host.name(), host.destination()));
+          new MacAddresses(context.seed().folder()).saveAgents(agents);
+        });
+  }
+
+  /** An agent that has K3s already has its networks, too. */
+  private Stream<Problem> problems(ReachedHost host, NetworkCheck networks) {
+    if (context.seed().spec().filter(spec -> !Inventory.isNew(spec, host)).isPresent()) {
+      return Stream.of(isMember(host, context));
+    }
+    return Stream.of(
+            HostProblems.of(host).agentProblems(),
+            otherK3s(host),
+            host.report().isK3sAgent() ? List.<Problem>of() : networks.problems(host))
+        .flatMap(List::stream);
+  }
+
+  static Problem isMember(ReachedHost host, UpContext context) {
+    return host.problem(
+        "this is a member of the cluster, and runs pods as a K3s server",
+        "leave it out, or remove it first: " + context.next().of(new Job.RemovalJob(host.name())));
+  }
+
+  /** Reports a K3s that this program has not installed, such as the agent of another cluster. */
+  private static List<Problem> otherK3s(ReachedHost host) {
+    boolean isOther =
+        host.report().runsK3s()
+            || host.report().isK3sAgent()
+                && host.report().text(SetUpAgents.SETTINGS.name()).isEmpty();
+    return isOther
+        ? List.of(
+            host.problem(
+                "already has a K3s that belongs to another cluster",
+                "remove it there with its own k3s-uninstall.sh or k3s-agent-uninstall.sh"))
+        : List.of();
+  }
+}

@@ -1,0 +1,64 @@
+package io.github.etcdbootstrap.owner.up.agent;
+
+import io.github.etcdbootstrap.core.message.CardAdvice;
+import io.github.etcdbootstrap.core.message.SilentMembers;
+import io.github.etcdbootstrap.core.port.ExitCode;
+import io.github.etcdbootstrap.core.port.MessageText;
+import io.github.etcdbootstrap.owner.up.host.HostSurvey;
+import io.github.etcdbootstrap.owner.up.host.StepFailure;
+import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
+import io.github.etcdbootstrap.owner.up.seed.AgentList;
+import io.github.etcdbootstrap.owner.up.ssh.Destination;
+import io.github.etcdbootstrap.owner.up.step.Check;
+import io.github.etcdbootstrap.owner.up.step.Fleet;
+import io.github.etcdbootstrap.owner.up.step.HostRole;
+import io.github.etcdbootstrap.owner.up.step.UpContext;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Names the agents that do not answer. This comes last, so that they stop nothing.
+ *
+ * @param typed the hosts that become agents; if there are any, the others are not needed
+ */
+public record NameMissingAgents(UpContext context, List<Destination> typed) implements Check {
+  @Override
+  public void check(Fleet fleet) {
+    List<HostSurvey.Missing> missing = fleet.survey(HostRole.AGENT).missing();
+    List<String> lines = new ArrayList<>();
+    missing.stream()
+        .filter(agent -> typed.isEmpty() || typed.contains(agent.destination()))
+        .forEach(agent -> lines.add(MessageText.of(agent.problem())));
+    int exit = lines.isEmpty() ? ExitCode.OK : ExitCode.FAILED;
+    List<String> names =
+        new AgentList(context.seed().folder())
+            .all().entrySet().stream()
+                .filter(
+                    agent ->
+                        missing.stream()
+                            .anyMatch(off -> off.destination().equals(agent.getValue())))
+                .map(Map.Entry::getKey)
+                .toList();
+    if (!names.isEmpty()) {
+      lines.add(advice(names));
+    }
+    if (!lines.isEmpty()) {
+      throw new StepFailure(exit, String.join("\n", lines));
+    }
+  }
+
+  /**
+   * Says how to bring them back, also on a new card. `--spare` looks for spare cards of all agents,
+   * however long they have been silent.
+   */
+  private String advice(List<String> names) {
+    SuggestedCommand up = context.next();
+    CardAdvice cards = context.cardAdvice();
+    String onNewCards = cards.hasSpares(names) ? up.with("--spare " + names.get(0)) : up.toString();
+    return "%s: a K3s agent that does not answer. K3s works without it.\n%s"
+        .formatted(
+            String.join(", ", names),
+            SilentMembers.remedies(names, up.toString(), onNewCards, cards));
+  }
+}

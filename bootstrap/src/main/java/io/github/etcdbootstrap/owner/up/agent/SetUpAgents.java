@@ -1,0 +1,198 @@
+package io.github.etcdbootstrap.owner.up.agent;
+
+import io.github.etcdbootstrap.core.k3s.Agent;
+import io.github.etcdbootstrap.core.k3s.K3sNode;
+import io.github.etcdbootstrap.core.k3s.K3sVersion;
+import io.github.etcdbootstrap.core.k3s.ServerSettings;
+import io.github.etcdbootstrap.core.model.ChronySettings;
+import io.github.etcdbootstrap.core.model.Content;
+import io.github.etcdbootstrap.core.model.HostPath;
+import io.github.etcdbootstrap.core.model.NodeFile;
+import io.github.etcdbootstrap.core.model.Ownership;
+import io.github.etcdbootstrap.core.port.HostFailure;
+import io.github.etcdbootstrap.core.port.Layout;
+import io.github.etcdbootstrap.core.port.Seed;
+import io.github.etcdbootstrap.core.program.Program;
+import io.github.etcdbootstrap.core.seed.KubeconfigFile;
+import io.github.etcdbootstrap.owner.up.gate.K3sAction;
+import io.github.etcdbootstrap.owner.up.gate.K3sGate;
+import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.k3s.AgentToken;
+import io.github.etcdbootstrap.owner.up.k3s.K3sRequest;
+import io.github.etcdbootstrap.owner.up.k3s.K3sSettings;
+import io.github.etcdbootstrap.owner.up.k3s.MeetK3sNeeds;
+import io.github.etcdbootstrap.owner.up.k3s.NewCards;
+import io.github.etcdbootstrap.owner.up.k3s.ShareRegistries;
+import io.github.etcdbootstrap.owner.up.seed.UpSeed;
+import io.github.etcdbootstrap.owner.up.step.Changes;
+import io.github.etcdbootstrap.owner.up.step.Fleet;
+import io.github.etcdbootstrap.owner.up.step.FleetStep;
+import io.github.etcdbootstrap.owner.up.step.HostChange;
+import io.github.etcdbootstrap.owner.up.step.HostRole;
+import io.github.etcdbootstrap.owner.up.step.UpContext;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Installs K3s on agents that lack it or are older than the servers, and restarts those that need
+ * other settings.
+ */
+public record SetUpAgents(UpContext context, K3sRequest request) implements FleetStep {
+  /** K3s reads these settings by itself, so that the token is in no command line. */
+  static final HostPath SETTINGS = ServerSettings.MORE.child("agent.yaml");
+
+  /**
+   * Is there from before the settings change until K3s has restarted, so that the next run finishes
+   * that.
+   */
+  private static final HostPath UNREAD = Layout.RUN.child("agent-unread");
+
+  @Override
+  public Changes changes(Fleet fleet) {
+    List<ReachedHost> agents =
+        fleet.survey(HostRole.AGENT).hosts().stream()
+            .filter(host -> !fleet.hasFailed(host))
+            .toList();
+    agents.forEach(
+        host ->
+            chrony(host)
+                .warning()
+                .ifPresent(text -> context.view().warning(host.label() + ": " + text)));
+    Changes changes =
+        Changes.together(agents.stream().flatMap(host -> change(host, fleet).stream()))
+            .ifFailed(
+                any ->
+                    "Some agents of K3s need attention. Once that is fixed:\n  " + context.next());
+    return agents.stream().allMatch(host -> fleet.nodes().node(host).isPresent())
+        ? changes
+        : changes.leadingToMore();
+  }
+
+  /**
+   * An upgrade of the servers that was interrupted may have left a newer agent on a host, which
+   * stays.
+   */
+  private Optional<HostChange> change(ReachedHost host, Fleet fleet) {
+    Optional<K3sVersion> wanted = fleet.nodes().oldestVersion();
+    Optional<K3sVersion> running = host.report().value("k3s-agent-runs").flatMap(K3sVersion::in);
+    if (running.isEmpty() || wanted.filter(running.get()::isOlderThan).isPresent()) {
+      String words = "install the K3s agent" + wanted.map(" (%s)"::formatted).orElse("");
+      return Optional.of(
+          new HostChange(host, words, () -> install(host, fleet))
+              .shownAs("installing the K3s agent", "installed the K3s agent"));
+    } else if (!hasSettings(host, fleet)) {
+      return Optional.of(
+          new HostChange(
+                  host,
+                  "restart the K3s agent with new settings",
+                  () -> start(host, fleet, K3sAction.RESTART))
+              .shownAs("restarting K3s with new settings", "restarted K3s with new settings"));
+    }
+    List<NodeFile> files = missingFiles(host);
+    String paths =
+        files.stream().map(file -> file.path().value()).collect(Collectors.joining(", "));
+    return files.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new HostChange(host, "write " + paths, () -> host.receive(files))
+                .shownAs("", "updated the agent's files"));
+  }
+
+  private void install(ReachedHost host, Fleet fleet) {
+    K3sVersion version = fleet.nodes().oldestVersion().orElseThrow(this::noServer);
+    K3sSettings.requireReadable(host);
+    new ShareRegistries(context, HostRole.AGENT).beforeInstallation(host);
+    MeetK3sNeeds.meet(host);
+    // After a new card, the options are those that K3s lists and its settings lack.
+    String script = host.read(Agent.SERVICE);
+    List<String> options =
+        script.isEmpty()
+            ? K3sSettings.missing(
+                host, fleet.nodes().node(host).map(K3sNode::options).orElse(List.of()))
+            : ServerSettings.ServiceArguments.words("", script).stream().skip(1).toList();
+    new NewCards(context, fleet).admit(host);
+    request
+        .files()
+        .ifPresent(files -> files.copyToAgent(host, request.line(), version, context.view()));
+    context.view().detail(host.destination(), "installing the K3s agent");
+    start(host, fleet, K3sAction.installAgent(request.line().upgrade(version, options)));
+  }
+
+  private void start(ReachedHost host, Fleet fleet, K3sAction action) {
+    Content settings = Content.of(settings(fleet).findFirst().orElseThrow(this::noServer) + "\n");
+    Stream<NodeFile> own =
+        Stream.of(
+            new NodeFile(UNREAD, Content.of(""), Ownership.root(0600)),
+            new NodeFile(SETTINGS, settings, Ownership.root(0600)));
+    host.receive(Stream.concat(missingFiles(host).stream(), own).toList());
+    K3sGate.of(context, fleet.hosts()).permit(host).run(action);
+    host.delete(UNREAD);
+  }
+
+  private HostFailure noServer() {
+    return new HostFailure(
+        "this machine lacks the token, address or version of K3s' servers",
+        "fetch them: " + context.next().with("--k3s"));
+  }
+
+  private static ChronySettings chrony(ReachedHost host) {
+    return ChronySettings.read(file -> host.report().file(file.name()).map(Content::text));
+  }
+
+  private static List<NodeFile> missingFiles(ReachedHost host) {
+    return Stream.concat(
+            Program.agentScripts().stream().filter(file -> !host.report().has(file)),
+            chrony(host).missing().stream())
+        .toList();
+  }
+
+  /**
+   * Returns the settings for each server that an agent may name: it needs any of them, and learns
+   * the others from it. The first is that of the kubeconfig, which each run keeps at a server that
+   * answers. A shared address is the only one.
+   */
+  private Stream<String> settings(Fleet fleet) {
+    UpSeed seed = context.seed();
+    Optional<String> token =
+        AgentToken.ofAny(fleet.usable())
+            .map(AgentToken::text)
+            .or(() -> seed.folder().read(Seed.K3S_TOKEN).map(file -> file.text().strip()));
+    Optional<String> first = KubeconfigFile.serverIn(seed.folder());
+    if (token.isEmpty() || first.isEmpty()) {
+      return Stream.of();
+    }
+    boolean isShared =
+        seed.k3sAddress()
+            .filter(address -> first.get().startsWith("https://" + address + ":"))
+            .isPresent();
+    String port = first.get().replaceFirst(".*:", "");
+    Stream<String> members =
+        context.members().stream()
+            .filter(any -> !isShared)
+            .map(member -> "https://%s:%s".formatted(member.address().inUrl(), port));
+    return Stream.concat(first.stream(), members)
+        .map(server -> "server: \"%s\"\ntoken: \"%s\"".formatted(server, token.get()));
+  }
+
+  /** Returns false if an agent has to restart, because of another server, token or CA. */
+  private boolean hasSettings(ReachedHost host, Fleet fleet) {
+    // An agent that has never joined knows no other server, so its own has to be one that answers.
+    List<String> usable =
+        settings(fleet).limit(host.report().isK3sInFirstStart() ? 1 : Long.MAX_VALUE).toList();
+    // An agent reads the CA of the servers when it starts. They get another if K3s starts over.
+    String known = host.report().text("server-ca.crt");
+    boolean trustsServers =
+        known.isEmpty()
+            || fleet.usable().stream()
+                .filter(server -> server.report().answersAsK3s())
+                .limit(1)
+                .map(server -> server.report().text("server-ca.crt"))
+                .allMatch(used -> used.isEmpty() || used.equals(known));
+    return usable.isEmpty()
+        || usable.contains(host.report().text(SETTINGS.name()))
+            && trustsServers
+            && !host.report().sums().containsKey(UNREAD);
+  }
+}

@@ -1,0 +1,173 @@
+package io.github.etcdbootstrap.owner.up.gate;
+
+import io.github.etcdbootstrap.core.host.Commands;
+import io.github.etcdbootstrap.core.host.OutputListener;
+import io.github.etcdbootstrap.core.port.ExitCode;
+import io.github.etcdbootstrap.core.port.MessageText;
+import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.SafeText;
+import io.github.etcdbootstrap.owner.up.host.K3sService;
+import io.github.etcdbootstrap.owner.up.host.KnownReasons;
+import io.github.etcdbootstrap.owner.up.host.Progress;
+import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.host.StepFailure;
+import io.github.etcdbootstrap.owner.up.ssh.HostCall;
+import io.github.etcdbootstrap.owner.up.ssh.HostScript;
+import io.github.etcdbootstrap.owner.up.ssh.NoAnswer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * The script `k3s` on a host. It shows what K3s waits for, and explains a failure in K3s' own
+ * words.
+ *
+ * @param service `k3s` or `k3s-agent`
+ */
+record K3sScript(ReachedHost host, String service, Progress view) {
+  /** Time for a download over a slow line and a first start on a slow card. */
+  private static final Duration LONGEST = Duration.ofHours(2);
+
+  private static final Duration CHECK_TIMEOUT = Duration.ofMinutes(3);
+
+  /** The exit code of the script if K3s is installed but its node is not ready. */
+  private static final int NOT_READY = 3;
+
+  private static final int LONGEST_LINE = 1000;
+  private static final int LAST_LINES = 5;
+
+  /**
+   * Remedies by the messages of K3s or its installer. The arguments are the ssh command for this
+   * host and its name.
+   */
+  private static final List<Map.Entry<String, String>> REMEDIES =
+      List.of(
+          Map.entry("[Nn]o space left", "make room on its card, then run the same command again"),
+          Map.entry(
+              "Download failed",
+              "check that it can reach github.com and that this version of K3s exists, then run the"
+                  + " same command again"),
+          Map.entry(
+              "is not reached|unable to select packages|temporary error|network error",
+              "check its Internet connection, then run the same command again; or copy the files of"
+                  + " K3s to it: --k3s-airgap FOLDER"),
+          Map.entry(
+              "Node password rejected",
+              "K3s still expects the old card of this Pi. Delete that entry, then run the same"
+                  + " command again: %1$s /usr/local/bin/k3s kubectl -n kube-system delete secret"
+                  + " %2$s.node-password.k3s"),
+          Map.entry(
+              "[Oo]ut of memory",
+              "K3s needs 2 GB: stop other programs on this Pi, then run the same command again"),
+          Map.entry(
+              "default route",
+              "set a gateway in its /etc/network/interfaces and restart it; without Internet, any"
+                  + " address of its network works"),
+          Map.entry(
+              "different token",
+              "run the same command again: it names the file with the wrong token"),
+          Map.entry(
+              "server/tls.* newer than datastore",
+              "K3s has newer certificates than the restored data: move its folder server/tls aside there"));
+
+  /**
+   * The beginning of the installer's progress messages, and the messages of the script `k3s` while
+   * it waits.
+   */
+  private static final String STEP = "\\[INFO] +";
+
+  private static final String WAIT = "\\d+ MB of K3s downloaded|waiting for its node .*";
+
+  private HostCall call(K3sAction action) {
+    String folder =
+        K3sService.on(host)
+            .filter(K3sService::isAgent)
+            .map(agent -> agent.folder().value())
+            .orElse("");
+    return HostScript.K3S.call(action.name(), action.argument(), action.version(), service, folder);
+  }
+
+  /**
+   * Returns whether K3s works there now.
+   *
+   * @throws HostFailure if that is unknown
+   */
+  boolean isReady() {
+    int exit =
+        host.question("the state of its K3s", call(K3sAction.CHECK).within(CHECK_TIMEOUT))
+            .exitCode();
+    if (exit != 0 && exit != NOT_READY) {
+      throw new NoAnswer(
+          host.label() + ": the state of its K3s is unknown", "run the same command again");
+    }
+    return exit == 0;
+  }
+
+  /**
+   * Takes an action, and waits for the node.
+   *
+   * @throws StepFailure if it does not become ready; its problem has K3s' reason alone
+   */
+  void run(K3sAction action) {
+    List<String> output = new ArrayList<>();
+    Commands.Outcome ended =
+        host.run(
+            call(action)
+                .within(LONGEST)
+                .withListener(new OutputListener(text -> hear(text, output), text -> {})));
+    if (!ended.succeeded()) {
+      throw failure(ended.exit() == NOT_READY, output.isEmpty() ? List.of(ended.reason()) : output);
+    }
+    view.finish(host.destination(), "its node is ready");
+  }
+
+  private void hear(String text, List<String> output) {
+    if (text.matches(WAIT)) {
+      view.output(host.destination(), text);
+    } else if (!text.isBlank()) {
+      view.substep(host.destination(), text.replaceFirst("^" + STEP, ""));
+      output.add(SafeText.text(text.strip(), LONGEST_LINE));
+    }
+  }
+
+  /**
+   * @param isInstalled true if only the node is not ready; the last line then gives the reason
+   */
+  private StepFailure failure(boolean isInstalled, List<String> output) {
+    List<String> last =
+        output.subList(Math.max(0, output.size() - (isInstalled ? 1 : LAST_LINES)), output.size());
+    String remedy = remedy(isInstalled, String.join("\n", output), String.join("\n", last));
+    String text =
+        "%s: error: %s\n%s\n%s"
+            .formatted(
+                host.label(),
+                isInstalled
+                    ? "K3s is installed, but its node is not ready"
+                    : "K3s could not be installed or started",
+                last.stream().map(MessageText::evidence).collect(Collectors.joining("\n")),
+                MessageText.toDo(remedy));
+    return new StepFailure(
+        ExitCode.FAILED, new Problem(output.get(output.size() - 1), remedy), text);
+  }
+
+  private String remedy(boolean isInstalled, String all, String last) {
+    Optional<String> known = KnownReasons.remedy(all);
+    if (known.isPresent() && !isInstalled && !last.contains("No space left")) {
+      return known.get() + "; or copy the files of K3s to it: --k3s-airgap FOLDER";
+    }
+    return REMEDIES.stream()
+        .filter(way -> Pattern.compile(way.getKey()).matcher(last).find())
+        .map(Map.Entry::getValue)
+        .findFirst()
+        .orElse(
+            isInstalled
+                ? "find the cause in its log, then run the same command again: %1$s tail -n 50"
+                    + " /var/log/%3$s.log"
+                : "fix the problem above, then run the same command again")
+        .formatted(host.remote().rootCommand(), host.name(), service);
+  }
+}

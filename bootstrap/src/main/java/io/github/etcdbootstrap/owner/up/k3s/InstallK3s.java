@@ -1,0 +1,138 @@
+package io.github.etcdbootstrap.owner.up.k3s;
+
+import io.github.etcdbootstrap.core.k3s.SecretOptions;
+import io.github.etcdbootstrap.core.port.ExitCode;
+import io.github.etcdbootstrap.owner.up.host.HostResult;
+import io.github.etcdbootstrap.owner.up.host.K3sNodes;
+import io.github.etcdbootstrap.owner.up.host.Progress;
+import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.step.Changes;
+import io.github.etcdbootstrap.owner.up.step.Fleet;
+import io.github.etcdbootstrap.owner.up.step.FleetStep;
+import io.github.etcdbootstrap.owner.up.step.UpContext;
+import io.github.etcdbootstrap.owner.up.volumes.VolumeSettings;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Prepares all members for K3s, and installs it on those without it if the owner agrees. That is
+ * not done while a member has a problem.
+ *
+ * @param isRestored tells whether restored data belongs to K3s, which is then installed without
+ *     `--k3s`
+ */
+public record InstallK3s(UpContext context, K3sRequest request, Predicate<Fleet> isRestored)
+    implements FleetStep {
+  static final String COPIES =
+      "K3s' volumes will then be copied to other Pis every night. To do without, add: --volume-copies off";
+  static final String QUESTION = "Install K3s now, on one Pi at a time?";
+
+  @Override
+  public Changes changes(Fleet fleet) {
+    K3sNodes nodes = fleet.nodes();
+    boolean hasK3s = fleet.hosts().stream().anyMatch(host -> nodes.server(host).isPresent());
+    if (!fleet.isGoingWell() || !request.isWanted() && (hasK3s || !isRestored.test(fleet))) {
+      return Changes.NONE;
+    }
+    ServerInstallation installation = new ServerInstallation(context, request, fleet);
+    List<String> words =
+        new ArrayList<>(
+            installation.words(
+                fleet.hosts().stream().filter(host -> nodes.server(host).isEmpty()).toList()));
+    if (beginsCopies(fleet)) {
+      words.add(
+          "copy K3s' volumes to other Pis every night. To do without, add: --volume-copies off");
+    }
+    return Changes.of(words, any -> install(installation, fleet)).leadingToMore();
+  }
+
+  private boolean beginsCopies(Fleet fleet) {
+    return fleet.nodes().all().isEmpty()
+        && VolumeSettings.isOpen(
+            context.seed().folder(), Math.max(context.members().size(), fleet.hosts().size()));
+  }
+
+  private Changes install(ServerInstallation installation, Fleet fleet) {
+    List<HostResult> prepared = prepare(installation, fleet.hosts());
+    Map<ReachedHost, String> commands = installation.commands(prepared);
+    show(commands, prepared.stream().allMatch(HostResult::succeeded));
+    installation.requirePrepared(prepared);
+    if (commands.keySet().stream().anyMatch(host -> fleet.nodes().server(host).isEmpty())) {
+      installation.lines().difference().ifPresent(context.view()::say);
+    }
+    Stream<ReachedHost> hosts =
+        commands.isEmpty() || !isConfirmed(fleet)
+            ? Stream.of()
+            : prepared.stream().map(HostResult::host);
+    return installation
+        .completing(
+            Changes.inTurn(
+                hosts.map(
+                    host -> installation.change(host, Optional.ofNullable(commands.get(host))))))
+        .then(after -> showNodes(after, installation.again()));
+  }
+
+  /** Prepares the hosts, and again those whose deployments the owner then gives up. */
+  private List<HostResult> prepare(ServerInstallation installation, List<ReachedHost> hosts) {
+    List<HostResult> first = installation.prepare(hosts, request.agreed(hosts));
+
+    List<ReachedHost> refused =
+        first.stream().filter(end -> end.exit() == ExitCode.REFUSED).map(HostResult::host).toList();
+    if (refused.isEmpty() || !K3sRequest.mayBeginWithout(refused, context.view())) {
+      return first;
+    }
+    List<HostResult> again =
+        installation.prepare(
+            first.stream().filter(end -> !end.succeeded()).map(HostResult::host).toList(), refused);
+
+    return Stream.concat(first.stream().filter(HostResult::succeeded), again.stream()).toList();
+  }
+
+  /** Prints each command, unless the question at the start of this run has shown it. */
+  private void show(Map<ReachedHost, String> commands, boolean areAllReady) {
+    Progress view = context.view();
+    boolean isAnswered = view.hasAsked(QUESTION);
+    boolean isAgreed = request.agreed() || isAnswered && view.confirmOnce(QUESTION);
+    Map<String, List<String>> hosts = new LinkedHashMap<>();
+    commands.forEach(
+        (host, line) -> hosts.computeIfAbsent(line, any -> new ArrayList<>()).add(host.label()));
+    hosts
+        .keySet()
+        .removeIf(
+            line ->
+                isAgreed && (!areAllReady || isAnswered && line.equals(request.line().toString())));
+    String unagreed = view.isTerminal() && !isAnswered ? "This installs K3s on " : "Next, on ";
+    String when = isAgreed ? "Installing K3s on " : unagreed;
+    hosts.forEach(
+        (line, names) ->
+            view.say(when + String.join(", then ", names) + ":\n  " + SecretOptions.hide(line)));
+  }
+
+  /** Asks the owner, and turns the copies of volumes on with the first server. */
+  private boolean isConfirmed(Fleet fleet) {
+    Progress view = context.view();
+    if (beginsCopies(fleet) && !request.agreed() && !view.hasAsked(QUESTION)) {
+      view.say(COPIES);
+    }
+    boolean isConfirmed = request.agreed() || view.confirmOnce(QUESTION);
+    if (isConfirmed && beginsCopies(fleet)) {
+      VolumeSettings.save(context.seed().folder(), VolumeSettings.Copies.ON);
+    }
+    return isConfirmed;
+  }
+
+  private Changes showNodes(Fleet fleet, String again) {
+    fleet.usable().stream()
+        .filter(host -> host.report().answersAsK3s())
+        .findFirst()
+        .ifPresentOrElse(
+            new NodeTable(context.seed().folder(), context.view())::show,
+            () -> context.view().say("Once K3s runs, this fetches the kubeconfig: " + again));
+    return Changes.NONE;
+  }
+}

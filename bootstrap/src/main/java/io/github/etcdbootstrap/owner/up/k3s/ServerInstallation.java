@@ -1,0 +1,180 @@
+package io.github.etcdbootstrap.owner.up.k3s;
+
+import io.github.etcdbootstrap.core.k3s.InstallLine;
+import io.github.etcdbootstrap.core.k3s.K3sVersion;
+import io.github.etcdbootstrap.core.k3s.ServerSettings;
+import io.github.etcdbootstrap.core.message.Message;
+import io.github.etcdbootstrap.owner.up.gate.K3sAction;
+import io.github.etcdbootstrap.owner.up.gate.K3sGate;
+import io.github.etcdbootstrap.owner.up.host.HostResult;
+import io.github.etcdbootstrap.owner.up.host.HostSurvey;
+import io.github.etcdbootstrap.owner.up.host.Progress;
+import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.host.StepFailure;
+import io.github.etcdbootstrap.owner.up.host.UpOutcome;
+import io.github.etcdbootstrap.owner.up.ssh.HostTasks;
+import io.github.etcdbootstrap.owner.up.step.Changes;
+import io.github.etcdbootstrap.owner.up.step.Fleet;
+import io.github.etcdbootstrap.owner.up.step.HostChange;
+import io.github.etcdbootstrap.owner.up.step.UpContext;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Prepares hosts for K3s, and installs it on one at a time: the first server creates the keys of
+ * K3s, which the others have to find in the datastore.
+ *
+ * @param fleet the hosts before any of that
+ */
+record ServerInstallation(UpContext context, K3sRequest request, Fleet fleet) {
+  K3sInstallChoice lines() {
+    return new K3sInstallChoice(request.line(), fleet.nodes(), context.seed().k3sAddress());
+  }
+
+  /** Returns the plan's line for each of these hosts. */
+  List<String> words(List<ReachedHost> hosts) {
+    String release =
+        fleet
+            .nodes()
+            .newestVersion()
+            .or(request.line()::version)
+            .map(K3sVersion::toString)
+            .orElse(
+                request.files().isPresent()
+                    ? "from your files"
+                    : "channel " + request.line().channel());
+    return hosts.stream()
+        .map(
+            host ->
+                host.label()
+                    + (host.report().hasK3s() && fleet.nodes().server(host).isPresent()
+                        ? ": start K3s"
+                        : ": install K3s (%s)".formatted(release)))
+        .toList();
+  }
+
+  /**
+   * Returns the command to run again. Without the option `--k3s`, `up` only brings back servers
+   * that K3s lists, so a restored cluster without any needs it.
+   */
+  String again() {
+    if (request.isWanted()) {
+      return context.next().again(Stream.of());
+    }
+    return fleet.nodes().all().isEmpty() ? context.next().with("--k3s") : context.next().toString();
+  }
+
+  /**
+   * Runs the command `k3s` on these hosts, which names the next command for each. Prints their
+   * problems, and each warning once.
+   *
+   * @param agreed the hosts on which K3s may start without its old deployments
+   */
+  List<HostResult> prepare(List<ReachedHost> hosts, List<ReachedHost> agreed) {
+    Progress view = context.view();
+    view.resume(hosts);
+    List<HostResult> prepared =
+        new K3sPreparation(context, lines()::of, AgentToken.ofAny(fleet.hosts()))
+            .run(hosts, agreed);
+    view.end();
+    context.outcome(HostSurvey.NONE, prepared).showProblems(view);
+    Map<String, List<ReachedHost>> warnings = new LinkedHashMap<>();
+    for (HostResult end : prepared) {
+      end.messages().stream()
+          .filter(message -> end.succeeded() && message.kind() == Message.Kind.WARNING)
+          .forEach(
+              message ->
+                  warnings
+                      .computeIfAbsent(message.text().stripTrailing(), any -> new ArrayList<>())
+                      .add(end.host()));
+    }
+    warnings.forEach((text, on) -> view.say(ReachedHost.names(on) + ": " + text));
+    return prepared;
+  }
+
+  /** Fails unless all hosts were prepared. */
+  void requirePrepared(List<HostResult> prepared) {
+    UpOutcome outcome = context.outcome(HostSurvey.NONE, prepared);
+    if (!outcome.succeeded()) {
+      throw new StepFailure(
+          outcome.exit(), "Not all Pis are ready for K3s. Once that is fixed:\n  " + again());
+    }
+  }
+
+  /** Returns the next command of each host that needs one, and copies the files of K3s for it. */
+  Map<ReachedHost, String> commands(List<HostResult> prepared) {
+    Map<ReachedHost, String> commands = new LinkedHashMap<>();
+    for (HostResult end : prepared.stream().filter(HostResult::succeeded).toList()) {
+      commands.put(
+          end.host(),
+          hasRefusedOtherOptions(end.host())
+              ? lines().of(end.host()).toString()
+              : end.text(Message.Kind.COMMAND).strip());
+    }
+    commands.values().removeIf(String::isEmpty);
+    request
+        .files()
+        .ifPresent(
+            files ->
+                HostTasks.forEach(
+                    List.copyOf(commands.keySet()),
+                    host -> {
+                      InstallLine line = lines().of(host);
+                      if (commands.get(host).contains(line.toString())) {
+                        files.copyTo(host, line, context.view());
+                      }
+                    }));
+    return commands;
+  }
+
+  /**
+   * Returns whether `up` itself has installed K3s with other options, and its node has never been
+   * ready or listed.
+   */
+  private boolean hasRefusedOtherOptions(ReachedHost host) {
+    if (!request.isWanted()
+        || !host.report().isK3sInFirstStart()
+        || fleet.nodes().node(host).isPresent()) {
+      return false;
+    }
+    List<String> words =
+        ServerSettings.ServiceArguments.words("", host.read(ServerSettings.SERVICE));
+    return !words.isEmpty() && !words.subList(1, words.size()).equals(lines().of(host).arguments());
+  }
+
+  /** Runs the command of a host, or only waits for its node if it needs none. */
+  HostChange change(ReachedHost host, Optional<String> command) {
+    K3sGate gate = K3sGate.of(context, fleet.hosts());
+    if (command.isEmpty()) {
+      return new HostChange(host, "", () -> gate.await(host))
+          .shownAs("K3s is already installed", "");
+    }
+    return new HostChange(
+            host,
+            "install K3s",
+            () -> {
+              new NewCards(context, fleet).admit(host);
+              context.view().step(host.destination(), "installing K3s");
+              gate.permit(host).run(K3sAction.install(command.get()));
+            })
+        .shownAs("", "installed K3s");
+  }
+
+  /** Adds what follows the installation, whether it succeeds or fails. */
+  Changes completing(Changes installation) {
+    return installation
+        .ifFailed(any -> "K3s is not running on all Pis yet. Once that is fixed:\n  " + again())
+        .then(
+            after -> {
+              List<ReachedHost> servers =
+                  after.usable().stream().filter(host -> host.report().runsK3s()).toList();
+              return fleet.nodes().haveAgentToken() && AgentToken.ofAny(servers).isEmpty()
+                  ? new RepairAgentToken(context).replaceLost(servers)
+                  : Changes.NONE;
+            });
+  }
+}

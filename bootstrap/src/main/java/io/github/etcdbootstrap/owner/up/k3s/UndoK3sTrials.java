@@ -1,0 +1,40 @@
+package io.github.etcdbootstrap.owner.up.k3s;
+
+import io.github.etcdbootstrap.core.model.HostPath;
+import io.github.etcdbootstrap.owner.up.gate.K3sGate;
+import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.step.Changes;
+import io.github.etcdbootstrap.owner.up.step.Fleet;
+import io.github.etcdbootstrap.owner.up.step.FleetStep;
+import io.github.etcdbootstrap.owner.up.step.HostChange;
+import io.github.etcdbootstrap.owner.up.step.HostRole;
+import io.github.etcdbootstrap.owner.up.step.UpContext;
+import java.util.Optional;
+
+/**
+ * Undoes each change of K3s' files that was interrupted. The later steps then apply what the owner
+ * wants now, which may also cure a K3s that does not work with its old file.
+ */
+public record UndoK3sTrials(UpContext context, HostRole role) implements FleetStep {
+  @Override
+  public Changes changes(Fleet fleet) {
+    K3sGate gate = K3sGate.of(context, fleet.hosts());
+    return Changes.inTurn(
+            gate.downFirst(
+                    fleet.usable(role).stream().filter(host -> interrupted(host).isPresent()))
+                .map(host -> undo(gate, host)))
+        .leadingToMore();
+  }
+
+  static Optional<HostPath> interrupted(ReachedHost host) {
+    return host.report().value("k3s-trial").flatMap(HostPath::read);
+  }
+
+  private static HostChange undo(K3sGate gate, ReachedHost host) {
+    K3sTrial trial = new K3sTrial(gate, host, interrupted(host).orElseThrow());
+    String change = "the interrupted change of " + trial.subject();
+    return new HostChange(
+            host, "undo " + change + ", and restart K3s", () -> trial.undo(gate.permit(host)))
+        .shownAs("undoing " + change, "undid " + change);
+  }
+}

@@ -1,0 +1,192 @@
+package io.github.etcdbootstrap.owner.up.k3s;
+
+import io.github.etcdbootstrap.core.host.Commands;
+import io.github.etcdbootstrap.core.k3s.K3sNode;
+import io.github.etcdbootstrap.core.k3s.K3sVersion;
+import io.github.etcdbootstrap.core.k3s.ServerSettings;
+import io.github.etcdbootstrap.core.k3s.UnfinishedUpgrade;
+import io.github.etcdbootstrap.core.port.HostFailure;
+import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.core.text.SafeText;
+import io.github.etcdbootstrap.owner.up.gate.K3sAction;
+import io.github.etcdbootstrap.owner.up.gate.K3sGate;
+import io.github.etcdbootstrap.owner.up.host.Job;
+import io.github.etcdbootstrap.owner.up.host.KnownReasons;
+import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.ssh.HostScript;
+import io.github.etcdbootstrap.owner.up.step.Changes;
+import io.github.etcdbootstrap.owner.up.step.Fleet;
+import io.github.etcdbootstrap.owner.up.step.FleetStep;
+import io.github.etcdbootstrap.owner.up.step.HostChange;
+import io.github.etcdbootstrap.owner.up.step.UpContext;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Brings the K3s servers to a newer version: one server after the other, and one minor version
+ * after the other. The cluster says what each server runs, so an interrupted upgrade continues with
+ * the same command.
+ *
+ * @param agents upgrades the agents to the version of the servers
+ */
+public record UpgradeK3s(UpContext context, K3sRequest request, FleetStep agents)
+    implements FleetStep {
+  private static final Duration QUERY_TIMEOUT = Duration.ofMinutes(5);
+
+  @Override
+  public Changes changes(Fleet fleet) {
+    if (!request.isWanted()
+        || !request.isReleaseNamed()
+        || !fleet.isGoingWell()
+        || versions(fleet).isEmpty()) {
+      UnfinishedUpgrade.of(fleet.nodes().all())
+          .ifPresent(upgrade -> context.view().say(upgrade.words(context.next().toString())));
+      return Changes.NONE;
+    }
+    // Only a run can look up a channel, since the host needs curl for that.
+    Optional<K3sVersion> named = request.line().version();
+    String release = named.map(K3sVersion::toString).orElse("channel " + request.line().channel());
+    Set<ReachedHost> hosts =
+        named.map(target -> older(fleet, target)).orElse(versions(fleet)).keySet();
+    return Changes.of(
+            hosts.stream()
+                .map(host -> "%s: upgrade K3s (%s)".formatted(host.label(), release))
+                .toList(),
+            any ->
+                begin(
+                    fleet,
+                    named.orElseGet(
+                        () -> newestOf(fleet.hosts().get(0), request.line().channel()))))
+        .leadingToMore();
+  }
+
+  private static Map<ReachedHost, K3sVersion> versions(Fleet fleet) {
+    Map<ReachedHost, K3sVersion> versions = new LinkedHashMap<>();
+    fleet
+        .usable()
+        .forEach(
+            host ->
+                fleet
+                    .nodes()
+                    .server(host)
+                    .flatMap(K3sNode::version)
+                    .ifPresent(version -> versions.put(host, version)));
+    return versions;
+  }
+
+  private static Map<ReachedHost, K3sVersion> older(Fleet fleet, K3sVersion target) {
+    Map<ReachedHost, K3sVersion> older = versions(fleet);
+    older.values().removeIf(version -> !version.isOlderThan(target));
+    return older;
+  }
+
+  private Changes begin(Fleet fleet, K3sVersion target) {
+    K3sVersion newest = Collections.max(versions(fleet).values());
+    if (target.isOlderThan(newest)) {
+      throw new BadInput(
+          "K3s runs %s, and an older version such as %s may not be able to read its data"
+              .formatted(newest, target),
+          "name a newer version. To go back to a snapshot of the older one:"
+              + " https://docs.k3s.io/upgrades/roll-back");
+    }
+    String older =
+        older(fleet, target).entrySet().stream()
+            .map(server -> "%s (%s)".formatted(server.getKey().label(), server.getValue()))
+            .collect(Collectors.joining(", "));
+    if (older.isEmpty()) {
+      context.view().say("K3s already runs %s on all Pis".formatted(target));
+      return Changes.NONE;
+    } else if (!request.agreed()
+        && !context
+            .view()
+            .confirm("Upgrade K3s to %s on %s, one at a time?".formatted(target, older))) {
+      return Changes.NONE;
+    }
+    context.saveSnapshot("the upgrade", fleet.hosts().get(0));
+    return from(Collections.min(versions(fleet).values()), target, fleet)
+        .thenRun(() -> context.view().say("K3s runs %s on all Pis now".formatted(target)));
+  }
+
+  /**
+   * Takes the next step. Agents go first if they would be too old for it, and otherwise follow
+   * after the last one.
+   */
+  private Changes from(K3sVersion oldest, K3sVersion target, Fleet fleet) {
+    K3sVersion step =
+        oldest.skipsMinorTo(target) ? newestOf(fleet.hosts().get(0), oldest.nextChannel()) : target;
+    return (agentsTooOldFor(fleet, step).isEmpty() ? Changes.NONE : agents.changes(fleet))
+        .then(now -> upgrade(now, step))
+        .then(now -> step.equals(target) ? Changes.NONE : from(step, target, now));
+  }
+
+  private Changes upgrade(Fleet fleet, K3sVersion step) {
+    String left = agentsTooOldFor(fleet, step);
+    if (!left.isEmpty()) {
+      throw new HostFailure(
+          "K3s was not upgraded to %s: that is too new for %s".formatted(step, left),
+          "upgrade K3s there, or remove it: %s. Then run the same command again"
+              .formatted(context.next().of(new Job.RemovalJob("NAME"))));
+    }
+    K3sGate gate = K3sGate.of(context, fleet.hosts());
+    return Changes.inTurn(
+            gate.downFirst(older(fleet, step).keySet().stream())
+                .map(
+                    host ->
+                        new HostChange(
+                                host,
+                                "upgrade K3s",
+                                () -> gate.permit(host).run(action(host, step)))
+                            .shownAs("upgrading K3s to " + step, "upgraded K3s to " + step)))
+        .ifFailed(
+            any ->
+                "The upgrade of K3s is not complete. To continue: "
+                    + context.next().again(Stream.of()));
+  }
+
+  private static String agentsTooOldFor(Fleet fleet, K3sVersion servers) {
+    return fleet
+        .nodes()
+        .agents()
+        .filter(agent -> agent.version().filter(own -> own.isTooOldFor(servers)).isPresent())
+        .map(agent -> "%s (%s)".formatted(agent.name(), agent.version().orElseThrow()))
+        .collect(Collectors.joining(", "));
+  }
+
+  private static K3sVersion newestOf(ReachedHost host, String channel) {
+    Commands.Outcome answer =
+        host.run(HostScript.K3S_VERSION.call("channel", channel).within(QUERY_TIMEOUT));
+    String release = answer.out().strip().replace("%2B", "+").replaceFirst("(?s).*/", "");
+    return K3sVersion.read(release)
+        .orElseThrow(
+            () ->
+                new HostFailure(
+                    "%s cannot find the newest K3s of the channel %s: %s"
+                        .formatted(host.label(), channel, SafeText.text(answer.reason(), 1000)),
+                    KnownReasons.remedy(answer.reason()).orElse("fix that")
+                        + "; or name a version: --k3s-version"));
+  }
+
+  /**
+   * Returns the installer's command with the arguments of this host's service, because the
+   * installer replaces that.
+   */
+  private K3sAction action(ReachedHost host, K3sVersion version) {
+    String script = host.read(ServerSettings.SERVICE);
+    if (script.contains("K3S_EXEC")) {
+      throw new HostFailure(
+          host.label() + ": K3s comes from Alpine's package there",
+          "upgrade it there, then run the same command again: %s apk upgrade k3s"
+              .formatted(host.remote().rootCommand()));
+    }
+    List<String> words =
+        ServerSettings.ServiceArguments.words(host.read(ServerSettings.SERVICE_CONF), script);
+    return K3sAction.upgrade(request.line().upgrade(version, words.stream().skip(1).toList()));
+  }
+}

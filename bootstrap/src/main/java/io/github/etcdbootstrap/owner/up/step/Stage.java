@@ -1,0 +1,26 @@
+package io.github.etcdbootstrap.owner.up.step;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * Steps that belong together.
+ *
+ * @param work what they do, such as `checking K3s' agents`. If one of them throws, the rest of them
+ *     is skipped, and `up` goes on with the next stage. Empty for steps without which it cannot go
+ *     on
+ */
+public record Stage(Optional<String> work, Predicate<Fleet> isDue, List<FleetStep> steps) {
+  public static Stage essential(FleetStep... steps) {
+    return new Stage(Optional.empty(), any -> true, List.of(steps));
+  }
+
+  public static Stage of(String work, FleetStep... steps) {
+    return new Stage(Optional.of(work), any -> true, List.of(steps));
+  }
+
+  public Stage when(Predicate<Fleet> condition) {
+    return new Stage(work, isDue.and(condition), steps);
+  }
+}

@@ -1,0 +1,37 @@
+package io.github.etcdbootstrap.owner.up.stolen;
+
+import io.github.etcdbootstrap.core.port.ExitCode;
+import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.login.StolenKeys;
+import io.github.etcdbootstrap.owner.up.step.Changes;
+import io.github.etcdbootstrap.owner.up.step.Fleet;
+import io.github.etcdbootstrap.owner.up.step.FleetStep;
+import io.github.etcdbootstrap.owner.up.step.HostRole;
+import io.github.etcdbootstrap.owner.up.step.UpContext;
+import java.util.List;
+
+/**
+ * Takes ssh keys that were stolen earlier off hosts that still let them in. During a lockout, its
+ * first step does that.
+ */
+public record RemoveStolenKeys(UpContext context, HostRole role) implements FleetStep {
+  @Override
+  public Changes changes(Fleet fleet) {
+    StolenKeys keys = new StolenKeys(context.seed().folder(), context.view(), context.terminal());
+    List<ReachedHost> hosts =
+        role == HostRole.MEMBER && Lockout.isRunning(context.seed())
+            ? List.of()
+            : fleet.survey(role).hosts();
+    List<String> words =
+        hosts.stream()
+            .flatMap(host -> keys.plan(host).map((host.label() + ": ")::concat).stream())
+            .toList();
+    return words.isEmpty()
+        ? Changes.NONE
+        : Changes.of(
+            words,
+            now ->
+                Changes.found(
+                    now.withExit(keys.removeFrom(hosts) ? ExitCode.OK : ExitCode.CHANGES_PENDING)));
+  }
+}
