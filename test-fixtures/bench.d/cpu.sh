@@ -1,5 +1,6 @@
 # shellcheck shell=bash disable=SC2154,SC2016 # set by bench; for other shells, and backticks are Markdown
 # Measures one round of the CPU time that one host and the laptop need, with the JAR and with that of an earlier commit.
+# Each is installed by its own install.sh, and they take turns on the same hosts. Ratios vary by about 0.1 between runs.
 
 cpu_times=5
 

@@ -1,5 +1,9 @@
 # shellcheck shell=bash disable=SC2154 # set by bench
 # Measures one round: each side does the same tasks in the same order, starting with new cards.
+#
+# The JAR has no command that only installs, so a whole run is cut off once the programs are there. Unlike the shell's
+# time, that includes a look at the host and a flush to disk. With one host after the other, the JAR's first run waits
+# a while for the others, and its second one for an election that a third member would have hastened.
 
 rerun_times=3
 

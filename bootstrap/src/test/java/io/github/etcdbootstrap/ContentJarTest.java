@@ -17,7 +17,13 @@ import java.util.jar.JarFile;
 import java.util.zip.ZipEntry;
 import org.junit.jupiter.api.Test;
 
-/** Checks that the JAR contains every class that the program may need, and nothing else. */
+/**
+ * Checks that the JAR contains every class that the program may need, and nothing else.
+ *
+ * <p>The build drops classes that nothing refers to, so one that is loaded by name could be lost.
+ * This collects each text in the JAR's classes that could be a class name. If a library has that
+ * class, the JAR must have it too. That covers code which only runs after a failure.
+ */
 @Covers({"bootstrap/pom.xml", "pom.xml"})
 class ContentJarTest {
   private static final Path JAR = Path.of("target/etcd-bootstrap.jar");

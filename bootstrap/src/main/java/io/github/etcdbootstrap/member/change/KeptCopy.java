@@ -15,7 +15,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The copy of the seed that each successful run keeps on the card, in case the seed is lost. */
+/**
+ * The copy of the seed that each successful run keeps on the card, in case the seed is lost.
+ *
+ * <p>It is only used if no seed is found at all: a broken seed is still an error. It never counts
+ * as shared and gets no marks, since it may be old and proves nothing about other hosts.
+ */
 public final class KeptCopy {
   public static final Ownership FOLDER = Ownership.ROOT_ALONE;
   public static final Ownership FILE = Ownership.root(0600);

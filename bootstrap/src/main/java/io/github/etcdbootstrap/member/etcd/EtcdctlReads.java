@@ -25,6 +25,8 @@ import java.util.function.Function;
 /**
  * Reads statuses and keys with etcdctl. An answer is either whole or empty: only gRPC finds out
  * what is wrong.
+ *
+ * <p>This needs the seed's certificates on the host, and an answer from each member in a second.
  */
 record EtcdctlReads(NodeConfig config, Etcdctl etcdctl) {
   /** Returns the answers of all members of cluster.yml, if they belong to one cluster. */

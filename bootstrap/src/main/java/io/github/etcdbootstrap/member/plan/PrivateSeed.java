@@ -20,6 +20,8 @@ import java.util.Optional;
 /**
  * The seed on a baked card. A run that uses another seed of the same cluster updates it: otherwise
  * the next boot, which reads this one, would restore the old state.
+ *
+ * <p>It gets no marks, and no birth except that of a cluster that was restored and is taken over.
  */
 public final class PrivateSeed {
   private PrivateSeed() {}
