@@ -80,6 +80,21 @@ record FleetCell(String name, Supplier<FleetOwner> beginning, Consumer<FleetOwne
                                 pause.andThen(way.getValue()))));
   }
 
+  /** Returns a cell for each question of a job, in which that one gets no answer. */
+  static Stream<FleetCell> questions(FleetJob job) {
+    return IntStream.range(0, JobCuts.of(job).calls() - JobCuts.of(job).changingCalls())
+        .mapToObj(
+            index ->
+                new FleetCell(
+                    job + ".QUESTION" + index,
+                    () -> new FleetOwner(job),
+                    owner -> {
+                      owner.typeJobWithoutAnswer(index);
+                      owner.switchAllOn();
+                      owner.repair();
+                    }));
+  }
+
   private static void doJob(FleetJob job, FleetDay day, FleetOwner owner) {
     switch (day) {
       case MEMBER_OFF, HOST_TYPED -> owner.cutPower(OFF);

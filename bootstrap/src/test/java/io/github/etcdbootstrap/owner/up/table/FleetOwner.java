@@ -1,15 +1,18 @@
 package io.github.etcdbootstrap.owner.up.table;
 
+import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.owner.up.model.ModelFleet;
 import io.github.etcdbootstrap.owner.up.model.ModelFleets;
 import io.github.etcdbootstrap.owner.up.model.ModelHome;
 import io.github.etcdbootstrap.owner.up.model.ModelK3s;
 import io.github.etcdbootstrap.owner.up.model.ModelPi;
 import io.github.etcdbootstrap.owner.up.model.ModelRun;
+import io.github.etcdbootstrap.owner.up.ssh.HostCall;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -73,6 +76,26 @@ final class FleetOwner implements AutoCloseable {
     excused.addAll(judge.troubles());
     isDisturbed = true;
     transcript.add("# x-k3s-m-%d loses its power".formatted(number));
+  }
+
+  /** Lets one of the calls that only read get no answer, in the run and not in its plan. */
+  void typeJobWithoutAnswer(int question) {
+    AtomicInteger left = new AtomicInteger(question);
+    fleet.observers.add(
+        new ModelFleet.Observer() {
+          @Override
+          public Optional<Commands.Outcome> before(ModelPi pi, HostCall call) {
+            return Optional.of(new Commands.Outcome(call.toString(), 137, "", "Killed"))
+                .filter(
+                    any ->
+                        call.onlyReads()
+                            && left.getAndDecrement() == 0
+                            && transcript.add("# no answer: " + pi + " " + call));
+          }
+        });
+    watch(job.line, new SeenChanges(), job.row.answer.stream().toArray(String[]::new));
+    fleet.observers.clear();
+    mayRepeatJob = true;
   }
 
   /** Lets each start of K3s fail, until the owner has removed the cause and restarted it. */

@@ -36,17 +36,27 @@ class FleetTableTest {
 
   @Test
   void everyJobCanBeCutAtEveryCall() {
-    Random random = new Random(Long.getLong("fleet.seed", 1));
-    boolean isAll = Boolean.getBoolean("cases.all") || SELECTED.isPresent();
     System.out.printf(
         "%d calls leave %d states%n",
         jobs().map(JobCuts::of).mapToInt(JobCuts::calls).sum(),
         jobs().map(JobCuts::of).mapToInt(JobCuts::count).sum());
+    check(sampled(jobs().flatMap(FleetCell::cuts)));
+  }
+
+  /** In these jobs an answer that is taken for "none" would lose a volume. */
+  @Test
+  void noQuestionWithoutAnAnswerLosesData() {
     check(
-        jobs()
-            .flatMap(FleetCell::cuts)
-            .filter(any -> isAll || random.nextInt(SAMPLED) == 0)
-            .toList());
+        sampled(
+            jobs()
+                .filter(job -> job.toString().matches("new-card|replace|restore-survivor"))
+                .flatMap(FleetCell::questions)));
+  }
+
+  private static List<FleetCell> sampled(Stream<FleetCell> cells) {
+    Random random = new Random(Long.getLong("fleet.seed", 1));
+    boolean isAll = Boolean.getBoolean("cases.all") || SELECTED.isPresent();
+    return cells.filter(any -> isAll || random.nextInt(SAMPLED) == 0).toList();
   }
 
   @Test
