@@ -23,7 +23,9 @@ class FileErrorsTest {
     assertThat(failure.problem().cause())
         .matches(
             "no room left on the disk of " + folder + ": free \\d+ MiB, 3 MiB needed by /etc/x");
-    assertThat(failure.problem().remedy()).startsWith("make room there");
+    assertThat(failure.problem().remedy()).contains("inodes");
+    assertThat(failure(1L << 60, new IOException("No space left on device")).problem().remedy())
+        .startsWith("make room there");
   }
 
   @Test

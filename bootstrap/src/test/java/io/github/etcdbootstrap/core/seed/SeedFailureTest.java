@@ -15,7 +15,7 @@ class SeedFailureTest {
         new IOException("No space left on device"), "No space left on device", "make room");
     assertProblem(
         new FileSystemException("x", null, "Read-only file system"), "Read-only", "mount it");
-    assertProblem(new AccessDeniedException("x"), "permission denied", "run as root");
+    assertProblem(new AccessDeniedException("x"), "permission denied", "run as its owner");
     assertProblem(
         new IOException("Input/output error"), "Input/output error", "check that the stick");
     assertProblem(
