@@ -61,7 +61,7 @@ class K3sScriptTest {
     String script =
         Program.script("ssh/k3s")
             .text()
-            .replaceAll("(?<=[ =\"}])/(?=(var/log|etc|tmp|run)/)", there("@/"))
+            .replaceAll("(\\$ROOT|(?<=[ =\"}]))/(?=(var/log|etc|tmp|run)/)", there("@/"))
             .replaceAll("(?m)^PATH=", there("PATH=@/bin:"))
             .replace("sleep 4", there(pause))
             .replace("/proc/uptime", there("@/uptime"));
