@@ -58,7 +58,7 @@ class StatusFaultsHostsTest {
   private static final List<Integer> ALL = List.of(1, 2, 3, Faults.AGENT);
   private static final Pattern SELECTED = Pattern.compile(System.getProperty("faults", ""));
   private static final Pattern FIRST_COMMAND =
-      Pattern.compile("(?m)^  do: .*?((java -jar|ssh) .*)$");
+      Pattern.compile("(?m)^  do: .*?(?<=: )((java -jar|ssh) .*)$");
 
   @AutoClose
   private final Laptop laptop = Laptop.withHosts(StatusFaultsHostsTest.class, ALL.size());

@@ -34,6 +34,9 @@ public record Faults(Laptop laptop) {
   private static final String K3S_SETTINGS = "/etc/rancher/k3s/config.yaml.d/";
   private static final String PIS_NETWORK = "192.168.7.0/25";
 
+  /** Begins a loop over root's authorized keys for OpenSSH and for dropbear. */
+  private static final String FOR_KEYS = "for keys in /etc/ssh/keys/root /root/.ssh; ";
+
   private TestHosts hosts() {
     return laptop.hosts;
   }
@@ -131,9 +134,10 @@ public record Faults(Laptop laptop) {
                 "all Pis reject the key",
                 UNKNOWN,
                 1,
-                () -> onMembers("mv /etc/ssh/keys/root /root/keys"),
+                () -> onMembers(FOR_KEYS + "do [ ! -e $keys ] || mv $keys $keys.off; done"),
                 () -> holds(1, "[ -s /etc/ssh/keys/root ]"))
-            .undoneBy(() -> onMembers("mv /root/keys /etc/ssh/keys/root")),
+            .undoneBy(
+                () -> onMembers(FOR_KEYS + "do [ ! -e $keys.off ] || mv $keys.off $keys; done")),
         theLaptopHasNoNetwork());
   }
 
