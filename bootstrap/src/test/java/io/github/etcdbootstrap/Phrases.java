@@ -200,6 +200,7 @@ public final class Phrases {
   public static final String LOCKED_OUT = "Locked out";
   public static final String LOCKING_OUT = "locking out";
   public static final String CHECK_ITS_INODES = "the disk still has space, so check its inodes";
+  public static final String MATCHES_NO_SINGLE_MEMBER = "matches no single member";
   public static final String MAX_OPEN_FILES = "Max open files";
   public static final String MAY_BE_TOO_OLD_TO_DECIDE = "may be too old to decide";
   public static final String MAY_HAVE_NEWER_DATA = "and may have newer data";
@@ -314,7 +315,6 @@ public final class Phrases {
       "This deletes K3s with everything in it, etcd and their data on";
   public static final String THIS_STOPS_ALL_PODS = "This stops all pods";
   public static final String THIS_HOST_CLOCK_SAYS = "this host's clock says";
-  public static final String THIS_HOST_IS = "this host is";
   public static final String THIS_HOST_USES = "this host uses";
   public static final String THIS_MAKES_ALL_OLD_KEYS_USELESS = "This makes all old keys useless";
   public static final String THIS_RESTARTS_K3S_ON = "This restarts K3s on";

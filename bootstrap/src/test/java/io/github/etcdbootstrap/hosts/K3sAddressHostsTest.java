@@ -46,6 +46,9 @@ class K3sAddressHostsTest {
   private static final List<Integer> ALL = List.of(1, 2, 3);
   private static final Duration LONGEST = Duration.ofMinutes(5);
 
+  /** The default route goes with a host's address, and K3s does not start again without it. */
+  private static final String ADD_GATEWAY = "ip route replace default via 192.168.7.1";
+
   @AutoClose private final Laptop laptop = Laptop.withHosts(K3sAddressHostsTest.class, 3);
 
   private int agent;
@@ -114,7 +117,8 @@ class K3sAddressHostsTest {
     Wait.until("keepalived has ended", LONGEST, () -> !isRunning(late));
     laptop.hosts.shell(late, "ip link set late name eth0; ip link set eth0 up").expect(0);
     Wait.until("keepalived runs again", LONGEST, () -> isRunning(late));
-    laptop.hosts.shell(late, "sleep 2; ip addr add %s brd + dev eth0".formatted(own)).expect(0);
+    String lease = "sleep 2; ip addr add %s brd + dev eth0; %s".formatted(own, ADD_GATEWAY);
+    laptop.hosts.shell(late, lease).expect(0);
 
     Wait.until("it holds the address", LONGEST, () -> holders().equals(List.of(late)));
     laptop.up().expect(0);
@@ -144,7 +148,10 @@ class K3sAddressHostsTest {
     String own = TestHosts.address(host) + "/24";
     laptop
         .hosts
-        .shell(host, "ip addr del %1$s dev eth0; ip addr add %1$s brd + dev eth0".formatted(own))
+        .shell(
+            host,
+            "ip addr del %1$s dev eth0; ip addr add %1$s brd + dev eth0; %2$s"
+                .formatted(own, ADD_GATEWAY))
         .expect(0);
     String first = "ip -o -4 addr show dev eth0 | head -n 1 | grep -q " + own;
     Wait.until("its own comes first", LONGEST, () -> laptop.hosts.shell(host, first).exit() == 0);
@@ -157,7 +164,7 @@ class K3sAddressHostsTest {
             + "' >/tmp/seed/cluster.yml; etcd-bootstrap plan --seed /tmp/seed";
     int holder = holders().get(0);
     assertThat(laptop.hosts.shell(holder, other).expect(2).err())
-        .contains(Phrases.THIS_HOST_IS, TestHosts.address(holder) + " (eth0)")
+        .contains(Phrases.MATCHES_NO_SINGLE_MEMBER, TestHosts.address(holder) + " (eth0)")
         .doesNotContain(SHARED);
 
     assertThat(laptop.up("root@" + SHARED).expect(1).out())
