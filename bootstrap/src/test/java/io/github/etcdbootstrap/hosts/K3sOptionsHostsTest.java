@@ -31,6 +31,7 @@ import org.junit.jupiter.api.TestMethodOrder;
   "core/k3s/Registries",
   "core/k3s/ServiceScript",
   "owner/up/k3s/",
+  "sh/lib/k3s-config-files",
   "sh/lib/k3s-unread-settings",
   "sh/ssh/k3s-trial"
 })
@@ -223,6 +224,7 @@ class K3sOptionsHostsTest extends K3sCardFixture {
     String before = process(1);
 
     assertThat(laptop.up().expect(1).out()).contains("x-k3s-m-2: error: ", "cannot unmarshal");
+    assertThat(status()).contains("registries.yaml:1: `insecure_skip_verify`");
 
     assertThat(process(1)).isEqualTo(before);
   }

@@ -6,7 +6,9 @@ import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.text.GoYaml;
 import io.github.etcdbootstrap.core.text.SafeText;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +32,16 @@ public final class ConfigFiles {
             file ->
                 GoYaml.read(file.value(), files.get(file).bytes())
                     .ifPresent(top -> top.entries().forEach(entry -> add(file, entry))));
+  }
+
+  /** Returns the files in the lines `PATH:BASE64` that sh/lib/k3s-config-files prints. */
+  public static Map<HostPath, Content> decode(String lines) {
+    Map<HostPath, Content> files = new HashMap<>();
+    for (String line : lines.lines().toList()) {
+      byte[] content = Base64.getDecoder().decode(line.replaceFirst("^.*:", ""));
+      files.put(HostPath.of(line.replaceFirst(":[^:]*$", "")), Content.of(content));
+    }
+    return files;
   }
 
   private void add(HostPath file, GoYaml.Entry entry) {

@@ -44,6 +44,15 @@ public record Registries(Content settings) {
     return GoYaml.read(source, file.bytes()).map(RegistriesSchema::check).orElse(List.of());
   }
 
+  /**
+   * Checks a file that the owner has put on a node. A part that K3s ignores does no harm there.
+   *
+   * @throws BadInput if K3s would not start with it
+   */
+  public static void requireReadable(Content onNode) {
+    GoYaml.read(FILE.value(), onNode.bytes()).ifPresent(RegistriesSchema::requireReadable);
+  }
+
   /** Returns the certificates and keys that the settings name, which each node needs. */
   public List<String> tlsFiles() {
     return check(Seed.REGISTRIES, settings);

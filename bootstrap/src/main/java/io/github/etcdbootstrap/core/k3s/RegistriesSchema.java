@@ -1,5 +1,6 @@
 package io.github.etcdbootstrap.core.k3s;
 
+import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Enumeration;
 import io.github.etcdbootstrap.core.text.GoYaml;
 import io.github.etcdbootstrap.core.text.NearestWord;
@@ -16,6 +17,9 @@ import java.util.stream.Stream;
 final class RegistriesSchema {
   private final List<String> files = new ArrayList<>();
 
+  /** The mistakes with which K3s starts. */
+  private final List<BadInput> ignored = new ArrayList<>();
+
   private interface Type {
     void check(String key, GoYaml value);
   }
@@ -25,21 +29,29 @@ final class RegistriesSchema {
   /**
    * Checks a document, and returns the certificates and keys that it names.
    *
-   * @throws io.github.etcdbootstrap.core.text.BadInput if K3s would refuse it, or ignore a part
+   * @throws BadInput if K3s would refuse it, or ignore a part
    */
   static List<String> check(GoYaml top) {
     RegistriesSchema schema = new RegistriesSchema();
     schema.document().check("", top);
+    if (!schema.ignored.isEmpty()) {
+      throw schema.ignored.get(0);
+    }
     top.requireLast();
     return schema.files.stream().filter(file -> !file.isEmpty()).distinct().toList();
   }
 
+  /** Checks only that K3s would not refuse a document. */
+  static void requireReadable(GoYaml top) {
+    new RegistriesSchema().document().check("", top);
+  }
+
   private Type document() {
-    Type text = RegistriesSchema::text;
+    Type text = this::text;
     Type file = (key, value) -> files.add(text(key, value));
     Type bool = RegistriesSchema::bool;
     Type rewrite = (key, value) -> entries(value).forEach(rule -> text(key, rule.value()));
-    Type mirror = fields(Map.of("endpoint", RegistriesSchema::endpoints, "rewrite", rewrite));
+    Type mirror = fields(Map.of("endpoint", this::endpoints, "rewrite", rewrite));
     Type auth =
         fields(Map.of("username", text, "password", text, "auth", text, "identity_token", text));
     Type tls =
@@ -57,7 +69,7 @@ final class RegistriesSchema {
     return fields(Map.of("mirrors", byRegistry(mirror), "configs", byRegistry(config)));
   }
 
-  private static Type fields(Map<String, Type> known) {
+  private Type fields(Map<String, Type> known) {
     return (parent, group) -> {
       for (GoYaml.Entry entry : entries(group)) {
         String key = entry.key().text();
@@ -68,13 +80,14 @@ final class RegistriesSchema {
             || !onlyDefinesAnchors(entry.value())) {
           // A key without a value may be the rest of a password with a comma.
           boolean isName = key.matches("[\\w.-]{1,40}") && !entry.value().isNull();
-          throw entry
-              .key()
-              .bad(
-                  "K3s ignores this key" + (isName ? ": `" + key + "`" : ""),
-                  NearestWord.hint(key, known.keySet())
-                      + "check its indentation; the keys here are "
-                      + Enumeration.and(List.copyOf(new TreeSet<>(known.keySet()))));
+          ignored.add(
+              entry
+                  .key()
+                  .bad(
+                      "K3s ignores this key" + (isName ? ": `" + key + "`" : ""),
+                      NearestWord.hint(key, known.keySet())
+                          + "check its indentation; the keys here are "
+                          + Enumeration.and(List.copyOf(new TreeSet<>(known.keySet())))));
         }
       }
     };
@@ -87,15 +100,16 @@ final class RegistriesSchema {
             && section.entries().stream().allMatch(entry -> entry.value().hasAnchor());
   }
 
-  private static Type byRegistry(Type settings) {
+  private Type byRegistry(Type settings) {
     return (section, registries) -> {
       for (GoYaml.Entry entry : entries(registries)) {
         if (!text(section, entry.key()).matches("\\*|[\\w.:\\[\\]-]+")) {
-          throw entry
-              .key()
-              .bad(
-                  "K3s matches no registry with this name below `%s`".formatted(section),
-                  "write only its host and port, such as nas.home.lan:5000, or \"*\" for all");
+          ignored.add(
+              entry
+                  .key()
+                  .bad(
+                      "K3s matches no registry with this name below `%s`".formatted(section),
+                      "write only its host and port, such as nas.home.lan:5000, or \"*\" for all"));
         }
         settings.check(section, entry.value());
       }
@@ -113,7 +127,7 @@ final class RegistriesSchema {
         .toList();
   }
 
-  private static void endpoints(String key, GoYaml value) {
+  private void endpoints(String key, GoYaml value) {
     if (!value.isList() && !value.isNull()) {
       throw value.bad(
           "`endpoint` is not a list", "write it like endpoint: [\"https://mirror.example.com\"]");
@@ -121,15 +135,16 @@ final class RegistriesSchema {
     value.items().forEach(item -> text(key, item));
   }
 
-  private static String text(String key, GoYaml value) {
+  private String text(String key, GoYaml value) {
     if (value.isList() || value.isMapping() || value.isMarkupOnly()) {
       throw value.bad(
           "`%s` has a value that YAML does not read as text".formatted(key),
           "write one value, in single quotes");
     } else if (value.isPlain() && value.text().matches("[‘-‟].*[‘-‟]")) {
-      throw value.bad(
-          "`%s` has typographic quotes, which K3s takes for a part of the text".formatted(key),
-          "replace them with plain quotes: \"");
+      ignored.add(
+          value.bad(
+              "`%s` has typographic quotes, which K3s takes for a part of the text".formatted(key),
+              "replace them with plain quotes: \""));
     }
     return value.text();
   }

@@ -145,6 +145,7 @@ record K3sFindings(
     Remedy remove = pi.shell("", "rc-service k3s stop; rm /etc/init.d/k3s");
     return Stream.of(
             new VitalsFindings(vitals, commands).withCommand("k3s-blocked"),
+            new OwnersK3sFiles(vitals).mistake().stream(),
             warnings(vitals, "k3s-lacks", pi.isK3sServer() ? remove.then(" && " + up) : up),
             warnings(
                 vitals,

@@ -49,7 +49,8 @@ record K3sOptionNotes(List<KnownPi> pis, List<K3sNode> nodes, OwnersCommands com
 
   private static Optional<Finding> unread(KnownPi pi, Vitals vitals) {
     List<String> files = vitals.texts("k3s-unread").toList();
-    if (files.isEmpty()) {
+    // A restart with a file that K3s cannot read would take it down.
+    if (files.isEmpty() || new OwnersK3sFiles(vitals).mistake().isPresent()) {
       return Optional.empty();
     }
     String restart = "rc-service %s restart".formatted(vitals.k3sService().orElse("k3s"));

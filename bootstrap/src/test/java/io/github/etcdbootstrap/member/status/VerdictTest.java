@@ -17,7 +17,9 @@ import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.member.plan.ExampleCluster;
 import io.github.etcdbootstrap.member.plan.StatusBuilder;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -85,6 +87,31 @@ class VerdictTest {
     assertThat(cluster.overview().findings().get(1).remedy().text()).startsWith("once the disk");
     cluster.stopEtcd(2);
     assertThat(verdict()).startsWith("Outage: x-k3s-m-3: the disk of /ssd");
+  }
+
+  /** The restart that applies a changed file would take K3s down. */
+  @Test
+  void aFileThatK3sCannotReadIsNamedInPlaceOfARestart() {
+    String changed = "k3s-unread config.yaml";
+    cluster.answer("x-k3s-m-3", changed, k3sFile("config.yaml", "node-label: [a"));
+    assertThat(verdict()).startsWith("Warning: K3s cannot read its settings on x-k3s-m-3");
+    assertThat(cluster.overview().findings())
+        .noneMatch(finding -> finding.remedy().text().contains("rc-service k3s restart"));
+
+    String tls = "configs: {a.lan: {tls: {%s}}}";
+    cluster.answer(
+        "x-k3s-m-3",
+        "stopped k3s",
+        k3sFile("registries.yaml", tls.formatted("insecure_skip_verify: 'true'")));
+    assertThat(verdict()).startsWith("Failure: K3s cannot read its settings on x-k3s-m-3");
+
+    cluster.answer("x-k3s-m-3", k3sFile("registries.yaml", tls.formatted("ignored: key")));
+    assertThat(verdict()).startsWith("All is well");
+  }
+
+  private static String k3sFile(String name, String text) {
+    return "k3s-config /etc/rancher/k3s/%s:%s"
+        .formatted(name, Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8)));
   }
 
   private static ListedMember learner(String name, int host, String... clientUrls) {

@@ -4,16 +4,12 @@ import io.github.etcdbootstrap.core.k3s.ConfigFiles;
 import io.github.etcdbootstrap.core.k3s.K3sOption;
 import io.github.etcdbootstrap.core.k3s.ServerSettings;
 import io.github.etcdbootstrap.core.k3s.ServiceScript;
-import io.github.etcdbootstrap.core.model.Content;
-import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Parse;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.ssh.HostScript;
-import java.util.Base64;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -68,16 +64,7 @@ public final class K3sSettings {
   private static ConfigFiles parse(ReachedHost host) {
     return new ConfigFiles(
         host.question("the settings of K3s", HostScript.K3S_SETTINGS.call())
-            .answer(text -> Parse.of(K3sSettings::decode, text)));
-  }
-
-  private static Map<HostPath, Content> decode(String lines) {
-    Map<HostPath, Content> files = new HashMap<>();
-    for (String line : lines.lines().toList()) {
-      byte[] content = Base64.getDecoder().decode(line.replaceFirst("^.*:", ""));
-      files.put(HostPath.of(line.replaceFirst(":[^:]*$", "")), Content.of(content));
-    }
-    return files;
+            .answer(text -> Parse.of(ConfigFiles::decode, text)));
   }
 
   /** Returns the options that the K3s service has on any of these hosts. */
