@@ -95,9 +95,11 @@ running() {
   jobs -pr | wc -l
 }
 
-# A test mostly waits, so a core carries two. On a busy machine they run one after the other.
+# A test mostly waits, so a core carries two. On a busy machine they run one after the other, until the load has fallen
+# once. From then on it is that of the tests themselves, and waiting for it would leave the cores idle.
 has_room() {
-  (($(running) == 0 || ($(running) < 2 * $(nproc) && $(load) < 3 * $(nproc))))
+  if (($(load) < 3 * $(nproc))); then room=$((2 * $(nproc))); fi
+  (($(running) < ${room:-1}))
 }
 
 # A failure stops the tests of a change. Other runs go on, as long as there is a JAR to test.

@@ -54,6 +54,16 @@ class RunnerTest {
   }
 
   @Test
+  void theLoadOfItsOwnTestsHoldsUpNoOther() {
+    checkout.answer("MediumHostsTest", "echo 50.00 >../load; sleep 1");
+    checkout.answer("OtherHostsTest", "touch ../third");
+    checkout.answer(
+        "SlowHostsTest", "timeout 30 sh -c 'until [ -e ../third ]; do sleep 0.1; done' || exit");
+
+    checkout.shell("./test --all SlowHostsTest MediumHostsTest OtherHostsTest").expect(0);
+  }
+
+  @Test
   void anotherSeedIsAnotherSample() {
     String jar = "mkdir bootstrap/target; echo built >bootstrap/target/etcd-bootstrap.jar;";
 
