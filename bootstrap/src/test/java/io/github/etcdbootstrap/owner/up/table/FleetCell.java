@@ -120,10 +120,13 @@ record FleetCell(String name, Supplier<FleetOwner> beginning, Consumer<FleetOwne
   }
 
   private static void doOnGoodDay(FleetJob job, FleetOwner owner) {
+    List<String> before = owner.judge.troubles();
     boolean hasSucceeded = owner.typeJob().exit() == 0;
     if (!hasSucceeded && !job.isMistake) {
       owner.judge.findings.add("fails on a good day");
-    } else if (hasSucceeded && !job.leavesPisDown) {
+    } else if (!hasSucceeded) {
+      owner.judge.judgeUndo(before);
+    } else if (!job.leavesPisDown) {
       owner.requireNothingLeft();
     }
     owner.switchAllOn();

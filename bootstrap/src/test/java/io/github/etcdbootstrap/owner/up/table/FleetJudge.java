@@ -26,6 +26,7 @@ import java.util.Set;
  *   <li>After a run that succeeded, a second one changes nothing.
  *   <li>No working K3s server is stopped while another one is down.
  *   <li>Exit code 0 never comes with a failure that the run has caused.
+ *   <li>A setting with which K3s fails is undone by the same run.
  * </ol>
  */
 final class FleetJudge implements ModelFleet.Observer {
@@ -132,10 +133,18 @@ final class FleetJudge implements ModelFleet.Observer {
    * @param before the troubles that the run has not caused
    */
   void judgeSuccess(List<String> before) {
-    troubles().stream()
+    newTrouble(before).ifPresent(trouble -> findings.add("exit 0 with a failure: " + trouble));
+  }
+
+  /** Judges a run that has failed because of the owner's mistake. */
+  void judgeUndo(List<String> before) {
+    newTrouble(before).ifPresent(trouble -> findings.add("not undone: " + trouble));
+  }
+
+  private Optional<String> newTrouble(List<String> before) {
+    return troubles().stream()
         .filter(trouble -> !before.contains(trouble) && !job.leavesPisDown)
-        .findFirst()
-        .ifPresent(trouble -> findings.add("exit 0 with a failure: " + trouble));
+        .findFirst();
   }
 
   /**
