@@ -167,8 +167,7 @@ record MemberCases(Contract on) {
         .map(HostPath::value)
         .filter(file -> file.startsWith(SEED + "/birth"))
         .forEach(file -> on.save(2, file, "600", on.fetch(1, FILE.call("print", file))));
-    on.expect(2, APPLY, ExitCode.REFUSED);
-    on.expect(2, program("apply --rejoin"), 0);
+    on.expect(2, APPLY, 0);
     on.expect(2, ETCDCTL.call("get", "--print-value-only", "/notes/b"), 0, "saved");
   }
 

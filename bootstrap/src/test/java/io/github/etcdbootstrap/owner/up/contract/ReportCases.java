@@ -140,12 +140,10 @@ record ReportCases(Contract on) {
         ETCDCTL.call("get", "--write-out=json", "--prefix", K3sNode.KEYS),
         0,
         ".*\"kvs\":(.*?\"value\":\"azhz){4}.*");
-    on.expect(
-        2,
-        STORED.call(),
-        0,
-        ".*\"kvs\":(.*?\"value\":\"azhz){4}.*",
-        "/etcd-bootstrap/system/x-k3s-m-1");
+    String note = "/etcd-bootstrap/system/other";
+    on.expect(1, ETCDCTL.call("put", note, "x"), 0);
+    on.expect(2, STORED.call(), 0, ".*\"kvs\":(.*?\"value\":\"azhz){4}.*", note, "x");
+    on.expect(1, ETCDCTL.call("del", note), 0);
     on.expect(3, ETCDCTL.call("del", "/notes/a"), 0, "1");
     on.expect(3, ETCDCTL.call("del", "/notes/a"), 0, "0");
   }

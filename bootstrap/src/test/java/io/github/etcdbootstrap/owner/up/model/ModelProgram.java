@@ -38,8 +38,8 @@ record ModelProgram(ModelPi pi) {
       if (words.get(0).equals("k3s")) {
         return pi.k3s().scripts().prepare(words).json();
       }
-      if (words.get(0).matches("plan|apply") && !words.contains("--rejoin")) {
-        requireNoRejoin();
+      if (words.get(0).matches("plan|apply")) {
+        requireOwnCluster(words.contains("--rejoin"));
       }
       return new Message(Message.Kind.RESULT, command(words) + "\n").json();
     } catch (ScriptExit e) {
@@ -114,14 +114,21 @@ record ModelProgram(ModelPi pi) {
         .isPresent();
   }
 
-  private void requireNoRejoin() {
+  /** Data of an earlier birth is no reason to refuse: the member moves it aside, and joins. */
+  private void requireOwnCluster(boolean mayRejoin) {
     refuseUnless(
-        pi.data.isPresent()
+        mayRejoin
+            || pi.data.isPresent()
             || pi.below(MARKS).keySet().stream().noneMatch(mark -> mark.endsWith(".left")),
         pi + " has left this cluster");
     refuseUnless(
-        pi.data.stream().allMatch(data -> pi.read(SEED + "/birth.yml").contains(data.token())),
-        "its data belongs to a cluster that was given up");
+        pi.data.stream().allMatch(data -> knowsBirth(data.token())),
+        "its data belongs to another cluster");
+  }
+
+  private boolean knowsBirth(String token) {
+    return pi.below(SEED).keySet().stream()
+        .anyMatch(path -> path.startsWith(SEED + "/birth") && pi.read(path).contains(token));
   }
 
   private boolean isCurrent() {
