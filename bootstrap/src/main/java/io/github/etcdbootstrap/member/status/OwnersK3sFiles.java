@@ -30,7 +30,7 @@ record OwnersK3sFiles(Vitals vitals) {
           new Finding(
               Finding.Severity.WARNING,
               "K3s cannot read its settings on %s: %s".formatted(vitals.host(), why.cause()),
-              "in that file on %s, %s".formatted(vitals.host(), why.fix())));
+              why.fix().between("in that file on " + vitals.host() + ", ", "")));
     }
   }
 }
