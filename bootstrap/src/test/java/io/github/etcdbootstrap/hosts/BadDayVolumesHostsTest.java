@@ -9,6 +9,7 @@ import io.github.etcdbootstrap.hosts.support.K3sOnLaptop;
 import io.github.etcdbootstrap.hosts.support.K3sPod;
 import io.github.etcdbootstrap.hosts.support.Laptop;
 import io.github.etcdbootstrap.hosts.support.ResticOnLaptop;
+import io.github.etcdbootstrap.hosts.support.SavedCluster;
 import io.github.etcdbootstrap.hosts.support.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -64,7 +65,7 @@ class BadDayVolumesHostsTest {
 
   @Test
   void allThatCanBeHadComesBack() throws IOException {
-    installK3s();
+    SavedCluster.K3S.putInto(laptop);
     list(PHOTOS);
     list(OLD_DRAFTS);
     onThird(FILL_VOLUMES.formatted(STORAGE, PHOTOS, OLD_DRAFTS));
@@ -107,14 +108,6 @@ class BadDayVolumesHostsTest {
     assertThat(laptop.run("volume list blog/drafts").out())
         .contains("VOLUME", "blog/drafts")
         .doesNotContain("home/");
-  }
-
-  private void installK3s() {
-    K3sOnLaptop.into(laptop.shared("k3s"), BadDayVolumesHostsTest.class);
-    ResticOnLaptop.into(laptop);
-    laptop.seedWithRelease(3);
-    Stream.of(1, 2, 3).forEach(this::connect);
-    laptop.up("--k3s", "--yes").expect(0);
   }
 
   /** Gives a host the part of the Internet that K3s' installer needs, and Alpine's packages. */

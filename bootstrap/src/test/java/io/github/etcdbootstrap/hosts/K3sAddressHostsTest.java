@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.hosts.support.Background;
-import io.github.etcdbootstrap.hosts.support.K3sOnLaptop;
 import io.github.etcdbootstrap.hosts.support.KeepalivedOnLaptop;
 import io.github.etcdbootstrap.hosts.support.Laptop;
 import io.github.etcdbootstrap.hosts.support.LocalCommand;
 import io.github.etcdbootstrap.hosts.support.Result;
+import io.github.etcdbootstrap.hosts.support.SavedCluster;
 import io.github.etcdbootstrap.hosts.support.TestHosts;
 import io.github.etcdbootstrap.hosts.support.Wait;
 import java.nio.file.Files;
@@ -55,11 +55,9 @@ class K3sAddressHostsTest {
 
   @BeforeAll
   void installK3s() {
-    K3sOnLaptop.into(laptop.shared("k3s"), K3sAddressHostsTest.class);
+    SavedCluster.K3S.putInto(laptop);
     KeepalivedOnLaptop.into(laptop);
     ALL.forEach(host -> laptop.hosts.shell(host, KeepalivedOnLaptop.APK).expect(0));
-    laptop.seedWithRelease(3);
-    laptop.up("--k3s", "--yes").expect(0);
   }
 
   @Test

@@ -6,6 +6,7 @@ import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.hosts.support.K3sWrites;
 import io.github.etcdbootstrap.hosts.support.Laptop;
+import io.github.etcdbootstrap.hosts.support.SavedCluster;
 import io.github.etcdbootstrap.hosts.support.TestCluster;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -22,9 +23,8 @@ class K3sUpHostsTest {
   @Test
   void k3sContinuesToWriteDuringAnUpgradeAndWithANewCa() {
     try (Laptop laptop = Laptop.withHosts(getClass(), 3)) {
-      laptop.seedWithRelease(3);
+      SavedCluster.ETCD.putInto(laptop);
       laptop.knowing("3.5.36", NEXT);
-      laptop.up().expect(0);
       K3sWrites.install(laptop.hosts, SERVER, laptop.shared("k3s"), "/opt/ssh/k3s");
       laptop.hosts.exec(SERVER, "etcd-bootstrap", "k3s").expect(0);
       K3sWrites writes = K3sWrites.begin(TestCluster.of(laptop, 3), SERVER);

@@ -6,6 +6,7 @@ import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.hosts.support.Laptop;
 import io.github.etcdbootstrap.hosts.support.Result;
+import io.github.etcdbootstrap.hosts.support.SavedCluster;
 import io.github.etcdbootstrap.hosts.support.TestCluster;
 import io.github.etcdbootstrap.hosts.support.TestHosts;
 import io.github.etcdbootstrap.hosts.support.WriteLoad;
@@ -37,8 +38,7 @@ class MinorVersionHostsTest {
   /** etcd 3.5.2 does not store durably that a replaced member votes, so one is included. */
   @BeforeAll
   void withAReplacedMember() {
-    laptop.seedWithRelease(3);
-    laptop.up().expect(0);
+    SavedCluster.ETCD.putInto(laptop);
     laptop.newCards(2);
     laptop.up().expect(0);
     laptop.knowing(LATE, NEXT, LAST);

@@ -10,6 +10,7 @@ import io.github.etcdbootstrap.hosts.support.Laptop;
 import io.github.etcdbootstrap.hosts.support.LocalCommand;
 import io.github.etcdbootstrap.hosts.support.ResticOnLaptop;
 import io.github.etcdbootstrap.hosts.support.Result;
+import io.github.etcdbootstrap.hosts.support.SavedCluster;
 import io.github.etcdbootstrap.hosts.support.WritingPod;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -65,10 +66,10 @@ class OwnStoreHostsTest {
 
   @BeforeAll
   void prepareHosts() throws IOException {
+    SavedCluster.ETCD.putInto(laptop);
     K3sOnLaptop.into(laptop.shared("k3s"), OwnStoreHostsTest.class);
     ResticOnLaptop.into(laptop);
     FixturePrograms.copyPackage("openssh-client", laptop.shared("restic"));
-    laptop.seedWithRelease(3);
     Stream.of(1, 2, 3).forEach(host -> ResticOnLaptop.connect(laptop, host));
     Path keys = laptop.shared("nas");
     LocalCommand.run(Map.of(), Duration.ofMinutes(1), List.of("sh", "-ec", MAKE_KEYS, "" + keys))

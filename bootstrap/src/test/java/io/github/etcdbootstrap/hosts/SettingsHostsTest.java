@@ -11,6 +11,7 @@ import io.github.etcdbootstrap.hosts.support.K3sOnLaptop;
 import io.github.etcdbootstrap.hosts.support.Laptop;
 import io.github.etcdbootstrap.hosts.support.ResticOnLaptop;
 import io.github.etcdbootstrap.hosts.support.Result;
+import io.github.etcdbootstrap.hosts.support.SavedCluster;
 import io.github.etcdbootstrap.hosts.support.WritingPod;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -139,10 +140,10 @@ class SettingsHostsTest {
 
   @BeforeAll
   void aPiWithSettings() throws IOException {
+    SavedCluster.ETCD.putInto(laptop);
     K3sOnLaptop.into(laptop.shared("k3s"), SettingsHostsTest.class);
     AlpineOnLaptop.of(laptop, SettingsHostsTest.class);
     installRestic = ResticOnLaptop.into(laptop);
-    laptop.seedWithRelease(PI);
     Files.writeString(laptop.seed("volume-store"), "/mnt/nas/pis\n");
     Files.writeString(
         laptop.seed("pi-files"), "/opt/fan\n/etc/ssh\n/srv/private/app  # keys\n/etc/export\n");

@@ -10,6 +10,7 @@ import io.github.etcdbootstrap.hosts.support.K3sOnLaptop;
 import io.github.etcdbootstrap.hosts.support.Laptop;
 import io.github.etcdbootstrap.hosts.support.Messages;
 import io.github.etcdbootstrap.hosts.support.Result;
+import io.github.etcdbootstrap.hosts.support.SavedCluster;
 import io.github.etcdbootstrap.hosts.support.TestCluster;
 import io.github.etcdbootstrap.hosts.support.TestFolder;
 import io.github.etcdbootstrap.hosts.support.TestHosts;
@@ -55,8 +56,8 @@ class ShutdownHostsTest {
 
   @BeforeAll
   void install() throws IOException {
+    SavedCluster.ETCD.putInto(laptop);
     K3sOnLaptop.into(laptop.shared("k3s"), ShutdownHostsTest.class);
-    laptop.seedWithRelease(3);
     for (int host : ALL) {
       hosts.shell(host, K3sOnLaptop.CONNECT).expect(0);
       if (K3sOnLaptop.IS_REAL) {

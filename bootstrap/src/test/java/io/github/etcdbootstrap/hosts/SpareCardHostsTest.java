@@ -10,6 +10,7 @@ import io.github.etcdbootstrap.hosts.support.Laptop;
 import io.github.etcdbootstrap.hosts.support.LocalCommand;
 import io.github.etcdbootstrap.hosts.support.ResticOnLaptop;
 import io.github.etcdbootstrap.hosts.support.Result;
+import io.github.etcdbootstrap.hosts.support.SavedCluster;
 import io.github.etcdbootstrap.hosts.support.TestHosts;
 import io.github.etcdbootstrap.hosts.support.Wait;
 import io.github.etcdbootstrap.hosts.support.WritingPod;
@@ -95,12 +96,12 @@ class SpareCardHostsTest {
   @BeforeAll
   void installK3s() {
     TestHosts.requireOwnKernel(SpareCardHostsTest.class);
+    SavedCluster.ETCD.putInto(laptop);
     K3sOnLaptop.into(laptop.shared("k3s"), SpareCardHostsTest.class);
     ResticOnLaptop.into(laptop);
     // Alpine's own ifup. The other hosts have that of busybox.
     Path ifup = laptop.shared("ifup");
     FixturePrograms.copyPackage("ifupdown-ng", ifup);
-    laptop.seedWithRelease(OLD);
     for (int host : new int[] {1, 2, OLD, AGENT}) {
       laptop.hosts.shell(host, PREPARE.formatted("/", "/opt/ssh/restic")).expect(0);
     }

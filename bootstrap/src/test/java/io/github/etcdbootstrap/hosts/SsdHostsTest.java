@@ -13,6 +13,7 @@ import io.github.etcdbootstrap.hosts.support.LocalCommand;
 import io.github.etcdbootstrap.hosts.support.ManualPage;
 import io.github.etcdbootstrap.hosts.support.ResticOnLaptop;
 import io.github.etcdbootstrap.hosts.support.Result;
+import io.github.etcdbootstrap.hosts.support.SavedCluster;
 import io.github.etcdbootstrap.hosts.support.TestHosts;
 import io.github.etcdbootstrap.hosts.support.WritingPod;
 import java.io.IOException;
@@ -69,9 +70,9 @@ class SsdHostsTest {
   @BeforeAll
   void installK3s() {
     TestHosts.requireOwnKernel(SsdHostsTest.class);
+    SavedCluster.ETCD.putInto(laptop);
     K3sOnLaptop.into(laptop.shared("k3s"), SsdHostsTest.class);
     ResticOnLaptop.into(laptop);
-    laptop.seedWithRelease(3);
     laptop.hosts.serial(1, "CARD");
     laptop.hosts.powerCut(1);
     laptop.hosts.boot(1);

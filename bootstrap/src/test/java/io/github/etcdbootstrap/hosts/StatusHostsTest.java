@@ -9,6 +9,7 @@ import io.github.etcdbootstrap.hosts.support.DiskSnapshot;
 import io.github.etcdbootstrap.hosts.support.Laptop;
 import io.github.etcdbootstrap.hosts.support.LocalCommand;
 import io.github.etcdbootstrap.hosts.support.Result;
+import io.github.etcdbootstrap.hosts.support.SavedCluster;
 import io.github.etcdbootstrap.hosts.support.TestFolder;
 import io.github.etcdbootstrap.hosts.support.Wait;
 import java.nio.file.Path;
@@ -55,8 +56,7 @@ class StatusHostsTest {
 
   @BeforeAll
   void up() {
-    laptop.seedWithRelease(3);
-    laptop.up().expect(0);
+    SavedCluster.ETCD.putInto(laptop);
   }
 
   @Test

@@ -9,6 +9,7 @@ import io.github.etcdbootstrap.hosts.support.K3sOnLaptop;
 import io.github.etcdbootstrap.hosts.support.Laptop;
 import io.github.etcdbootstrap.hosts.support.LocalCommand;
 import io.github.etcdbootstrap.hosts.support.Result;
+import io.github.etcdbootstrap.hosts.support.SavedCluster;
 import io.github.etcdbootstrap.hosts.support.TestCluster;
 import io.github.etcdbootstrap.hosts.support.TestFolder;
 import io.github.etcdbootstrap.hosts.support.TestHosts;
@@ -67,8 +68,7 @@ class StolenHostsTest {
 
   @BeforeAll
   void formCluster() {
-    laptop.seedWithRelease(3);
-    laptop.up(Laptop.login(1), Laptop.login(2), Laptop.login(3)).expect(0);
+    SavedCluster.ETCD.putInto(laptop);
   }
 
   @Test

@@ -7,6 +7,7 @@ import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.hosts.support.K3sOnLaptop;
 import io.github.etcdbootstrap.hosts.support.Laptop;
 import io.github.etcdbootstrap.hosts.support.Result;
+import io.github.etcdbootstrap.hosts.support.SavedCluster;
 import io.github.etcdbootstrap.hosts.support.TestFolder;
 import io.github.etcdbootstrap.hosts.support.TestHosts;
 import io.github.etcdbootstrap.hosts.support.Wait;
@@ -69,10 +70,7 @@ class UpAgainHostsTest {
 
   @BeforeEach
   void aClusterOfThree() {
-    laptop.forget();
-    laptop.newCards(1, 2, 3, 4);
-    laptop.seedWithRelease(3);
-    laptop.up().expect(0);
+    SavedCluster.ETCD.putInto(laptop);
     laptop.hosts.shell(1, ETCDCTL + "put acknowledged before").expect(0);
   }
 

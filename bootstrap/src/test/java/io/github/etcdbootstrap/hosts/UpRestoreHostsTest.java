@@ -7,6 +7,7 @@ import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.host.TestDatabase;
 import io.github.etcdbootstrap.hosts.support.Laptop;
 import io.github.etcdbootstrap.hosts.support.Result;
+import io.github.etcdbootstrap.hosts.support.SavedCluster;
 import io.github.etcdbootstrap.hosts.support.TestFolder;
 import io.github.etcdbootstrap.hosts.support.TestHosts;
 import io.github.etcdbootstrap.hosts.support.TestSeed;
@@ -93,18 +94,10 @@ class UpRestoreHostsTest {
 
   @AutoClose private final Laptop laptop = Laptop.withHosts(UpRestoreHostsTest.class, 3);
 
-  private boolean isUsed;
-
   /** Creates a cluster with a snapshot on the laptop, and writes another key after that. */
   @BeforeEach
   void aClusterThatHasRunForAWhile() {
-    if (isUsed) {
-      laptop.forget();
-      laptop.newCards(1, 2, 3);
-    }
-    isUsed = true;
-    laptop.seedWithRelease(3);
-    laptop.up().expect(0);
+    SavedCluster.ETCD.putInto(laptop);
     // The name of K3s' own keys follows from its token, which this host has.
     String token = "mkdir -p %1$s; echo K10ab::server:another >%1$s/token; ";
     laptop

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.hosts.support.Laptop;
+import io.github.etcdbootstrap.hosts.support.SavedCluster;
 import io.github.etcdbootstrap.hosts.support.TestCluster;
 import io.github.etcdbootstrap.hosts.support.WriteLoad;
 import java.io.IOException;
@@ -22,8 +23,7 @@ class UpUnderLoadHostsTest {
   @Test
   void noAcknowledgedWriteIsLost() throws IOException {
     try (Laptop laptop = Laptop.withHosts(UpUnderLoadHostsTest.class, 5)) {
-      laptop.seedWithRelease(3);
-      laptop.up().expect(0);
+      SavedCluster.ETCD.putInto(laptop);
 
       laptop.newCards(2);
       upUnderLoad("a new card", laptop, 3);

@@ -12,6 +12,7 @@ import io.github.etcdbootstrap.hosts.support.KeepalivedOnLaptop;
 import io.github.etcdbootstrap.hosts.support.KubectlWrites;
 import io.github.etcdbootstrap.hosts.support.Laptop;
 import io.github.etcdbootstrap.hosts.support.Result;
+import io.github.etcdbootstrap.hosts.support.SavedCluster;
 import io.github.etcdbootstrap.hosts.support.TestCluster;
 import io.github.etcdbootstrap.hosts.support.TestHosts;
 import io.github.etcdbootstrap.hosts.support.Wait;
@@ -87,10 +88,10 @@ class UpdateHostsTest {
 
   @BeforeAll
   void installAll() {
+    SavedCluster.ETCD.putInto(laptop);
     K3sOnLaptop.into(laptop.shared("k3s"), UpdateHostsTest.class);
     alpine = AlpineOnLaptop.of(laptop, UpdateHostsTest.class);
     KeepalivedOnLaptop.into(laptop);
-    laptop.seedWithRelease(3);
     ALL.forEach(host -> on(host, KeepalivedOnLaptop.APK));
     if (K3sOnLaptop.IS_REAL) {
       ALL.forEach(host -> K3sPod.prepare(laptop.hosts, host));

@@ -8,6 +8,7 @@ import io.github.etcdbootstrap.hosts.support.K3sOnLaptop;
 import io.github.etcdbootstrap.hosts.support.Laptop;
 import io.github.etcdbootstrap.hosts.support.ResticOnLaptop;
 import io.github.etcdbootstrap.hosts.support.Result;
+import io.github.etcdbootstrap.hosts.support.SavedCluster;
 import io.github.etcdbootstrap.hosts.support.TestHosts;
 import io.github.etcdbootstrap.hosts.support.WritingPod;
 import java.io.IOException;
@@ -42,9 +43,9 @@ class VolumeStatusHostsTest {
   /** The store of the first member stands for the NAS. */
   @Test
   void namesThePlaceAndReplacesTheCardWithACopyOnOtherPis() throws IOException {
+    SavedCluster.ETCD.putInto(laptop);
     K3sOnLaptop.into(laptop.shared("k3s"), VolumeStatusHostsTest.class);
     ResticOnLaptop.into(laptop);
-    laptop.seedWithRelease(3);
     for (int host = 1; host <= 3; host++) {
       ResticOnLaptop.connect(laptop, host);
     }

@@ -10,6 +10,7 @@ import io.github.etcdbootstrap.hosts.support.K3sOnLaptop;
 import io.github.etcdbootstrap.hosts.support.Laptop;
 import io.github.etcdbootstrap.hosts.support.ResticOnLaptop;
 import io.github.etcdbootstrap.hosts.support.Result;
+import io.github.etcdbootstrap.hosts.support.SavedCluster;
 import io.github.etcdbootstrap.hosts.support.TestCluster;
 import io.github.etcdbootstrap.hosts.support.TestHosts;
 import io.github.etcdbootstrap.hosts.support.Wait;
@@ -79,6 +80,7 @@ class VolumesHostsTest {
 
   @BeforeAll
   void startApplications() throws IOException {
+    SavedCluster.ETCD.putInto(laptop);
     K3sOnLaptop.into(laptop.shared("k3s"), VolumesHostsTest.class);
     ResticOnLaptop.into(laptop);
     Path programs = laptop.shared("restic").resolve("usr/bin");
@@ -86,7 +88,6 @@ class VolumesHostsTest {
     Files.writeString(programs.resolve("restic"), SLOW_RESTIC);
     assertThat(programs.resolve("restic").toFile().setExecutable(true, false)).isTrue();
     FixturePrograms.copyPackage("sqlite3", laptop.shared("restic"));
-    laptop.seedWithRelease(3);
     Stream.of(1, 2, 3, AGENT).forEach(this::connect);
     laptop.up("--k3s", "--yes", "--agent", Laptop.login(AGENT)).expect(0);
     pods =

@@ -2,10 +2,8 @@ package io.github.etcdbootstrap.hosts.support;
 
 import io.github.etcdbootstrap.hosts.JobsHostsTest;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -36,7 +34,6 @@ public final class JobCluster implements AutoCloseable {
 
   static final List<Integer> ALL = IntStream.rangeClosed(1, BLANK).boxed().toList();
   static final String K3S_VERSION = "v1.34.3+k3s1";
-  private static final Duration COPYING = Duration.ofMinutes(5);
 
   /** Gives a card the programs that it would download, and an ssh server at each boot. */
   private static final String EQUIP =
@@ -68,11 +65,11 @@ public final class JobCluster implements AutoCloseable {
   private boolean isChanged;
 
   void setUp() {
+    SavedCluster.ETCD.putInto(laptop);
     K3sOnLaptop.into(laptop.shared("k3s"), JobsHostsTest.class);
     ResticOnLaptop.into(laptop);
     hosts.powerCut(NEW, BLANK);
     NODES.forEach(this::equip);
-    laptop.seedWithRelease(MEMBERS.size());
     laptop
         .upAndArchive("--k3s --yes --k3s-version", K3S_VERSION, "--agent", Laptop.login(AGENT))
         .expect(0);
@@ -85,8 +82,9 @@ public final class JobCluster implements AutoCloseable {
   public void build() {
     setUp();
     hosts.switchOff(NODES.toArray(Integer[]::new));
-    NODES.forEach(host -> copy(hosts.disk(host), saved.resolve(TestHosts.name(host))));
-    copy(home(), saved.resolve("laptop"));
+    NODES.forEach(
+        host -> TestFolder.replaceContent(hosts.disk(host), saved.resolve(TestHosts.name(host))));
+    TestFolder.replaceContent(home(), saved.resolve("laptop"));
     hosts.boot(NODES.toArray(Integer[]::new));
   }
 
@@ -113,25 +111,21 @@ public final class JobCluster implements AutoCloseable {
 
   private void restore() {
     switchAllOff();
-    NODES.forEach(host -> copy(saved.resolve(TestHosts.name(host)), hosts.disk(host)));
-    copy(saved.resolve("laptop"), home());
+    NODES.forEach(
+        host -> TestFolder.replaceContent(saved.resolve(TestHosts.name(host)), hosts.disk(host)));
+    TestFolder.replaceContent(saved.resolve("laptop"), home());
     laptop.forgetHostKeys();
     hosts.boot(NODES.toArray(Integer[]::new));
   }
 
   private void switchAllOff() {
-    ALL.stream().filter(this::isOn).forEach(hosts::powerCut);
+    hosts.cutPowerOfThoseThatAreOn(ALL.toArray(Integer[]::new));
     switchedOff.clear();
-  }
-
-  private static void copy(Path from, Path to) {
-    String copy = "mkdir -p $1 && find $1/ -mindepth 1 -delete && cp -a --sparse=always $0/. $1";
-    LocalCommand.run(Map.of(), COPYING, List.of("sh", "-c", copy, "" + from, "" + to)).expect(0);
   }
 
   /** Returns the folder on the laptop in which the owner types. */
   Path home() {
-    return laptop.seed("").getParent();
+    return laptop.home();
   }
 
   WritingPod volume() {

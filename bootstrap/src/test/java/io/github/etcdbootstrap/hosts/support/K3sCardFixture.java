@@ -97,10 +97,10 @@ public abstract class K3sCardFixture {
 
   @BeforeAll
   void installK3s() {
+    SavedCluster.ETCD.putInto(laptop);
     K3sOnLaptop.into(laptop.shared("k3s"), getClass());
     installRestic = ResticOnLaptop.into(laptop);
     saveSettings("owner.yaml", "node-label: shelf=top\n");
-    laptop.seedWithRelease(3);
     for (int host : ALL) {
       connect(host);
 

@@ -1,14 +1,11 @@
 package io.github.etcdbootstrap.hosts.support;
 
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** A saved copy of a cluster's cards and stick, which can be restored any number of times. */
 public final class KeptCluster {
-  private static final Duration COPYING = Duration.ofMinutes(5);
   private static final String STICK = "stick";
 
   /**
@@ -26,9 +23,9 @@ public final class KeptCluster {
   KeptCluster(TestCluster cluster) {
     cluster.hosts.switchOff(cluster.all());
     for (int host : cluster.all()) {
-      copy(cluster.hosts.disk(host), kept.resolve(TestHosts.name(host)));
+      TestFolder.replaceContent(cluster.hosts.disk(host), kept.resolve(TestHosts.name(host)));
     }
-    copy(cluster.seed.stick(), kept.resolve(STICK));
+    TestFolder.replaceContent(cluster.seed.stick(), kept.resolve(STICK));
   }
 
   /** Returns a newly formed cluster, which all test classes share. */
@@ -58,21 +55,11 @@ public final class KeptCluster {
   /** Does the same for hosts that are off. */
   void startIn(TestCluster cluster) {
     for (int host : cluster.all()) {
-      copy(kept.resolve(TestHosts.name(host)), cluster.hosts.disk(host));
+      TestFolder.replaceContent(kept.resolve(TestHosts.name(host)), cluster.hosts.disk(host));
     }
-    copy(kept.resolve(STICK), cluster.seed.stick());
+    TestFolder.replaceContent(kept.resolve(STICK), cluster.seed.stick());
     cluster.nameCards();
     cluster.hosts.boot(cluster.all());
     cluster.awaitHealthy(cluster.all());
-  }
-
-  private static void copy(Path from, Path to) {
-    run("mkdir", "-p", to.toString());
-    run("find", to.toString(), "-mindepth", "1", "-delete");
-    run("cp", "-a", "--reflink=auto", from + "/.", to.toString());
-  }
-
-  private static void run(String... command) {
-    LocalCommand.run(Map.of(), COPYING, List.of(command)).expect(0);
   }
 }

@@ -31,25 +31,26 @@ public final class Laptop implements AutoCloseable {
       Path.of("..", "test-fixtures", "ssh-server").toAbsolutePath().normalize().toString();
 
   /** The program on the laptop. `-Dlaptop.jar=FILE` selects another one, such as an earlier one. */
-  private static final Path JAR =
+  static final Path JAR =
       Path.of(System.getProperty("laptop.jar", "target/etcd-bootstrap.jar")).toAbsolutePath();
 
   /** The quick compiler and the small collector take a quarter less of the processor. */
   private static final String QUICK_JAVA = "java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC";
 
   public final TestHosts hosts;
+  final int count;
   private final Path ssh;
   private final Path home;
   private Path jar = JAR;
   private String archiveOption = ClassArchive.flagsOfLaptop();
 
-  private Laptop(TestHosts hosts, Path ssh) {
-    this(hosts, ssh, TestFolder.temporary("laptop"));
+  private Laptop(TestHosts hosts, int count, Path ssh) {
+    this(hosts, count, ssh, TestFolder.temporary("laptop"));
   }
 
-  private Laptop(TestHosts hosts, Path ssh, Path home) {
-
+  private Laptop(TestHosts hosts, int count, Path ssh, Path home) {
     this.hosts = hosts;
+    this.count = count;
     this.ssh = ssh;
     this.home = home;
   }
@@ -63,7 +64,7 @@ public final class Laptop implements AutoCloseable {
     String java = ClassArchive.OF_INSTALLED.flags(test);
     TestHosts hosts =
         TestHosts.up(test, count, java, empty, ssh + ":/opt/ssh:ro", TestCluster.TARGET);
-    Laptop laptop = new Laptop(hosts, ssh);
+    Laptop laptop = new Laptop(hosts, count, ssh);
     IntStream.rangeClosed(1, count).forEach(laptop::letIn);
     return laptop;
   }
@@ -183,9 +184,18 @@ public final class Laptop implements AutoCloseable {
 
   /** Returns this laptop with another build of the program. Only the original has to be closed. */
   public Laptop with(Path otherJar) {
-    Laptop other = new Laptop(hosts, ssh, home);
+    Laptop other = new Laptop(hosts, count, ssh, home);
     other.jar = otherJar.toAbsolutePath();
     return other;
+  }
+
+  /** Returns the folder in which the owner types. */
+  Path home() {
+    return home;
+  }
+
+  Path sshFile(String name) {
+    return ssh.resolve(name);
   }
 
   public Path seed(String file) {
@@ -198,7 +208,7 @@ public final class Laptop implements AutoCloseable {
 
   /** Returns another laptop without a seed on the same network. */
   public Laptop another() {
-    return new Laptop(hosts, ssh);
+    return new Laptop(hosts, count, ssh);
   }
 
   /** Runs the program on a terminal, where the owner types this line again and again. */

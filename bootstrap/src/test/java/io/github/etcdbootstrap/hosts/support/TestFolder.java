@@ -4,8 +4,10 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /** Creates and removes the temporary folders of tests. */
@@ -41,6 +43,14 @@ public final class TestFolder {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** Makes a folder a copy of another one. The folder itself stays, since it may be mounted. */
+  static void replaceContent(Path from, Path to) {
+    String copy =
+        "mkdir -p \"$1\" && find \"$1/\" -mindepth 1 -delete && cp -a --sparse=always \"$0/.\" \"$1\"";
+    LocalCommand.run(Map.of(), Duration.ofMinutes(5), List.of("sh", "-c", copy, "" + from, "" + to))
+        .expect(0);
   }
 
   public static List<Path> list(Path folder) {

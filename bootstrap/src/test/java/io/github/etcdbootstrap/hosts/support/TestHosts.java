@@ -175,6 +175,10 @@ public final class TestHosts implements AutoCloseable {
     return List.of(off);
   }
 
+  void cutPowerOfThoseThatAreOn(Integer... hosts) {
+    Stream.of(hosts).filter(host -> sockets(host).isPresent()).forEach(this::powerCut);
+  }
+
   private boolean isOn(int host) {
     return exec(host, "true").exit() == 0;
   }
@@ -299,20 +303,14 @@ public final class TestHosts implements AutoCloseable {
   /** Returns a copy of the card of a host that is off. */
   public Path imageOfCard(int host) {
     Path image = TestFolder.temporary("image");
-    copy(disk(host), image);
+    TestFolder.replaceContent(disk(host), image);
     return image;
   }
 
   /** Switches a host off, and replaces the content of its card by an image. */
   public void writeImage(int host, Path image) {
     powerCut(host);
-    Path disk = disk(host);
-    TestFolder.list(disk).forEach(TestFolder::remove);
-    copy(image, disk);
-  }
-
-  private static void copy(Path from, Path to) {
-    LocalCommand.run(Map.of(), TIMEOUT, List.of("cp", "-a", from + "/.", to.toString())).expect(0);
+    TestFolder.replaceContent(image, disk(host));
   }
 
   private void onEach(String verb, Integer... hosts) {
