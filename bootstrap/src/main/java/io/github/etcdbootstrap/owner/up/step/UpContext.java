@@ -6,6 +6,7 @@ import io.github.etcdbootstrap.core.model.BootFiles;
 import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.port.Clock;
+import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.seed.SpareCards;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.owner.up.host.EtcdDownloads;
@@ -72,6 +73,15 @@ public record UpContext(
     view.say(
         "Saved a snapshot before %s: %s"
             .formatted(before, seed.snapshots().create("saved", member, clock.now())));
+  }
+
+  /**
+   * Reports that a job was not confirmed, and returns the exit code. An owner who says no has what
+   * was asked for, but a script must not take it for success.
+   */
+  public int declined() {
+    view.say("No machine was touched." + (terminal ? "" : " To do it, add --yes."));
+    return terminal ? ExitCode.OK : ExitCode.REFUSED;
   }
 
   public HostSearch search() {

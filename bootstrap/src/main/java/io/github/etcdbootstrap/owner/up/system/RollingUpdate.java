@@ -75,9 +75,7 @@ final class RollingUpdate {
     boolean mayRestart = tasks.stream().anyMatch(PendingWork::mayRestart);
     announcePause();
     if (mayRestart && !isAgreed && !isConfirmed()) {
-      view.say("No machine was touched." + (context.terminal() ? "" : " To do it, add --yes."));
-      // An owner who says no has what was asked for. A script must not take this for success.
-      return context.terminal() ? ExitCode.OK : ExitCode.REFUSED;
+      return context.declined();
     }
     if (mayRestart) {
       context.saveSnapshot("that", member());

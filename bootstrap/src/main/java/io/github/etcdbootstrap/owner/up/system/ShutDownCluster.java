@@ -76,8 +76,7 @@ public record ShutDownCluster(UpContext context, Duration grace, boolean yes) im
     if (!yes) {
       targets.leftOut().forEach(problem -> view.warning(problem.cause()));
       if (!view.confirm("Continue?")) {
-        view.say("No machine was touched." + (context.terminal() ? "" : " To do it, add --yes."));
-        return fleet.withExit(context.terminal() ? ExitCode.OK : ExitCode.REFUSED);
+        return fleet.withExit(context.declined());
       }
     }
     view.resume(targets.hosts());
