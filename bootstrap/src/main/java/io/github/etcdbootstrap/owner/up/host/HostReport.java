@@ -313,9 +313,9 @@ public final class HostReport {
     return value("k3s-installed").isPresent();
   }
 
-  /** Returns whether a K3s server listens on its port. */
+  /** Returns whether a K3s server listens on its port, with or without its service. */
   public boolean answersAsK3s() {
-    return runsK3s() && value("k3s-answers").isPresent();
+    return value("k3s-answers").isPresent();
   }
 
   public boolean isK3sAgent() {
