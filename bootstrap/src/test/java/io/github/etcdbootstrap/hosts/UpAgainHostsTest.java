@@ -76,6 +76,7 @@ class UpAgainHostsTest {
 
   @Test
   void replacesAMemberOnANewCardAndAddsAHost() {
+    laptop.up().expect(0);
     laptop.hosts.powerCut(2);
     assertThat(laptop.up("--plan").expect(FAILED).out())
         .contains(
@@ -258,7 +259,7 @@ class UpAgainHostsTest {
     laptop.hosts.shell(1, "rc-service k3s stop && rc-update del k3s default").expect(0);
     laptop.hosts.shell(2, "rm /run/offline").expect(0);
     assertThat(laptop.onTerminal("yes", "up", "--k3s").expect(0).out())
-        .contains("rc-update add k3s default; rc-service k3s restart")
+        .contains(Phrases.BRINGING_BACK_K3S_SERVER + " " + TestHosts.name(1))
         .containsPattern(READY.formatted(3));
     for (int host : new int[] {1, 2, 3}) {
       laptop.hosts.shell(host, "rc-service k3s status && rc-update show | grep k3s").expect(0);

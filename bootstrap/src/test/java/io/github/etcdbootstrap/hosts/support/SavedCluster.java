@@ -70,7 +70,10 @@ public enum SavedCluster {
 
   abstract void create(Laptop laptop);
 
-  /** Replaces the laptop's files and the first three cards. The other hosts get new cards. */
+  /**
+   * Replaces the laptop's files and the first three cards. The other hosts get new cards. Copied
+   * host keys have other ctimes, so the first `up` on them fetches the owner's settings again.
+   */
   public abstract void putInto(Laptop laptop);
 
   void restore(Laptop laptop) {
