@@ -211,10 +211,18 @@ public final class Laptop implements AutoCloseable {
     return new Laptop(hosts, count, ssh);
   }
 
-  /** Runs the program on a terminal, where the owner types this line again and again. */
+  /**
+   * Runs the program on a terminal, where the owner types this line again and again. A question
+   * that takes only yes or no, and so would be repeated for ever, gets a no.
+   */
   public Result onTerminal(String typed, String... arguments) {
     String typing =
-        "rm -f log; (while sleep 1; do echo %s; done) | script -qefc 'echo $$ >pid; exec %s' log";
+        """
+        rm -f log
+        while sleep 1; do
+          if tail -n 1 log | grep -q 'Please type yes or no'; then echo no; else echo %s; fi
+        done | script -qefc 'echo $$ >pid; exec %s' log
+        """;
     return shell(typing.formatted(typed, java(arguments)));
   }
 

@@ -46,6 +46,7 @@ public final class LocalCommand {
     Process process = builder.redirectOutput(out.toFile()).redirectError(err.toFile()).start();
     boolean ended = process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS);
     if (!ended) {
+      process.descendants().forEach(ProcessHandle::destroyForcibly);
       process.destroyForcibly().waitFor();
     }
     Duration took = Duration.ofNanos(System.nanoTime() - start);
