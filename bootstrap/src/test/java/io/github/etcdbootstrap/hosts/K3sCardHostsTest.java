@@ -145,7 +145,7 @@ class K3sCardHostsTest extends K3sCardFixture {
     String forCron = "etcd-bootstrap verify --unattended";
     assertThat(laptop.hosts.shell(1, forCron).expect(1).out())
         .contains(certificate + Phrases.EXPIRES_ON + " ")
-        .contains("Z: " + Phrases.UP_RENEWS_IT);
+        .containsPattern("\\d{4}-\\d\\d-\\d\\d: " + Phrases.UP_RENEWS_IT);
     assertThat(laptop.hosts.shell(2, "etcd-bootstrap verify").expect(1).err())
         .contains(certificate + Phrases.EXPIRED_ON + " ");
 
