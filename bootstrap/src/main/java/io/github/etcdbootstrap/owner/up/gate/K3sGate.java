@@ -101,7 +101,7 @@ public record K3sGate(UpContext context, List<ReachedHost> members, Optional<Exe
   private StepFailure refusal(ReachedHost host, String down) {
     return StepFailure.refused(
         Refusal.stands(
-            "K3s keeps running on %s, since it only restarts while all other servers are ready"
+            "K3s keeps running on %s, since it may only stop while all other servers are ready"
                 .formatted(host.label()),
             List.of("not ready: " + down),
             "switch on or repair %s, then run the same command again".formatted(down)));
