@@ -115,6 +115,11 @@ public final class Laptop implements AutoCloseable {
     }
   }
 
+  /** Goes back to the program as it was built. */
+  void forgetChecksums() {
+    jar = JAR;
+  }
+
   /** Deletes the seed and the CA, as on a new laptop. */
   public void forget() {
     TestFolder.remove(home.resolve("seed"));
@@ -338,7 +343,9 @@ public final class Laptop implements AutoCloseable {
   }
 
   private Result shell(String line) {
-    List<String> command = new ArrayList<>(List.of("env", "PATH=" + ssh + "/bin:/usr/bin:/bin"));
+    // Tests that were started in the background would pass on that Ctrl-C is ignored.
+    List<String> command = new ArrayList<>(List.of("env", "--default-signal=INT"));
+    command.add("PATH=" + ssh + "/bin:/usr/bin:/bin");
     command.addAll(List.of("sh", "-c", "cd " + home + " && " + line));
     return hosts.fromOutside(UP, command.toArray(String[]::new));
   }

@@ -78,6 +78,7 @@ public enum SavedCluster {
 
   void restore(Laptop laptop) {
     TestHosts hosts = laptop.hosts;
+    laptop.forgetChecksums();
     synchronized (this) {
       try (FileChannel lock = FileChannel.open(saved("lock"), CREATE, WRITE)) {
         lock.lock();
