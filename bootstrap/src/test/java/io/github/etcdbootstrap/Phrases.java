@@ -171,6 +171,7 @@ public final class Phrases {
 
   public static final String K3S_ETCD_AND_THEIR_DATA = "K3s, etcd and their data";
   public static final String K3S_IS_ALREADY_INSTALLED = "K3s is already installed";
+  public static final String K3S_KEEPS_RUNNING_ON = "K3s keeps running on";
   public static final String K3S_IS_RUNNING_AGAIN = "K3s is running again";
   public static final String K3S_NEEDS_PORT = "K3s needs port";
   public static final String K3S_NEEDS_TOKEN_OF_THIS_DATA =
@@ -224,7 +225,6 @@ public final class Phrases {
   public static final String NOT_LOOKED_AT = "Not looked at";
   public static final String NOT_ABSOLUTE_PATH = "not an absolute path";
   public static final String NOT_AUTHORIZED = "not authorized";
-  public static final String NOT_HEALTHY = "not healthy";
   public static final String NOT_POSSIBLE_WHILE_THERE_IS_ALARM =
       "not possible while there is an alarm; alarm CORRUPT";
   public static final String NOT_STARTING_ETCD = "not starting etcd";

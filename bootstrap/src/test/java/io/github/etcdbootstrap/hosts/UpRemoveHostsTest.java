@@ -75,7 +75,7 @@ class UpRemoveHostsTest {
     Files.writeString(laptop.seed("agents.yml"), "x-k3s-m-3: " + Laptop.login(3) + "\n");
     laptop.hosts.powerCut(2);
     assertThat(laptop.up("--remove", "x-k3s-m-3", "--yes").expect(4).out())
-        .contains(Phrases.NOT_HEALTHY);
+        .contains("refused: " + Phrases.K3S_KEEPS_RUNNING_ON + " x-k3s-m-3", "ready: x-k3s-m-2");
     laptop.hosts.shell(1, ". /etc/profile.d/etcd.sh; etcdctl put still works").expect(0);
     laptop.hosts.boot(2);
     laptop.letIn(2);
