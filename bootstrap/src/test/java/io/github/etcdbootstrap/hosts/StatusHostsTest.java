@@ -67,7 +67,7 @@ class StatusHostsTest {
     System.out.println(shown);
     assertThat(shown.strip())
         .startsWith(Phrases.ALL_IS_WELL + ": " + Phrases.ETCD_RUNS_ON + " 3 Pis.")
-        .containsPattern("x-k3s-m-2 +(leader|follower) +- +\\d+ \\w+ +\\d+% +\\d+% +[\\d.]+ GB")
+        .containsPattern("x-k3s-m-2 +(leader|follower) +\\d+ \\w+ +\\d+% +\\d+% +[\\d.]+ GB")
         .containsPattern("certificate +\\S+[.]pem expires on \\d{4}-")
         .doesNotContain("| NAME");
     assertThat(laptop.run("status", "--json").expect(0).out())
