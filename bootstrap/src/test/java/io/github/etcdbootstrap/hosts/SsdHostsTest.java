@@ -13,7 +13,6 @@ import io.github.etcdbootstrap.hosts.support.LocalCommand;
 import io.github.etcdbootstrap.hosts.support.ManualPage;
 import io.github.etcdbootstrap.hosts.support.ResticOnLaptop;
 import io.github.etcdbootstrap.hosts.support.Result;
-import io.github.etcdbootstrap.hosts.support.SavedCluster;
 import io.github.etcdbootstrap.hosts.support.TestHosts;
 import io.github.etcdbootstrap.hosts.support.WritingPod;
 import java.io.IOException;
@@ -67,12 +66,13 @@ class SsdHostsTest {
   @AutoClose private final Laptop laptop = Laptop.withHosts(SsdHostsTest.class, 3);
   @TempDir private static Path ssd;
 
+  /** The card needs its serial number at the first start of etcd, so no saved cluster fits. */
   @BeforeAll
   void installK3s() {
     TestHosts.requireOwnKernel(SsdHostsTest.class);
-    SavedCluster.ETCD.putInto(laptop);
     K3sOnLaptop.into(laptop.shared("k3s"), SsdHostsTest.class);
     ResticOnLaptop.into(laptop);
+    laptop.seedWithRelease(3);
     laptop.hosts.serial(1, "CARD");
     laptop.hosts.powerCut(1);
     laptop.hosts.boot(1);
