@@ -79,6 +79,7 @@ final class WantedFiles implements FileCheck {
     }
     // `up` compares these files only by their content.
     return added.stream()
+        .filter(file -> hasFixedMode(file.path()))
         .filter(file -> !there.hasMode(file.path(), file.ownership().mode()))
         .limit(1)
         .map(
@@ -88,6 +89,11 @@ final class WantedFiles implements FileCheck {
                     "a file on %s has the wrong mode: " + file.path(),
                     pi.shell("", "chmod %o %s".formatted(file.ownership().mode(), file.path()))))
         .toList();
+  }
+
+  /** A run on the Pi writes into its seed too, as in a restore, and protects only the secrets. */
+  private static boolean hasFixedMode(HostPath file) {
+    return !file.parent().equals(Layout.PRIVATE_SEED) || Seed.isSecret(file.name());
   }
 
   @Override

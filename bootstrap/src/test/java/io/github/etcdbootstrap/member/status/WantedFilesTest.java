@@ -30,6 +30,7 @@ class WantedFilesTest {
 
   private final MadeUpCluster cluster = new MadeUpCluster(3, 0);
   private final NodeConfig config = cluster.world.config;
+  private final List<NodeFile> sent = new ArrayList<>(List.of(SENT));
   private final List<String> lines =
       new ArrayList<>(List.of("root yes", "clock 1", "free 9000000"));
 
@@ -93,9 +94,7 @@ class WantedFilesTest {
             KnownPi.K3s.NONE,
             PiReading.of(new Vitals("pi", PiShell.HERE, lines)));
     return new WantedFiles(
-            cluster.session(),
-            (spec, vitals, node, nodes) -> List.of(SENT),
-            new OwnersCommands("", false))
+            cluster.session(), (spec, vitals, node, nodes) -> sent, new OwnersCommands("", false))
         .files(pi, List.of(pi)).stream().map(Finding::toString).collect(Collectors.joining());
   }
 
@@ -126,5 +125,20 @@ class WantedFilesTest {
 
     put(new NodeFile(SENT.path(), SENT.content(), DesiredState.TEXT));
     assertThat(found()).endsWith("do: chmod 755 " + SENT.path());
+  }
+
+  @Test
+  void onlyTheSecretsInTheSeedOnAPiHaveAFixedMode() {
+    sendReadable("birth.yml");
+    assertThat(found()).isEmpty();
+
+    sendReadable("client-key.pem");
+    assertThat(found()).endsWith("do: chmod 600 " + Layout.PRIVATE_SEED.child("client-key.pem"));
+  }
+
+  private void sendReadable(String name) {
+    HostPath path = Layout.PRIVATE_SEED.child(name);
+    sent.add(new NodeFile(path, SENT.content(), Ownership.root(0600)));
+    put(new NodeFile(path, SENT.content(), DesiredState.TEXT));
   }
 }
