@@ -69,7 +69,7 @@ class UpRestoreHostsTest {
       newer/etcdctl snapshot save newer.db
       """;
 
-  /** Installs a fake K3s, which only has the name and the service of the real one. */
+  /** Installs a fake K3s, which only has a service and calls its node ready. */
   private static final String K3S =
       """
       cat >/etc/init.d/k3s <<'END'
@@ -82,7 +82,15 @@ class UpRestoreHostsTest {
       stop_pre() { sleep 4; }
 
       END
-      chmod 755 /etc/init.d/k3s
+      cat >/usr/local/bin/k3s <<'END'
+      #!/bin/sh
+      case $* in
+        *" lease "*) date -u +%FT%T ;;
+        *" nodes "*) echo "$(hostname) $(cat /proc/sys/kernel/random/boot_id) True v1 127.0.0.1" ;;
+      esac
+      END
+      chmod 755 /etc/init.d/k3s /usr/local/bin/k3s
+      mkdir -p /etc/rancher/k3s; echo 'kind: Config' >/etc/rancher/k3s/k3s.yaml
       rc-update add k3s default && rc-service k3s start
       """;
 
