@@ -11,7 +11,6 @@ import io.github.etcdbootstrap.hosts.support.K3sOnLaptop;
 import io.github.etcdbootstrap.hosts.support.Laptop;
 import io.github.etcdbootstrap.hosts.support.ResticOnLaptop;
 import io.github.etcdbootstrap.hosts.support.Result;
-import io.github.etcdbootstrap.hosts.support.SavedCluster;
 import io.github.etcdbootstrap.hosts.support.WritingPod;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -138,12 +137,13 @@ class SettingsHostsTest {
     return laptop.hosts.shell(host, "set -e; " + lines).expect(0).out();
   }
 
+  /** Alpine's base package is made of a bare card, so no saved cluster fits. */
   @BeforeAll
   void aPiWithSettings() throws IOException {
-    SavedCluster.ETCD.putInto(laptop);
     K3sOnLaptop.into(laptop.shared("k3s"), SettingsHostsTest.class);
     AlpineOnLaptop.of(laptop, SettingsHostsTest.class);
     installRestic = ResticOnLaptop.into(laptop);
+    laptop.seedWithRelease(PI);
     Files.writeString(laptop.seed("volume-store"), "/mnt/nas/pis\n");
     Files.writeString(
         laptop.seed("pi-files"), "/opt/fan\n/etc/ssh\n/srv/private/app  # keys\n/etc/export\n");
