@@ -63,7 +63,8 @@ public record SeedSnapshots(OwnersFolder seed) {
   public List<HostSnapshot> newestFirst(Instant now) {
     List<HostSnapshot> all =
         folder().names().stream()
-            .flatMap(name -> HostSnapshot.read(name).stream())
+            .flatMap(
+                name -> HostSnapshot.read(name).filter(one -> one.file().equals(name)).stream())
             .map(this::withWhatIsBeside)
             .toList();
     return HostSnapshot.newestFirst(all, clusterToken(), now);

@@ -88,6 +88,19 @@ class SeedSnapshotsTest {
     return Files.readString(seed.resolve("snapshots").resolve(name)).strip();
   }
 
+  @Test
+  void aFileThatOnlyBeginsLikeASnapshotIsNone() throws IOException {
+    Path folder = Files.createDirectory(seed.resolve("snapshots"));
+    for (String end : List.of(".gz", ".bak", " (1)", "2")) {
+      Files.write(folder.resolve("saved-20270131T080000Z.db" + end), snapshot("a"));
+    }
+    Files.write(folder.resolve("saved-20270130T080000Z.db"), snapshot("b"));
+
+    assertThat(new SeedSnapshots(OwnersFolder.at(seed.toString())).newestFirst(NOW))
+        .map(HostSnapshot::file)
+        .containsExactly("saved-20270130T080000Z.db");
+  }
+
   /** One clock was ten years ahead, and another one is years behind. */
   @Test
   void copiesTheNewestBackupOnceWithItsOtherFiles() throws IOException {
