@@ -81,7 +81,7 @@ public record SetUpAgents(UpContext context, K3sRequest request) implements Flee
       String words = "install the K3s agent" + wanted.map(" (%s)"::formatted).orElse("");
       return Optional.of(
           new HostChange(host, words, () -> install(host, fleet))
-              .shownAs("installing the K3s agent", "installed the K3s agent"));
+              .shownAs("", "installed the K3s agent"));
     } else if (!hasSettings(host, fleet)) {
       return Optional.of(
           new HostChange(
@@ -116,7 +116,7 @@ public record SetUpAgents(UpContext context, K3sRequest request) implements Flee
     request
         .files()
         .ifPresent(files -> files.copyToAgent(host, request.line(), version, context.view()));
-    context.view().detail(host.destination(), "installing the K3s agent");
+    context.view().step(host.destination(), "installing the K3s agent");
     start(host, fleet, K3sAction.installAgent(request.line().upgrade(version, options)));
   }
 
