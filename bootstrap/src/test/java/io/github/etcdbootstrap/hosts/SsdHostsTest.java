@@ -74,7 +74,7 @@ class SsdHostsTest {
     ResticOnLaptop.into(laptop);
     laptop.seedWithRelease(3);
     laptop.hosts.serial(1, "CARD");
-    laptop.hosts.powerCut(1);
+    laptop.hosts.switchOff(1);
     laptop.hosts.boot(1);
     laptop.letIn(1);
     Stream.of(1, 2, 3).forEach(host -> ResticOnLaptop.connect(laptop, host));
