@@ -56,6 +56,12 @@ enum ClassArchive {
     return "-Xlog:disable -XX:SharedArchiveFile=" + OF_LAPTOP;
   }
 
+  /** Returns the same with a class path, for a program of the tests that uses the JAR's gRPC. */
+  static List<String> flagsOfClient() {
+    String classPath = JAR.toAbsolutePath() + ":" + BUILD.resolve("test-classes").toAbsolutePath();
+    return List.of("-Xlog:disable", "-XX:SharedArchiveFile=" + OF_LAPTOP, "-cp", classPath);
+  }
+
   /** Creates the archives unless there are some for this JAR. Other JVMs wait meanwhile. */
   private static synchronized void makeAll(Class<?> test) {
     try (FileChannel lock = FileChannel.open(BUILD.resolve("archives.lock"), CREATE, WRITE)) {

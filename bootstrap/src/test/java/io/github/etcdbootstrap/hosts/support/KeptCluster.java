@@ -1,8 +1,7 @@
 package io.github.etcdbootstrap.hosts.support;
 
 import java.nio.file.Path;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 
 /** A saved copy of a cluster's cards and stick, which can be restored any number of times. */
 public final class KeptCluster {
@@ -14,13 +13,27 @@ public final class KeptCluster {
    */
   private static final String SOON = "snapshot-count: 100, quota-backend-bytes: 20000000";
 
-  /** The saved clusters by version and size. */
-  private static final Map<String, KeptCluster> FORMED = new ConcurrentHashMap<>();
+  /** Passes the folder with the copy to a reader. */
+  private final Consumer<Consumer<Path>> withCopy;
 
-  private final Path kept = TestFolder.temporary("cluster");
+  private KeptCluster(Consumer<Consumer<Path>> withCopy) {
+    this.withCopy = withCopy;
+  }
 
   /** Saves a cluster, and leaves its hosts switched off. */
-  KeptCluster(TestCluster cluster) {
+  static KeptCluster of(TestCluster cluster) {
+    Path kept = TestFolder.temporary("cluster");
+    save(cluster, kept);
+    return new KeptCluster(read -> read.accept(kept));
+  }
+
+  /** Returns a newly formed cluster, which the tests in all JVMs share. */
+  public static KeptCluster formed(Class<?> test, int size, String version) {
+    SavedFolder saved = SavedFolder.named(size + "-with-" + version);
+    return new KeptCluster(read -> saved.use(kept -> form(test, size, version, kept), read));
+  }
+
+  private static void save(TestCluster cluster, Path kept) {
     cluster.hosts.switchOff(cluster.all());
     for (int host : cluster.all()) {
       TestFolder.replaceContent(cluster.hosts.disk(host), kept.resolve(TestHosts.name(host)));
@@ -28,12 +41,14 @@ public final class KeptCluster {
     TestFolder.replaceContent(cluster.seed.stick(), kept.resolve(STICK));
   }
 
-  /** Returns a newly formed cluster, which all test classes share. */
-  public static KeptCluster formed(Class<?> test, int size, String version) {
-    return FORMED.computeIfAbsent(version + " " + size, key -> form(test, size, version));
+  private static void load(Path kept, TestCluster cluster) {
+    for (int host : cluster.all()) {
+      TestFolder.replaceContent(kept.resolve(TestHosts.name(host)), cluster.hosts.disk(host));
+    }
+    TestFolder.replaceContent(kept.resolve(STICK), cluster.seed.stick());
   }
 
-  private static KeptCluster form(Class<?> test, int size, String version) {
+  private static void form(Class<?> test, int size, String version, Path kept) {
     try (var cluster = TestCluster.off(test, size).make("--manage-hosts").want(version)) {
       cluster.nameCards();
       cluster.hosts.boot(cluster.all());
@@ -42,7 +57,7 @@ public final class KeptCluster {
       }
       cluster.form();
       cluster.awaitHealthy(cluster.all());
-      return new KeptCluster(cluster);
+      save(cluster, kept);
     }
   }
 
@@ -54,10 +69,7 @@ public final class KeptCluster {
 
   /** Does the same for hosts that are off. */
   void startIn(TestCluster cluster) {
-    for (int host : cluster.all()) {
-      TestFolder.replaceContent(kept.resolve(TestHosts.name(host)), cluster.hosts.disk(host));
-    }
-    TestFolder.replaceContent(kept.resolve(STICK), cluster.seed.stick());
+    withCopy.accept(kept -> load(kept, cluster));
     cluster.nameCards();
     cluster.hosts.boot(cluster.all());
     cluster.awaitHealthy(cluster.all());

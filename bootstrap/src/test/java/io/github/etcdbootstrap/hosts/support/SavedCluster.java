@@ -1,19 +1,11 @@
 package io.github.etcdbootstrap.hosts.support;
 
-import static java.nio.file.StandardOpenOption.CREATE;
-import static java.nio.file.StandardOpenOption.WRITE;
 
 import io.github.etcdbootstrap.core.text.Unchecked;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -65,9 +57,6 @@ public enum SavedCluster {
   private static final Integer[] MEMBERS = {1, 2, 3};
   private static final List<String> SSH_FILES = List.of("key", "key.pub", "known_hosts");
 
-  /** An older cluster would have missed its hourly jobs, which `up` and `status` report. */
-  private static final Duration MAX_AGE = Duration.ofMinutes(45);
-
   abstract void create(Laptop laptop);
 
   /**
@@ -79,22 +68,8 @@ public enum SavedCluster {
   void restore(Laptop laptop) {
     TestHosts hosts = laptop.hosts;
     laptop.forgetChecksums();
-    synchronized (this) {
-      try (FileChannel lock = FileChannel.open(saved("lock"), CREATE, WRITE)) {
-        lock.lock();
-        if (!isCurrent()) {
-          save(laptop);
-        }
-        hosts.cutPowerOfThoseThatAreOn(MEMBERS);
-        for (int host : MEMBERS) {
-          TestFolder.replaceContent(saved(TestHosts.name(host)), hosts.disk(host));
-        }
-        TestFolder.replaceContent(saved("laptop"), laptop.home());
-        SSH_FILES.forEach(file -> copy(saved(file), laptop.sshFile(file)));
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
-    }
+    SavedFolder.named(name() + (this == K3S && K3sOnLaptop.IS_REAL ? "-itself" : ""))
+        .use(saved -> save(laptop, saved), saved -> load(saved, laptop));
     hosts.boot(MEMBERS);
     Integer[] others =
         IntStream.rangeClosed(MEMBERS.length + 1, laptop.count).boxed().toArray(Integer[]::new);
@@ -105,37 +80,23 @@ public enum SavedCluster {
     TestCluster.of(laptop, MEMBERS.length).awaitHealthy(MEMBERS);
   }
 
-  private void save(Laptop laptop) throws IOException {
-    Files.deleteIfExists(saved("complete"));
+  private void save(Laptop laptop, Path saved) {
     create(laptop);
     laptop.hosts.switchOff(MEMBERS);
     for (int host : MEMBERS) {
-      TestFolder.replaceContent(laptop.hosts.disk(host), saved(TestHosts.name(host)));
+      TestFolder.replaceContent(laptop.hosts.disk(host), saved.resolve(TestHosts.name(host)));
     }
-    TestFolder.replaceContent(laptop.home(), saved("laptop"));
-    SSH_FILES.forEach(file -> copy(laptop.sshFile(file), saved(file)));
-    Files.writeString(saved("complete"), origin());
+    TestFolder.replaceContent(laptop.home(), saved.resolve("laptop"));
+    SSH_FILES.forEach(file -> copy(laptop.sshFile(file), saved.resolve(file)));
   }
 
-  /** Returns whether the copy is recent, and was made with this JAR and these fixtures. */
-  private boolean isCurrent() throws IOException {
-    Path complete = saved("complete");
-    if (Files.notExists(complete) || !Files.readString(complete).equals(origin())) {
-      return false;
+  private static void load(Path saved, Laptop laptop) {
+    laptop.hosts.cutPowerOfThoseThatAreOn(MEMBERS);
+    for (int host : MEMBERS) {
+      TestFolder.replaceContent(saved.resolve(TestHosts.name(host)), laptop.hosts.disk(host));
     }
-    List<String> findChanged =
-        List.of("find", Laptop.JAR.toString(), "../test-fixtures", "-newer", complete.toString());
-    return Files.getLastModifiedTime(complete).toInstant().isAfter(Instant.now().minus(MAX_AGE))
-        && LocalCommand.run(Map.of(), Duration.ofMinutes(1), findChanged).expect(0).out().isEmpty();
-  }
-
-  private String origin() {
-    return Laptop.JAR + (this == K3S && K3sOnLaptop.IS_REAL ? " with K3s itself" : "");
-  }
-
-  private Path saved(String name) {
-    return Unchecked.of(() -> Files.createDirectories(Path.of("target", "saved-clusters", name())))
-        .resolve(name);
+    TestFolder.replaceContent(saved.resolve("laptop"), laptop.home());
+    SSH_FILES.forEach(file -> copy(saved.resolve(file), laptop.sshFile(file)));
   }
 
   private static void copy(Path from, Path to) {

@@ -124,7 +124,7 @@ public enum StopScenario {
 
   /** Saves the present state, and returns a step that restores it. */
   private static Runnable saveState(TestCluster cluster) {
-    KeptCluster now = new KeptCluster(cluster);
+    KeptCluster now = KeptCluster.of(cluster);
     cluster.hosts.boot(cluster.all());
     return () -> now.putInto(cluster);
   }

@@ -81,9 +81,9 @@ public final class TestCluster implements AutoCloseable {
 
   /** Starts the hosts of a healthy cluster, which is a copy of one that all test classes share. */
   public static TestCluster formed(Class<?> test, int size, String version) {
-    KeptCluster formed = KeptCluster.formed(test, size, version);
+
     TestCluster cluster = off(test, size);
-    formed.startIn(cluster);
+    KeptCluster.formed(test, size, version).startIn(cluster);
     return cluster;
   }
 

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -19,6 +20,9 @@ public final class TestSeed implements AutoCloseable {
   private static final Path FIXTURES = Path.of("..", "test-fixtures").toAbsolutePath().normalize();
   private static final Duration TIMEOUT = Duration.ofMinutes(10);
   private static final String CLUSTER_YML = "cluster.yml";
+
+  /** The answers of the script `release`, which reads the whole tarball at each call. */
+  private static final Map<List<String>, String> RELEASES = new ConcurrentHashMap<>();
 
   private final Path stick;
   private final Path folder;
@@ -72,7 +76,8 @@ public final class TestSeed implements AutoCloseable {
     List<String> command = new ArrayList<>(List.of(FIXTURES.resolve("etcd/release").toString()));
     command.addAll(List.of(version));
     command.add(processor);
-    return LocalCommand.run(Map.of(), TIMEOUT, command).expect(0).out().strip();
+    return RELEASES.computeIfAbsent(
+        command, any -> LocalCommand.run(Map.of(), TIMEOUT, command).expect(0).out().strip());
   }
 
   /** Sets the version of etcd in cluster.yml, and adds its tarball. */

@@ -60,7 +60,7 @@ public final class WriteLoad implements AutoCloseable {
   private Result write(Duration pause) {
     List<String> command = new ArrayList<>(List.of("java", "-XX:TieredStopAtLevel=1", "-Xmx96m"));
     command.add("-XX:+UseSerialGC");
-    command.addAll(List.of("-cp", System.getProperty("java.class.path")));
+    command.addAll(ClassArchive.flagsOfClient());
     command.add(WritingMain.class.getName());
     command.addAll(List.of(cluster.seed.folder().toString(), notes.toString()));
     command.addAll(List.of(prefix, "" + LONGEST.toSeconds(), "" + pause.toMillis()));
