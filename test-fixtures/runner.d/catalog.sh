@@ -1,4 +1,5 @@
 # Which tests there are: the classes with @Covers, and the suites in suites.sh. Class@PART is a class's cases in a part.
+# Class@variants is the whole class, since a variant may build on the cases before it.
 # shellcheck shell=bash disable=SC2034 # for the other files
 
 test_code=bootstrap/src/test/java
@@ -13,7 +14,19 @@ read_catalog() {
       covers) covers "$test" "$value" ;;
     esac
   done < <(read_classes)
+  for test in "${!parts_of[@]}"; do move_variants_to_long "$test"; done
   . test-fixtures/runner.d/suites.sh
+}
+
+move_variants_to_long() { # CLASS
+  local class=$1
+  case ${parts_of[$class]} in
+    ' variants') mode_of[$class]=--long ;;
+    *' variants'*)
+      parts_of[$class]=${parts_of[$class]/ variants/}
+      mode_of[$class@variants]=--long parts_of[$class@variants]=' variants'
+      ;;
+  esac
 }
 
 read_classes() {
@@ -55,7 +68,7 @@ tests_named() { # --all|--long [PART|TEST]
   local mode=$1 name=${2-} test
   for test in "${!mode_of[@]}"; do
     [ "${mode_of[$test]}" = "$mode" ] || continue
-    if [[ $# == 1 || $test == "$name" || ${parts_of[$test]} == " $name" ]]; then
+    if [[ $# == 1 || $test == "$name" || $test == "$name@variants" || ${parts_of[$test]} == " $name" ]]; then
       echo "$test"
     elif is_class "$test" && [[ "${parts_of[$test]} " == *" ${name#"$test@"} "* ]]; then
       echo "$test@${name#"$test@"}"
@@ -66,6 +79,6 @@ tests_named() { # --all|--long [PART|TEST]
 list_tests() {
   local test
   printf '%s\n' "${!mode_of[@]}" "${!places_of[@]}" | sort -u | while read -r test; do
-    echo "$(minutes_of "$test") $test (${mode_of[${test%@*}]}${parts_of[$test]- usual})${places_of[$test]-}"
+    echo "$(minutes_of "$test") $test (${mode_of[$test]-${mode_of[${test%@*}]}}${parts_of[$test]- usual})${places_of[$test]-}"
   done
 }

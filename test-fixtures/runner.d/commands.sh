@@ -1,5 +1,5 @@
 # The commands that run tests.
-# shellcheck shell=bash disable=SC2154 # work, seed: set by runner; test_folder: by run.sh; test_code: by catalog.sh
+# shellcheck shell=bash disable=SC2154 # work, seed: set by runner; test_folder, test_mode: by run.sh; test_code: by catalog.sh
 
 # The JVM's quick compiler alone halves a build.
 maven() {
@@ -40,21 +40,27 @@ page_tests() {
   maven -pl bootstrap test -Dtest="$classes"
 }
 
-# Each class has a Maven of its own, with its own folders, so that its result is known as soon as it ends.
+# Each class has a Maven of its own, with its own folders, so that its result is known as soon as it ends. Only the
+# tests of --long run variants and whole tables.
 run_class() { # CLASS[@PART] [OPTION-OF-MAVEN...]
-  local tags
-  case $1 in
-    *@usual) tags='none()' ;;
-    *@*) tags=${1#*@} ;;
-    *) tags='!alpine' ;;
-  esac
+  local tags='!alpine' sample=()
+  if [ "$test_mode" != --long ]; then
+    sample=("-Dsample.seed=$seed")
+    case $1 in
+      *@usual) tags='none()' ;;
+      *@*) tags="${1#*@} & !variants" ;;
+      *) tags+=' & !variants' ;;
+    esac
+  elif [[ $1 == *@alpine ]]; then
+    tags=alpine
+  fi
   rm -rf "$test_folder/reports"
   maven -pl bootstrap failsafe:integration-test failsafe:verify "-Dit.test=${1%@*}" "-Dpart=$tags" \
-    "-Dit.reports=$PWD/$test_folder/reports" "-DtempDir=${test_folder#bootstrap/target/}/temp" "${@:2}"
+    "-Dit.reports=$PWD/$test_folder/reports" "-DtempDir=${test_folder#bootstrap/target/}/temp" "${sample[@]}" "${@:2}"
 }
 
-run_cells() { # PATTERNS [OPTION-OF-MAVEN...]
-  run_class JobsHostsTest "-Djobs.cells=$1" "${@:2}"
+run_cells() { # PATTERNS
+  run_class JobsHostsTest "-Djobs.cells=$1"
 }
 
 # Three such clusters for each core would not start in time.
@@ -65,6 +71,11 @@ with_k3s_itself() { # CLASSES
 
 simulate() { # HISTORIES-OF-EACH-KIND-AND-SIZE
   test-fixtures/simulate --histories "$1" --seed "$seed"
+}
+
+# Cuts the jobs in memory at more calls than the unit tests do, and at others.
+cut_jobs() {
+  maven -pl bootstrap surefire:test '-Dtest=FleetTableTest#*Cut*+*Question*' -Dfleet.stride=10 "-Dfleet.seed=$seed"
 }
 
 kill_hosts() { # COUNT

@@ -1,14 +1,16 @@
 # Runs tests side by side, and judges their logs.
-# shellcheck shell=bash disable=SC2154 # work, mode, names, base, seed, results, command_of: set by the other files
+# shellcheck shell=bash disable=SC2154 # work, mode, names, base, results, mode_of, command_of: set by the other files
 
 # The tests of this script name a file of their own.
 : "${LOADAVG:=/proc/loadavg}"
 
 run_test() { # TEST
+  # shellcheck disable=SC2034 # for commands.sh
+  local test_mode=${mode_of[$1]---all}
   case $1 in
     pages) page_tests ;;
     build) ensure_built ;;
-    *) if is_class "$1"; then run_class "$1" "-Dsample.seed=$seed"; else eval "${command_of[$1]}"; fi ;;
+    *) if is_class "$1"; then run_class "$1"; else eval "${command_of[$1]}"; fi ;;
   esac
 }
 

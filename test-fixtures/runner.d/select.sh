@@ -1,10 +1,11 @@
 # Leads from names or changed files to tests.
-# shellcheck shell=bash disable=SC2154 # test_code, tests_of_place, patterns: set by catalog.sh
+# shellcheck shell=bash disable=SC2154 # test_code, mode_of, tests_of_place, patterns: set by catalog.sh
 
 users_to_run=3
 
 # Reads a line "STATE FILE" for each changed file. Prints a line for each selected test, and for each of these files on
-# which its result depends: "TEST [STATE FILE]". The test `*` stands for any test.
+# which its result depends: "TEST [STATE FILE]". The test `*` stands for any test. --all also takes the names
+# that only --long has.
 selection() { # MODE [NAME...]
   local mode=$1 name
   if [ "$mode" = --changed ]; then
@@ -13,7 +14,7 @@ selection() { # MODE [NAME...]
     sed 's/^/* /'
     (($# > 1)) || tests_named "$mode"
     for name in "${@:2}"; do
-      tests_named "$mode" "$name" | grep . ||
+      tests_named "$mode" "$name" | grep . || tests_named --long "$name" | grep . ||
         refuse "./test $mode has no part or test \"$name\"" "name a test from ./test --list, or one of: $(parts "$mode")"
     done
   fi | merge_tags
@@ -79,12 +80,14 @@ direct_users() { # FILE
   grep -rl "^import .*${class//\//.}[.;]" "$test_code" || true
 }
 
-# Prints the slow tests for a file.
+# Prints the slow tests for a file. A change to a test runs its variants too.
 slow_tests_for() { # FILE
+  local class
   if tests_covering "$1" || [[ $1 != "$test_code"/*.java || ! -e $1 ]]; then
     return
   elif is_slow_test "$1"; then
-    basename "$1" .java
+    class=$(basename "$1" .java)
+    echo "$class${mode_of[$class@variants]+@variants}"
   elif [[ $1 != *Test.java && $1 != */package-info.java && $1 != */Phrases.java ]]; then
     slow_users "$1" | tr -s ' ' '\n' | sort -u | with_listed_minutes | sort -n | sed -n "1,${users_to_run}s/.* //p"
   fi
@@ -113,13 +116,14 @@ tests_for_changes() {
   done
 }
 
-# Replaces Class@TAG with Class if all of that class runs anyway.
+# Replaces a part of a class with a larger one that runs anyway.
 merge_tags() {
   awk '{ line[NR] = $0; selected[$1] }
     END {
       for (n = 1; n <= NR; n++) {
         split(line[n], name, /[@ ]/)
-        if (name[1] in selected) sub(/^[^ ]*/, name[1], line[n])
+        if ((name[1] "@variants") in selected) sub(/^[^ ]*/, name[1] "@variants", line[n])
+        else if (name[1] in selected) sub(/^[^ ]*/, name[1], line[n])
         print line[n]
       }
     }'

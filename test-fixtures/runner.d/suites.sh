@@ -16,7 +16,7 @@ suite bad-input-sample --all input bad_input_sample 8
 covers bad-input-sample 'test-fixtures/bad-input*'
 suite simulation --all simulation simulate 100
 covers simulation member/{membership,quorum}/ test-fixtures/simulate
-suite fleet --all fleet maven -pl bootstrap test -Dtest=FleetTableTest -Dcases.all=true
+suite fleet --all fleet cut_jobs
 covers fleet owner/up/ owner/up/{gate,k3s,step}/
 suite kills --all kills kill_hosts 10
 covers kills member/change/
@@ -27,14 +27,6 @@ suite all-histories --long simulation simulate 2273
 suite all-kills --long kills kill_hosts 100
 suite all-stops --long stops run_class StoppedHostsTest
 suite all-membership-stops --long stops run_class StoppedMembershipHostsTest
-
-# Each job runs on the day on which it has to succeed, and each other day with one job.
-suite jobs-a-q --all jobs run_cells '[a-q].*TYPED_AGAIN' -Djobs.clusters=4
-suite jobs-r-z --all jobs run_cells '[r-z].*TYPED_AGAIN' -Djobs.clusters=4
-for jobs in jobs-a-q jobs-r-z; do covers $jobs 'owner/command/*Commands' 'tests/*Jobs'; done
-suite bad-days --all jobs run_cells \
-  new-card.MEMBER_OFF,volume-copies.AGENT_OFF,reboot-one.HOST_TYPED,reboot-all.MEMBER_DIES,k3s.LAPTOP_DIES -Djobs.clusters=3
-covers bad-days owner/up/{gate,step}/ sh/ssh/gate tests/JobsHostsTest tests/Job{Cell,Cluster,Judge}
 
 for letters in a-j k-m n-q r s-z; do
   suite "all-jobs-$letters" --long jobs run_cells "[$letters].*"
@@ -49,17 +41,19 @@ suite k3s-itself-cards --long k3s with_k3s_itself BadDayVolumesHostsTest,UpAgent
 suite k3s-itself-restarts --long k3s with_k3s_itself 'ShutdownHostsTest,UpdateHostsTest#all*'
 
 for version in 3.6.17 3.7.4; do
-  suite "amnesia-$version" --all upgrades run_class AmnesiaHostsTest "-Dtables.etcd=$version"
+  suite "amnesia-$version" --long upgrades run_class AmnesiaHostsTest "-Dtables.etcd=$version"
   covers "amnesia-$version" "test-fixtures/etcd/$version/"
 done
 
-suite packaging --all fixtures packaging_itself
-covers packaging 'packaging/*' test-fixtures/jdk
 suite selftest --all fixtures test-fixtures/selftest
 covers selftest test-fixtures/{selftest,prepare.sh,packages,go-for,'etcd/*','seeds/*'}
 suite hosts-selftest --all fixtures test-fixtures/hosts-selftest
 covers hosts-selftest test-fixtures/{hosts,hosts-selftest,hosts.d/}
-suite pis --all pis virtual_pis
+
+# These need an emulator and large downloads, or install from a clone again and again.
+suite packaging --long fixtures packaging_itself
+covers packaging 'packaging/*' test-fixtures/jdk
+suite pis --long pis virtual_pis
 covers pis 'test-fixtures/pis*' test-fixtures/demo-pis
-suite alpine --all alpine alpine_image
+suite alpine --long alpine alpine_image
 covers alpine test-fixtures/alpine/

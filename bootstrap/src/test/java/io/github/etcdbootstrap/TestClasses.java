@@ -19,6 +19,9 @@ import org.junit.platform.commons.support.ReflectionSupport;
 
 /** The classes that have test cases, whatever their names are. */
 public final class TestClasses {
+  /** The tag of the cases that only `./test --long` runs. */
+  public static final String VARIANTS = "variants";
+
   private static final Path SOURCES = Path.of("src/test/java");
 
   private TestClasses() {}
@@ -50,9 +53,13 @@ public final class TestClasses {
   /** Returns the tags of all cases. A case without one counts as "usual". */
   public static Set<String> tags(Class<?> test) {
     return cases(test).stream()
-        .map(method -> Stream.concat(ownTags(test), ownTags(method)).toList())
+        .map(method -> tags(test, method))
         .flatMap(tags -> tags.isEmpty() ? Stream.of("usual") : tags.stream())
         .collect(Collectors.toSet());
+  }
+
+  public static List<String> tags(Class<?> test, Method method) {
+    return Stream.concat(ownTags(test), ownTags(method)).toList();
   }
 
   private static Stream<String> ownTags(AnnotatedElement element) {

@@ -75,6 +75,7 @@ class Aarch64JarTest {
 
   /** The lab plans, applies, and asks a real etcd for arm64 over TLS. */
   @Test
+  @Tag("variants")
   void runsARealMember() {
     String out =
         program("lab --members 1 --for 1 --dir /tmp/lab --etcd " + tarball.getFileName())

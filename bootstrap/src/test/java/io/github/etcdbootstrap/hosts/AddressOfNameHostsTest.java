@@ -5,7 +5,7 @@ import io.github.etcdbootstrap.hosts.support.Address;
 import org.junit.jupiter.api.Tag;
 
 /** The members know each other by name, which the program maps to addresses in /etc/hosts. */
-@Tag("restarts")
+@Tag("variants")
 @Covers({"member/plan/", "member/quorum/"})
 class AddressOfNameHostsTest extends Address {
   AddressOfNameHostsTest() {

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A cluster with a single member gets another address. */
-@Tag("restarts")
+@Tag("variants")
 @Covers({"member/plan/", "member/quorum/"})
 class AddressOfOneHostsTest {
   private static final String NAMES = "--no-domain";

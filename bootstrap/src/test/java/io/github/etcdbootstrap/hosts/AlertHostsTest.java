@@ -9,6 +9,7 @@ import io.github.etcdbootstrap.hosts.support.DiskSnapshot;
 import io.github.etcdbootstrap.hosts.support.Laptop;
 import io.github.etcdbootstrap.hosts.support.Messages;
 import io.github.etcdbootstrap.hosts.support.Result;
+import io.github.etcdbootstrap.hosts.support.RunsJobs;
 import io.github.etcdbootstrap.hosts.support.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -141,6 +142,7 @@ class AlertHostsTest {
   }
 
   @Test
+  @RunsJobs("alert")
   void oneMemberReportsThatAnotherIsDown() {
     laptop.hosts.powerCut(3);
     assertThat(nextNews(1, 2)).containsExactly("k3s: x-k3s-m-3 " + Phrases.IS_DOWN + FIX);
@@ -156,6 +158,7 @@ class AlertHostsTest {
    * so the script is told that it is one of this machine's.
    */
   @Test
+  @Tag("variants")
   void aCardThatWearsOutIsShownAndReportedOnce() {
     String days =
         """
@@ -186,6 +189,7 @@ class AlertHostsTest {
 
   /** The address is typed on the terminal, because options are visible in the list of processes. */
   @Test
+  @Tag("variants")
   void asksForANewAddressOnATerminal() {
     String address = Messages.url("/another/").replace(Messages.SECRET, "typed");
     assertThat(laptop.onTerminal(address, "up", "--alert").expect(0).out())
@@ -195,6 +199,7 @@ class AlertHostsTest {
   }
 
   @Test
+  @Tag("variants")
   void reportsNothingAfterAllWereOff() {
     laptop.hosts.powerCut(1, 2, 3);
     boot(2);
@@ -207,6 +212,7 @@ class AlertHostsTest {
   }
 
   @Test
+  @Tag("variants")
   void theLastMemberReportsALostMajority() {
     laptop.hosts.powerCut(2, 3);
     assertThat(nextNews(1))
@@ -231,6 +237,7 @@ class AlertHostsTest {
   }
 
   @Test
+  @Tag("variants")
   void reportsAFullDatabase() {
     String fill =
         """
@@ -313,6 +320,7 @@ class AlertHostsTest {
 
   /** The files that etcd itself writes do not count. */
   @Test
+  @Tag("variants")
   void writesNothingToTheCardWithoutNews() {
     String timed = "time -p sh -c '%s' 2>&1";
     Result morning = laptop.hosts.shell(1, timed.formatted(EVERY_MORNING)).expect(0);

@@ -5,7 +5,7 @@ import io.github.etcdbootstrap.hosts.support.Amnesia;
 import org.junit.jupiter.api.Tag;
 
 /** The data folder itself is lost. */
-@Tag("losses")
+@Tag("variants")
 @Covers({"member/facts/", "member/membership/"})
 class AmnesiaOfAllHostsTest extends Amnesia {
   AmnesiaOfAllHostsTest() {

@@ -118,8 +118,8 @@ class BakeHostsTest {
   }
 
   /** Each of the three is late on another host. */
-  @Tag("cards")
   @Test
+  @Tag("variants")
   void seedNetworkAndClockMayComeLate() throws IOException {
     Stream.of(cluster.all()).forEach(h -> Bake.card(cluster.hosts, cluster.seed, h));
     cluster.hosts.unplug(1);
@@ -201,8 +201,8 @@ class BakeHostsTest {
   /**
    * An old image of the card must not start a second cluster, whether its peers are off or late.
    */
-  @Tag("cards")
   @Test
+  @Tag("variants")
   void aDeadCardIsReplacedOnlyOnceWithoutAPerson() {
     withoutStick(
         () -> {

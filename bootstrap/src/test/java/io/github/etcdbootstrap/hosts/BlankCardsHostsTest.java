@@ -27,8 +27,8 @@ import org.junit.jupiter.api.Test;
  * Goes a new owner's way from three empty cards to the nodes of K3s, with only the programs that
  * macOS has too. Each command is the one that the command before it has printed.
  */
-@Tag("up")
 @Order(1)
+@Tag("variants")
 @Covers({
   "openrc/at-boot",
   "owner/card/",

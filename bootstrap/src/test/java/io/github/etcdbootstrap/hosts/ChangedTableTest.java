@@ -64,8 +64,8 @@ class ChangedTableTest {
   void eachSlowTestSaysWhatItCovers() {
     assertThat(SLOW)
         .filteredOn(test -> !test.isAnnotationPresent(Covers.class))
-        .as("slow tests without @Covers, which --all leaves out; only the jobs run as suites")
-        .containsExactly(JobsHostsTest.class);
+        .as("slow tests without @Covers, which --all leaves out")
+        .isEmpty();
   }
 
   @Test
@@ -73,9 +73,7 @@ class ChangedTableTest {
     List<String> expected = new ArrayList<>();
     for (Class<?> test : SLOW) {
       Covers covers = test.getAnnotation(Covers.class);
-      if (covers == null) {
-        continue;
-      }
+
       String name = test.getSimpleName();
       Stream.of(covers.value()).forEach(place -> expected.add("covers " + name + " " + place));
       for (String place : covers.usual()) {
@@ -121,13 +119,16 @@ class ChangedTableTest {
   @Test
   void allHasEachJobAndEachBadDayAndLongHasEachCell() {
     List<String> cells = Jobs.all().stream().flatMap(ChangedTableTest::cells).toList();
-    String inAll = patternOfCells("--all");
-    String inLong = patternOfCells("--long");
+    List<String> sample = JobsHostsTest.sample();
+    String inLong = patternOfLong();
 
-    assertThat(cells.stream().filter(cell -> cell.matches(inAll)).flatMap(this::jobAndDay))
-        .as("the jobs and days of --all in " + SUITES)
-        .containsAll(cells.stream().flatMap(this::jobAndDay).distinct().toList());
-    assertThat(cells).allMatch(cell -> cell.matches(inLong));
+    assertThat(cells).containsAll(sample).allMatch(cell -> cell.matches(inLong));
+    assertThat(
+            Stream.concat(
+                sample.stream().flatMap(this::jobAndDay),
+                JobsHostsTest.jobsOfOtherCases().stream()))
+        .as("the jobs and days of --all, in JobsHostsTest and in @RunsJobs")
+        .hasSameElementsAs(cells.stream().flatMap(this::jobAndDay).toList());
   }
 
   private Stream<String> jobAndDay(String cell) {
@@ -140,13 +141,13 @@ class ChangedTableTest {
         .map(day -> job.name + "." + day);
   }
 
-  private static String patternOfCells(String mode) {
+  private static String patternOfLong() {
     String print =
         """
         run_cells() { echo "${1//,/|}"; }
-        for test in $(tests_named %s jobs); do eval "${command_of[$test]-}"; done
+        for test in $(tests_named --long jobs); do eval "${command_of[$test]-}"; done
         """;
-    return String.join("|", shell(print.formatted(mode)));
+    return String.join("|", shell(print));
   }
 
   private static List<String> shell(String script) {

@@ -31,6 +31,7 @@ class DifferentDataHostsTest extends Loss {
   }
 
   @Test
+  @Tag("variants")
   void replacesAMemberWithADamagedValue() {
     cluster.etcdctl(1, "put canary " + CANARY).expect(0);
     assertThat(cluster.run(1, "verify").expect(0).out())
@@ -43,6 +44,7 @@ class DifferentDataHostsTest extends Loss {
 
   /** The length of the value is damaged, so etcd reads past its end and crashes at each start. */
   @Test
+  @Tag("variants")
   void replacesAMemberWithADamagedLength() {
     cluster.etcdctl(1, "put canary " + CANARY).expect(0);
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Follows docs/each-pi.md on three hosts, and gives one of them Wi-Fi beside its cable. */
-@Tag("clusters")
+@Tag("variants")
 @Covers({
   "core/program/",
   "member/command/",

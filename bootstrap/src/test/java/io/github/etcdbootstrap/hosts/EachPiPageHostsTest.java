@@ -67,6 +67,7 @@ class EachPiPageHostsTest {
   }
 
   @Test
+  @Tag("variants")
   void withoutVersionAndChecksum() throws IOException {
     owner.installBuilt(ChecksumTable.inJar(owner.home, ChecksumTable::withWrongInference));
     makeStick(line -> line.replaceFirst(VERSION, ""));

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 /**
  * Two of five members are lost at once. One run on each replaces them, and one has to be repeated.
  */
-@Tag("losses")
+@Tag("variants")
 @Covers({"member/facts/", "member/membership/"})
 class FiveHostsTest extends Loss {
   FiveHostsTest() {

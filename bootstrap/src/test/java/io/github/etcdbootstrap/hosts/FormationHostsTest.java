@@ -42,11 +42,13 @@ class FormationHostsTest {
   }
 
   @Test
+  @Tag("variants")
   void hostsFormAClusterInReverseOrder() {
     formInOrder(3, 2, 1);
   }
 
   @Test
+  @Tag("variants")
   void hostsFormAClusterAllAtOnce() {
     List<Result> results = cluster.runAtOnce(1, 2, 3);
 

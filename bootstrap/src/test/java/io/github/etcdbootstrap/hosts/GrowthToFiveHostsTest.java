@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Grows to five members and shrinks to two and one. A member that is needed cannot leave. */
-@Tag("clusters")
+@Tag("variants")
 @Covers({
   "member/command/LeaveCommand",
   "member/membership/LeaveCheck",

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that `up` and `bake` pass a published checksum on to Pis that have no Internet. */
-@Tag("up")
+@Tag("variants")
 @Covers({"conf/etcd-checksums.csv", "core/release/", "owner/seed/"})
 class InferredChecksumHostsTest {
   @AutoClose private final Laptop laptop = Laptop.withHosts(getClass(), 1);

@@ -62,6 +62,7 @@ class InterruptedHostsTest {
         "start-service",
         "confirm-started"
       })
+  @Tag("variants")
   void aKilledFirstRunIsFinishedByTheNext(String change) {
     three.startFromBare();
     three.runHaltingBefore(1, change).expect(KILLED);

@@ -73,6 +73,7 @@ class InterruptedStartHostsTest {
    * Without a log, the member has never voted. So the next run starts it again with the same ID.
    */
   @Test
+  @Tag("variants")
   void repeatsAFirstStartThatDiedBeforeItsLog() {
     cluster.killEtcd(1);
     cluster.teachNames(1);

@@ -9,6 +9,7 @@ import io.github.etcdbootstrap.hosts.support.KeepalivedOnLaptop;
 import io.github.etcdbootstrap.hosts.support.Laptop;
 import io.github.etcdbootstrap.hosts.support.LocalCommand;
 import io.github.etcdbootstrap.hosts.support.Result;
+import io.github.etcdbootstrap.hosts.support.RunsJobs;
 import io.github.etcdbootstrap.hosts.support.SavedCluster;
 import io.github.etcdbootstrap.hosts.support.TestHosts;
 import io.github.etcdbootstrap.hosts.support.Wait;
@@ -62,6 +63,7 @@ class K3sAddressHostsTest {
 
   @Test
   @Order(1)
+  @RunsJobs("k3s-address")
   void theServersShareAnAddressThatKubectlUses() {
     assertThat(laptop.up("--k3s-address", TestHosts.address(2)).expect(2).err())
         .contains(
@@ -88,6 +90,7 @@ class K3sAddressHostsTest {
 
   @Test
   @Order(2)
+  @Tag("variants")
   void anotherServerTakesTheAddressIfKeepalivedDiesAndOpenRcStartsItAgain() {
     int host = holders().get(0);
     laptop.hosts.shell(host, "kill -9 $(pgrep -o keepalived)").expect(0);
@@ -101,6 +104,7 @@ class K3sAddressHostsTest {
   /** After a power cut a network card may appear late, and a router that assigns addresses too. */
   @Test
   @Order(3)
+  @Tag("variants")
   void aServerTakesTheAddressEvenIfItsInterfaceAndItsOwnAddressCameLate() {
     int late = holders().get(0);
     ALL.forEach(host -> laptop.hosts.shell(host, "rc-service keepalived stop").expect(0));
@@ -125,6 +129,7 @@ class K3sAddressHostsTest {
 
   @Test
   @Order(4)
+  @Tag("variants")
   void theNextRunRestartsKeepalivedIfNoServerHoldsTheAddress() {
     String hang = "kill -STOP $(pidof keepalived); ip addr del %s/32 dev eth0; true";
     ALL.forEach(host -> laptop.hosts.shell(host, hang.formatted(SHARED)).expect(0));
@@ -141,6 +146,7 @@ class K3sAddressHostsTest {
   /** K3s and flannel take the first address of an interface for the host's own. */
   @Test
   @Order(5)
+  @Tag("variants")
   void theAddressComesAfterThatOfTheHost() {
     int host = holders().get(0);
     String own = TestHosts.address(host) + "/24";
@@ -205,6 +211,7 @@ class K3sAddressHostsTest {
 
   @Test
   @Order(7)
+  @Tag("variants")
   void aNewCardGetsTheSharedAddressAndARemovedHostLosesIt() {
     int first = holders().get(0);
     laptop.newCards(first);
@@ -230,6 +237,7 @@ class K3sAddressHostsTest {
 
   @Test
   @Order(8)
+  @Tag("variants")
   void theSameOptionChangesAndRemovesTheAddress() {
     assertThat(laptop.up("--k3s-address", "192.168.7.60").expect(0).out())
         .contains(Phrases.K3S_ANSWERS_AT + " 192.168.7.60");

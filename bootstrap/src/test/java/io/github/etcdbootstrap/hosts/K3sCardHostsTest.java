@@ -10,6 +10,7 @@ import io.github.etcdbootstrap.hosts.support.K3sOnLaptop;
 import io.github.etcdbootstrap.hosts.support.K3sPod;
 import io.github.etcdbootstrap.hosts.support.Laptop;
 import io.github.etcdbootstrap.hosts.support.Result;
+import io.github.etcdbootstrap.hosts.support.RunsJobs;
 import io.github.etcdbootstrap.hosts.support.TestHosts;
 import io.github.etcdbootstrap.hosts.support.Wait;
 import java.io.IOException;
@@ -49,6 +50,7 @@ class K3sCardHostsTest extends K3sCardFixture {
   /** K3s would otherwise create its keys on each of them. */
   @Test
   @Order(0)
+  @RunsJobs("k3s")
   void eachServerStartsWhenThoseBeforeItAreReady() {
     assumeFalse(K3sOnLaptop.IS_REAL, "only the stand-in notes how many servers were ready");
     for (int host : ALL) {
@@ -59,6 +61,7 @@ class K3sCardHostsTest extends K3sCardFixture {
 
   @Test
   @Order(1)
+  @RunsJobs("new-card")
   void theSameCommandInstallsK3sAndItsVolumesOnANewCard() throws IOException {
     listVolume(3, "photos");
     laptop.hosts.shell(3, "mkdir -p %1$s; echo tree >%1$s/1.jpg".formatted(STORAGE + PHOTOS));
@@ -98,7 +101,7 @@ class K3sCardHostsTest extends K3sCardFixture {
   /** With another token of agents, K3s starts only once on the new card. */
   @Test
   @Order(2)
-  @Tag("up")
+  @Tag("variants")
   void k3sStartsAgainOnTheNewCard() {
     String restart = "rc-service k3s restart; until k3s kubectl get nodes; do sleep 1; done";
     laptop.hosts.shell(3, restart).expect(0);
@@ -108,6 +111,7 @@ class K3sCardHostsTest extends K3sCardFixture {
 
   @Test
   @Order(3)
+  @RunsJobs("restore-volume")
   void oneVolumeGoesBackToAnEarlierCopy() {
     laptop.hosts.shell(3, "echo oops >" + STORAGE + PHOTOS + "/1.jpg").expect(0);
 
@@ -137,7 +141,7 @@ class K3sCardHostsTest extends K3sCardFixture {
 
   @Test
   @Order(4)
-  @Tag("up")
+  @Tag("variants")
   void renewsCertificatesOfK3sBeforeAndAfterTheirEnd() {
     certificatesEndAfter(1, 50);
     certificatesEndAfter(2, 0);
@@ -170,7 +174,7 @@ class K3sCardHostsTest extends K3sCardFixture {
 
   @Test
   @Order(5)
-  @Tag("up")
+  @Tag("variants")
   void theKubeconfigWorksWithEachHostOffInTurn() {
     for (int off : ALL) {
       laptop.hosts.powerCut(off);
@@ -201,7 +205,7 @@ class K3sCardHostsTest extends K3sCardFixture {
 
   @Test
   @Order(6)
-  @Tag("up")
+  @Tag("variants")
   void aCardIsReplacedBeforeItDies() throws IOException {
     listVolume(3, "photos");
     String folder = STORAGE + PHOTOS;
@@ -224,6 +228,7 @@ class K3sCardHostsTest extends K3sCardFixture {
   @Test
   @Order(7)
   @Tag("up")
+  @RunsJobs({"add-agent", "replace"})
   void anAgentsNewCardGetsItsOptionsAndVolumes() throws IOException {
     connect(AGENT);
     String label = "echo 'node-label: room=attic' >/etc/rancher/k3s/config.yaml.d/room.yaml";
@@ -252,6 +257,7 @@ class K3sCardHostsTest extends K3sCardFixture {
   @Test
   @Order(8)
   @Tag("up")
+  @RunsJobs("k3s-upgrade")
   void theSameCommandContinuesAnInterruptedUpgrade() {
     assertThat(laptop.up("--k3s", "--yes", "--k3s-version", "v1.32.1+k3s1").expect(2).err())
         .contains(Phrases.OLDER_VERSION_SUCH_AS + " v1.32.1+k3s1 " + Phrases.MAY_NOT_READ_ITS_DATA);
@@ -283,7 +289,7 @@ class K3sCardHostsTest extends K3sCardFixture {
   /** The stand-in for K3s refuses to run if a minor version was skipped. */
   @Test
   @Order(9)
-  @Tag("up")
+  @Tag("variants")
   void anUpgradeTakesEachMinorVersion() {
     assertThat(laptop.up("--k3s", "--yes", "--k3s-version", LAST).expect(0).out())
         .contains(TestHosts.name(1) + ": " + Phrases.UPGRADING_K3S_TO + " " + LAST);
@@ -293,7 +299,7 @@ class K3sCardHostsTest extends K3sCardFixture {
 
   @Test
   @Order(10)
-  @Tag("up")
+  @Tag("variants")
   void aRestoreInstallsK3sOnTwoNewCards() {
     // `up` would ask about an empty volume, since its copies are on the two lost cards.
     laptop.hosts.shell(3, "mkdir -p %1$s; touch %1$s/film".formatted(STORAGE + MOVIES)).expect(0);

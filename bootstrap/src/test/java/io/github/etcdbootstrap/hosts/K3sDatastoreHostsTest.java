@@ -78,6 +78,7 @@ class K3sDatastoreHostsTest {
 
   /** Each member is the leader when it fails, which is the worst case for the others. */
   @Test
+  @Tag("variants")
   void k3sContinuesToWriteWhileMembersFail() {
     K3sWrites writes = K3sWrites.begin(cluster, SERVER);
     writes.goOnWhile(

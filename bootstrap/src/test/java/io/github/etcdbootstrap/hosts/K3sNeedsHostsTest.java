@@ -9,6 +9,7 @@ import io.github.etcdbootstrap.hosts.support.K3sOnLaptop;
 import io.github.etcdbootstrap.hosts.support.K3sPod;
 import io.github.etcdbootstrap.hosts.support.Laptop;
 import io.github.etcdbootstrap.hosts.support.Result;
+import io.github.etcdbootstrap.hosts.support.RunsJobs;
 import io.github.etcdbootstrap.hosts.support.Wait;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -80,6 +81,7 @@ class K3sNeedsHostsTest {
   }
 
   @Test
+  @Tag("variants")
   void aNewClusterHasThemAtOnceAndAfterARestart() {
     install(laptop, "--agent", Laptop.login(AGENT)).expect(0);
     startPods();
@@ -92,6 +94,7 @@ class K3sNeedsHostsTest {
   }
 
   @Test
+  @RunsJobs("reboot-all")
   void anEarlierClusterGetsThemWithoutARestartOfK3s() {
     FixturePrograms.buildOldJar("3612be12", OLD_JAR);
     BOTH.forEach(host -> K3sOnLaptop.giveLegacyTables(laptop.hosts, host));
@@ -126,6 +129,7 @@ class K3sNeedsHostsTest {
   }
 
   @Test
+  @Tag("variants")
   void upSaysWhyK3sEndsAndRepairsItOnceTheCauseIsGone() {
     shell(SERVER, "echo 'export IPTABLES_MODE=legacy' >/etc/conf.d/k3s");
 

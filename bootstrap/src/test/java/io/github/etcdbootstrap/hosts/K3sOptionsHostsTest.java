@@ -9,6 +9,7 @@ import io.github.etcdbootstrap.hosts.support.K3sOnLaptop;
 import io.github.etcdbootstrap.hosts.support.KubectlWrites;
 import io.github.etcdbootstrap.hosts.support.Laptop;
 import io.github.etcdbootstrap.hosts.support.Result;
+import io.github.etcdbootstrap.hosts.support.RunsJobs;
 import io.github.etcdbootstrap.hosts.support.TestHosts;
 import io.github.etcdbootstrap.hosts.support.Wait;
 import java.io.IOException;
@@ -86,6 +87,7 @@ class K3sOptionsHostsTest extends K3sCardFixture {
 
   @Test
   @Order(1)
+  @RunsJobs("k3s-options")
   void addsAndRemovesOptionsAndUndoesABadOneWhileAClientWrites() {
     List<String> before = processes();
     assertThat(change(NAME, "--plan").expect(PENDING).out()).contains(NAME, DISABLE);
@@ -112,6 +114,7 @@ class K3sOptionsHostsTest extends K3sCardFixture {
 
   @Test
   @Order(2)
+  @Tag("variants")
   void anInterruptedChangeIsNamedAndContinues() {
     String second = TestHosts.name(2) + ": changing";
     laptop.upUntilItHasSaid(second, "--k3s --yes --k3s-extra-args", DISABLE);
@@ -132,6 +135,7 @@ class K3sOptionsHostsTest extends K3sCardFixture {
 
   @Test
   @Order(6)
+  @Tag("variants")
   void statusNotesAChangedConfigUntilK3sHasReadIt() {
     laptop
         .hosts
@@ -176,6 +180,7 @@ class K3sOptionsHostsTest extends K3sCardFixture {
 
   @Test
   @Order(3)
+  @RunsJobs("registries")
   void registriesReplaceANodesOwnFileOnlyAfterAYes() throws IOException {
     saveRegistries("first.home.lan");
     laptop.hosts.shell(3, "rm " + REGISTRIES).expect(0);
@@ -197,6 +202,7 @@ class K3sOptionsHostsTest extends K3sCardFixture {
 
   @Test
   @Order(7)
+  @Tag("variants")
   void aQuotedBooleanInTheRegistriesReachesNoNodeAndStopsNoRepair() throws IOException {
     Files.writeString(
         laptop.seed("registries.yaml"),
@@ -212,6 +218,7 @@ class K3sOptionsHostsTest extends K3sCardFixture {
 
   @Test
   @Order(8)
+  @Tag("variants")
   void aQuotedBooleanThatWasPutOnAPiByHandIsNamedInK3sOwnWords() throws IOException {
     Files.deleteIfExists(laptop.seed("registries.yaml"));
     String edit =
@@ -232,6 +239,7 @@ class K3sOptionsHostsTest extends K3sCardFixture {
   /** The copy of the old card's settings has the earlier registries. */
   @Test
   @Order(4)
+  @Tag("variants")
   void aNewCardStartsWithTheCurrentOptionsAndRegistries() throws IOException {
     saveRegistries("second.home.lan");
     laptop.newPreparedCard(3);
@@ -250,6 +258,7 @@ class K3sOptionsHostsTest extends K3sCardFixture {
 
   @Test
   @Order(5)
+  @Tag("variants")
   void agentsGetAndLoseTheRegistriesToo() throws IOException {
     connect(AGENT);
     laptop.up("--agent", Laptop.login(AGENT)).expect(0);

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** K3s writes while `up` upgrades etcd and replaces the CA on all hosts, including its own. */
-@Tag("k3s")
+@Tag("variants")
 @Covers({"owner/up/certs/", "owner/up/etcd/"})
 class K3sUpHostsTest {
   private static final int SERVER = 1;

@@ -70,6 +70,7 @@ class LabJarTest {
   }
 
   @Test
+  @Tag("variants")
   void ctrlCEndsFiveMembers() throws Exception {
     Process jvm = lab.start("--members", "5");
     lab.awaitView();
@@ -82,6 +83,7 @@ class LabJarTest {
   }
 
   @Test
+  @Tag("variants")
   void theNextLabContinuesAKilledOne() throws Exception {
     Process jvm = lab.start();
     lab.awaitView();

@@ -18,16 +18,19 @@ class LossHostsTest extends Loss {
   }
 
   @Test
+  @Tag("variants")
   void replacesAMemberWithANewCard() {
     isReplaced("new card", 2, () -> cluster.hosts.newCard(2));
   }
 
   @Test
+  @Tag("variants")
   void replacesAStoppedMemberWithoutData() {
     isReplaced("data deleted while stopped", 3, () -> byHand(3, STOP + "rm -r " + DATA));
   }
 
   @Test
+  @Tag("variants")
   void replacesAKilledMemberWithoutData() {
     isReplaced(
         "data deleted while running, etcd killed",
@@ -53,6 +56,7 @@ class LossHostsTest extends Loss {
 
   /** An interrupted `cp` has copied a part of the database, and nothing of the log. */
   @Test
+  @Tag("variants")
   void replacesAMemberWhoseDataWasHalfCopied() {
     String half =
         "mkdir -p MEMBER/snap; mv MEMBER MEMBER.old; mkdir -p MEMBER/snap\n"
@@ -62,6 +66,7 @@ class LossHostsTest extends Loss {
   }
 
   @Test
+  @Tag("variants")
   void repairsDataThatBelongsToRoot() {
     isRepaired(
         "data owned by root",

@@ -30,8 +30,8 @@ class LossInFilesHostsTest extends Loss {
   }
 
   /** etcd removes the torn record and starts, but the leader remembers that the log was longer. */
-  @Tag("losses")
   @Test
+  @Tag("variants")
   void replacesAMemberWithATruncatedLog() {
     follow(1);
     isReplaced(
@@ -58,8 +58,8 @@ class LossInFilesHostsTest extends Loss {
         });
   }
 
-  @Tag("losses")
   @Test
+  @Tag("variants")
   void replacesAMemberWithAnEmptyLog() {
     isReplaced(
         "WAL emptied",
@@ -70,8 +70,8 @@ class LossInFilesHostsTest extends Loss {
         });
   }
 
-  @Tag("losses")
   @Test
+  @Tag("variants")
   void replacesAMemberWithDamagedMetaPages() {
     isReplaced(
         "meta pages of the database flipped",
@@ -84,8 +84,8 @@ class LossInFilesHostsTest extends Loss {
         });
   }
 
-  @Tag("losses")
   @Test
+  @Tag("variants")
   void replacesAMemberWithDamagedPageHeaders() {
     isReplaced(
         "page headers of the database flipped",

@@ -36,6 +36,7 @@ class LossOfIdentityHostsTest extends Loss {
   }
 
   @Test
+  @Tag("variants")
   void replacesAMemberThatWasRemovedWhileItWasOff() {
     String id = members().idsByName().get(TestHosts.name(3));
     isReplaced(
@@ -116,6 +117,7 @@ class LossOfIdentityHostsTest extends Loss {
 
   /** The data comes from before the cluster was started over. */
   @Test
+  @Tag("variants")
   void replacesAMemberWithDataOfAnEarlierCluster() {
     EtcdMemberList earlier = members();
     cluster.onEach("rc-service etcd stop", cluster.all());

@@ -20,11 +20,13 @@ class LossOnFirstVersionHostsTest extends Loss {
   }
 
   @Test
+  @Tag("variants")
   void replacesAMemberWithANewCard() {
     isReplaced("new card", 2, () -> cluster.hosts.newCard(2));
   }
 
   @Test
+  @Tag("variants")
   void replacesAMemberWithoutData() {
     isReplaced(
         "data deleted while running, etcd killed",
@@ -36,6 +38,7 @@ class LossOnFirstVersionHostsTest extends Loss {
   }
 
   @Test
+  @Tag("variants")
   void replacesAMemberWithADamagedLog() {
     isReplaced(
         "byte of the WAL flipped",

@@ -41,8 +41,8 @@ class LossRefusedHostsTest extends RefusedRun {
   }
 
   /** The owner has restored a snapshot on this host only, which creates a second cluster. */
-  @Tag("refusals")
   @Test
+  @Tag("variants")
   void refusesASnapshotThatWasRestoredOnOneHost() {
     String id = membersAsSeenBesides(HOST).idsByName().get(TestHosts.name(HOST));
     String save = "ETCDCTL_ENDPOINTS=https://192.168.7.12:2379 etcdctl snapshot save /root/s.db\n";
@@ -81,8 +81,8 @@ class LossRefusedHostsTest extends RefusedRun {
         .orElseThrow();
   }
 
-  @Tag("refusals")
   @Test
+  @Tag("variants")
   void refusesTheDataOfAnotherMember() {
     byHand(2, STOP + "cp -a " + DATA + "/member " + STICK + "member\n" + START);
     cluster.awaitHealthy(2);
@@ -92,8 +92,8 @@ class LossRefusedHostsTest extends RefusedRun {
     restoreData();
   }
 
-  @Tag("refusals")
   @Test
+  @Tag("variants")
   void refusesTheCertificateOfAnotherMember() throws IOException {
     swapCertificates();
     DiskSnapshot disk = cluster.diskWithoutData(HOST);
@@ -107,8 +107,8 @@ class LossRefusedHostsTest extends RefusedRun {
     isWhole(HOST);
   }
 
-  @Tag("refusals")
   @Test
+  @Tag("variants")
   void refusesTheNameOfAnotherMember() {
     byHand(HOST, "hostname x-k3s-m-2");
     DiskSnapshot disk = cluster.disk(HOST);
@@ -179,8 +179,8 @@ class LossRefusedHostsTest extends RefusedRun {
     restoreData();
   }
 
-  @Tag("refusals")
   @Test
+  @Tag("variants")
   void refusesWhileThereIsAnUnknownLearner() {
     String id = addGhost();
     loseData();
@@ -225,8 +225,8 @@ class LossRefusedHostsTest extends RefusedRun {
     restoreData();
   }
 
-  @Tag("refusals")
   @Test
+  @Tag("variants")
   void refusesWhileAnotherFolderHasTheData() {
     String elsewhere = "/var/lib/elsewhere";
     byHand(HOST, STOP + "cp -a " + CONF + " /root/conf.yml; mv " + DATA + " " + elsewhere);

@@ -62,6 +62,7 @@ class LossUnderAlarmHostsTest extends RefusedRun {
 
   /** The database really reaches its quota, and two members raise the alarm. */
   @Test
+  @Tag("variants")
   void refusesDuringANoSpaceAlarm() {
     String fill =
         ". /etc/profile; export ETCDCTL_ENDPOINTS=https://127.0.0.1:2379; i=0; while [ $i -lt 40 ];"

@@ -24,6 +24,7 @@ class LossWithoutQuorumHostsTest extends RefusedRun {
   private static final List<String> OTHERS = List.of("x-k3s-m-2", "x-k3s-m-3");
 
   @Test
+  @Tag("variants")
   void refusesWhileBothOthersAreUnreachable() {
     loseData();
     cluster.hosts.cableOut(2, 3);
@@ -53,6 +54,7 @@ class LossWithoutQuorumHostsTest extends RefusedRun {
   }
 
   @Test
+  @Tag("variants")
   void refusesWhileAPeerHangs() {
     loseData();
     byHand(2, STOP + hangingPeer("", ":2380 "));
@@ -65,6 +67,7 @@ class LossWithoutQuorumHostsTest extends RefusedRun {
 
   /** The peer has a certificate of another CA, so its cluster is unknown. */
   @Test
+  @Tag("variants")
   void refusesWhileAPeerHasAnotherCa() {
     try (TestSeed stranger = TestSeed.onStick().make()) {
       Path foreign = cluster.seed.file("foreign");
@@ -76,6 +79,7 @@ class LossWithoutQuorumHostsTest extends RefusedRun {
   }
 
   @Test
+  @Tag("variants")
   void refusesWhileAPeerRunsAnotherCluster() {
     assertRefusesWithPeer(
         "/media/usb", "x-k3s-m-2 " + Phrases.RUNS_DIFFERENT_CLUSTER_THAN_THIS_SEED);

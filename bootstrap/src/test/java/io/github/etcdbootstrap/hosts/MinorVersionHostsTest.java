@@ -6,6 +6,7 @@ import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.hosts.support.Laptop;
 import io.github.etcdbootstrap.hosts.support.Result;
+import io.github.etcdbootstrap.hosts.support.RunsJobs;
 import io.github.etcdbootstrap.hosts.support.SavedCluster;
 import io.github.etcdbootstrap.hosts.support.TestCluster;
 import io.github.etcdbootstrap.hosts.support.TestHosts;
@@ -46,6 +47,7 @@ class MinorVersionHostsTest {
 
   @Test
   @Order(1)
+  @Tag("variants")
   void refusesWhileAMemberIsOff() {
     laptop.hosts.powerCut(3);
 
@@ -62,6 +64,7 @@ class MinorVersionHostsTest {
   /** Runs the program on the host itself, which makes its own checks. `up` would not even start. */
   @Test
   @Order(2)
+  @Tag("variants")
   void theHostItselfRefusesAnUnsafeStep() {
     TestCluster cluster = TestCluster.of(laptop, 3);
     String before = files();
@@ -105,6 +108,7 @@ class MinorVersionHostsTest {
   /** The new version was installed but never started, so the old one may still replace it. */
   @Test
   @Order(3)
+  @Tag("variants")
   void revertsAStepThatWasInterruptedBeforeTheRestart() {
     laptop.hosts.shell(1, "ln -sfn v%s /usr/local/lib/etcd/current".formatted(NEXT)).expect(0);
 
@@ -117,6 +121,7 @@ class MinorVersionHostsTest {
 
   @Test
   @Order(4)
+  @Tag("variants")
   void revertsAStepAfterTheFirstMembers() {
     try (WriteLoad load = WriteLoad.begin(TestCluster.of(laptop, 3))) {
       String said =
@@ -134,10 +139,11 @@ class MinorVersionHostsTest {
 
   @Test
   @Order(5)
+  @RunsJobs("etcd-version")
   void upgradesToTheNextMinorVersion() {
     Result up = underLoad("--etcd", NEXT);
 
-    assertThat(up.out()).contains("etcd %s → %s".formatted(LATE, NEXT));
+    assertThat(up.out()).contains("%s → %s".formatted(LATE, NEXT));
     assertThat(versions()).containsOnlyKeys(NEXT);
   }
 
@@ -157,6 +163,7 @@ class MinorVersionHostsTest {
 
   @Test
   @Order(7)
+  @Tag("variants")
   void takesTheVersionInBetween() {
     underLoad("--etcd", LAST);
     assertThat(versions()).containsOnlyKeys(LAST);
@@ -170,6 +177,7 @@ class MinorVersionHostsTest {
   /** A restore works even if nothing else does, but loses all later writes. */
   @Test
   @Order(8)
+  @Tag("variants")
   void restoresTheSnapshotFromBeforeTheStep() {
     TestCluster cluster = TestCluster.of(laptop, 3);
     cluster.etcdctl(1, "put before step").expect(0);

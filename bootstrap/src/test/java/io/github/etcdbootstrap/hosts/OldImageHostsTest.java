@@ -44,6 +44,7 @@ class OldImageHostsTest {
   }
 
   @Test
+  @Tag("variants")
   void doesNotStartFromTheImageOfABareCard() {
     cluster.hosts.newCard(cluster.all());
     foundsNothing(imageNow());
@@ -51,6 +52,7 @@ class OldImageHostsTest {
 
   /** The host was switched off while it waited for the others. */
   @Test
+  @Tag("variants")
   void doesNotStartFromTheImageOfAWaitingHost() {
     cluster.hosts.newCard(cluster.all());
     RunInHost alone = cluster.begin(OLD);

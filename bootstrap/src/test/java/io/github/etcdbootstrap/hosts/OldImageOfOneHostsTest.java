@@ -21,8 +21,8 @@ import org.junit.jupiter.api.TestInstance;
  * One member starts a cluster with a private seed, and two others join. Then its card is
  * overwritten with an image from before that, and its copy of the seed lists no other member.
  */
-@Tag("cards")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("variants")
 @Covers({"member/membership/FoundingRules", "member/plan/PrivateSeed"})
 class OldImageOfOneHostsTest {
   private static final int FIRST = 1;

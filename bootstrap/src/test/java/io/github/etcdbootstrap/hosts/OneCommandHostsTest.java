@@ -89,6 +89,7 @@ class OneCommandHostsTest {
   }
 
   @Test
+  @Tag("variants")
   void findsTheSeedInAFolderOfTheStick() {
     plug(TestSeed.inFolderOfStick(), "--members", "1", "--manage-hosts");
     becomesAClusterOfOne();
@@ -103,6 +104,7 @@ class OneCommandHostsTest {
 
   /** Runs the printed commands for a stick word for word. The folder has a space in its name. */
   @Test
+  @Tag("variants")
   void theStepsOfSeedInitWork() throws IOException {
     Path work = TestFolder.temporary("work");
     try {

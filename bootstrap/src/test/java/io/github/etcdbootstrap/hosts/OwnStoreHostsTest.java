@@ -10,6 +10,7 @@ import io.github.etcdbootstrap.hosts.support.Laptop;
 import io.github.etcdbootstrap.hosts.support.LocalCommand;
 import io.github.etcdbootstrap.hosts.support.ResticOnLaptop;
 import io.github.etcdbootstrap.hosts.support.Result;
+import io.github.etcdbootstrap.hosts.support.RunsJobs;
 import io.github.etcdbootstrap.hosts.support.SavedCluster;
 import io.github.etcdbootstrap.hosts.support.WritingPod;
 import java.io.IOException;
@@ -82,6 +83,7 @@ class OwnStoreHostsTest {
 
   @Test
   @Order(1)
+  @RunsJobs("volume-copies")
   void eachPiLogsInBySftp() throws IOException {
     store("sftp:root@192.168.7.14:/srv/sftp\nSSH_KEY=nas-key\nSSH_KNOWN_HOSTS=nas-host\n");
 
@@ -117,6 +119,7 @@ class OwnStoreHostsTest {
 
   @Test
   @Order(3)
+  @Tag("variants")
   void theCertificateOfTheNasTravelsToANewCard() throws IOException {
     store(REST);
     assertThat(laptop.up().expect(0).out())

@@ -61,6 +61,7 @@ class PowerHostsTest {
   }
 
   @Test
+  @Tag("variants")
   void oneHostRecoversFromAPowerCut() {
     cluster.awaitHealthy(1, 2, 3);
     cluster.hosts.powerCut(2);

@@ -74,6 +74,7 @@ class PrivateSeedHostsTest {
   }
 
   @Test
+  @Tag("variants")
   void hostsFormAClusterAllAtOnce() {
     List<Result> results = cluster.runAtOnce(cluster.all());
 
@@ -90,6 +91,7 @@ class PrivateSeedHostsTest {
 
   /** `up` replaces a birth that no member has used, even while a host waits for the others. */
   @Test
+  @Tag("variants")
   void aWaitingHostContinuesWithAnotherBirth() {
     seeds.putBirth(earlier);
     formInOrder(3, 2, 1);
@@ -112,6 +114,7 @@ class PrivateSeedHostsTest {
   }
 
   @Test
+  @Tag("variants")
   void aSingleHostNamesTheHostsForWhichItWaits() {
     RunInHost alone = cluster.begin(2);
     alone.awaitSaid(TestHosts.name(1));
@@ -133,6 +136,7 @@ class PrivateSeedHostsTest {
 
   /** The card shows that the member has run, and no other member can replace it. */
   @Test
+  @Tag("variants")
   void refusesAMemberWithoutDataWhileBothOthersAreUnreachable() {
     formAndHide();
     cluster.hosts.shell(1, "rc-service etcd stop; rm -r /var/lib/etcd/member").expect(0);

@@ -61,8 +61,8 @@ class PutBackHostsTest {
     assertThat(cluster.seed.file("birth.yml")).doesNotExist();
   }
 
-  @Tag("cards")
   @Test
+  @Tag("variants")
   void restoresTheRecordsWithOneHostOff() {
     cluster.seed.forget();
     cluster.hosts.powerCut(3);
@@ -97,8 +97,8 @@ class PutBackHostsTest {
    * The owner copies the file with the printed command. After that, a member on a new card is still
    * known to have run.
    */
-  @Tag("cards")
   @Test
+  @Tag("variants")
   void thePrintedCommandRestoresTheBirth() {
     cluster.seed.forget();
     cluster.hosts.powerCut(2, 3);
@@ -129,8 +129,8 @@ class PutBackHostsTest {
   }
 
   /** A new card has no copy of the records, although the cluster answers. */
-  @Tag("cards")
   @Test
+  @Tag("variants")
   void aNewCardDoesNotRestoreTheRecords() {
     cluster.seed.forget();
     DiskSnapshot seed = DiskSnapshot.of(cluster.seed.stick());

@@ -134,7 +134,7 @@ class RecoveryHostsTest extends Loss {
    * moved aside.
    */
   @Test
-  @Tag("refusals")
+  @Tag("variants")
   void restoresCompressedAndReplacedData() {
     cluster.etcdctl(1, "put before \"the backup\"").expect(0);
     String saved = cluster.run(SURVIVOR, "snapshot", "save").expect(0).out().split(" ")[0];
@@ -165,7 +165,7 @@ class RecoveryHostsTest extends Loss {
    * login, and K3s must still be able to write to the restored one.
    */
   @Test
-  @Tag("cards")
+  @Tag("variants")
   void restoresABackupOnNewCards() {
     cluster.etcdctl(1, "put before \"the loss\"").expect(0);
     String id = members().idsByName().get(TestHosts.name(3));

@@ -92,6 +92,7 @@ class RenewHostsTest {
    * the time.
    */
   @Test
+  @Tag("variants")
   void replacesTheCa() throws IOException {
     Path old = TestFolder.temporary("authority");
     Path other = TestFolder.temporary("authority");

@@ -29,7 +29,7 @@ class RepairHostsTest extends Repair {
 
   @Tag("repairs")
   @ParameterizedTest(name = "{0}")
-  @MethodSource("io.github.etcdbootstrap.hosts.support.Damage#all")
+  @MethodSource("io.github.etcdbootstrap.hosts.support.Damage#sample")
   void repairsDamage(Damage damage) {
     isRepaired(damage);
   }
@@ -51,9 +51,9 @@ class RepairHostsTest extends Repair {
   }
 
   /** The target of the link belongs to the owner, and is not changed. */
-  @Tag("repairs")
   @ParameterizedTest
   @ValueSource(strings = {"/etc/init.d/etcd", "/etc/etcd/conf.yml"})
+  @Tag("variants")
   void keepsACopyOfTheOwnersLink(String path) {
     String theirs = "/etc/etcd/theirs";
     byHand("mv %s %s; ln -s %2$s %1$s".formatted(path, theirs));
@@ -81,8 +81,8 @@ class RepairHostsTest extends Repair {
   }
 
   /** The account is not changed, and etcd's files get its new ID. */
-  @Tag("repairs")
   @Test
+  @Tag("variants")
   void givesTheDataToTheAccountsNewUid() {
     byHand("sed -i 's/^etcd:x:100:/etcd:x:777:/' /etc/passwd");
     cluster.run(HOST).expect(0);

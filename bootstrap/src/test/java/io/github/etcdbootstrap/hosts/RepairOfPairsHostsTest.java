@@ -8,7 +8,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** One run also repairs two kinds of damage at once. */
-@Tag("repairs")
+@Tag("variants")
 @Covers("member/plan/")
 class RepairOfPairsHostsTest extends Repair {
   @ParameterizedTest(name = "{0}")

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Without the stick, the copy of the seed on the card is enough to repair everything except etcd's
  * programs.
  */
-@Tag("repairs")
+@Tag("variants")
 @Covers("member/plan/")
 class RepairWithoutSeedHostsTest extends Repair {
   @ParameterizedTest(name = "{0}")

@@ -50,6 +50,7 @@ class RestartHostsTest {
   }
 
   @Test
+  @Tag("variants")
   void aNewSettingRestartsOneHostAtATime() {
     tune();
     for (int host : cluster.all()) {
@@ -119,6 +120,7 @@ class RestartHostsTest {
    * it, and would end within 30 s.
    */
   @Test
+  @Tag("variants")
   void keepsTheOwnerOfTheDataWhileAnotherMemberIsDown() throws InterruptedException {
     cluster.hosts.exec(3, "rc-service", "etcd", "stop").expect(0);
     cluster.hosts.shell(1, "sed -i 's/^etcd:x:[0-9]*:/etcd:x:733:/' /etc/passwd").expect(0);
@@ -161,6 +163,7 @@ class RestartHostsTest {
 
   /** etcd was restarted by hand with the new settings, so nothing is left to change. */
   @Test
+  @Tag("variants")
   void acceptsARestartByHand() {
     tune();
     cluster.runHaltingBefore(2, "2").expect(KILLED);

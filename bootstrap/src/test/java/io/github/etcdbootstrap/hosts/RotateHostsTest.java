@@ -8,6 +8,7 @@ import io.github.etcdbootstrap.hosts.support.Agreement;
 import io.github.etcdbootstrap.hosts.support.K3sOnLaptop;
 import io.github.etcdbootstrap.hosts.support.Laptop;
 import io.github.etcdbootstrap.hosts.support.Result;
+import io.github.etcdbootstrap.hosts.support.RunsJobs;
 import io.github.etcdbootstrap.hosts.support.TestCluster;
 import io.github.etcdbootstrap.hosts.support.TestFolder;
 import io.github.etcdbootstrap.hosts.support.TestHosts;
@@ -51,6 +52,7 @@ class RotateHostsTest {
 
   @Test
   @Order(1)
+  @RunsJobs("new-ca")
   void replacesTheCaWhileClientsWrite() throws IOException {
     Path stolen = TestFolder.temporary("stolen");
     copy(laptop.seed(""), stolen, "cluster.yml");
@@ -96,6 +98,7 @@ class RotateHostsTest {
 
   @Test
   @Order(2)
+  @Tag("variants")
   void theNextUpContinuesAfterAnyInterruption() throws IOException {
     Path own = TestFolder.temporary("own");
     TestSeed.at(own).make("--manage-hosts");

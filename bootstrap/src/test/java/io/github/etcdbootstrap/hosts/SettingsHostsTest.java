@@ -247,6 +247,7 @@ class SettingsHostsTest {
 
   @Test
   @Order(2)
+  @Tag("variants")
   void withTheShareAwayOnlyTheVolumesWait() {
     on(1, "mv /media/usb/nas /media/usb/away");
     insertNewCard();
@@ -263,6 +264,7 @@ class SettingsHostsTest {
 
   @Test
   @Order(3)
+  @Tag("variants")
   void aNewerAlpineKeepsItsRepositoriesAndNamesAMissingPackage() {
     on(PI, K3S_ON_SSD);
     on(

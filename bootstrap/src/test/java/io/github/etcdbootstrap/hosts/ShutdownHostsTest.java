@@ -10,6 +10,7 @@ import io.github.etcdbootstrap.hosts.support.K3sOnLaptop;
 import io.github.etcdbootstrap.hosts.support.Laptop;
 import io.github.etcdbootstrap.hosts.support.Messages;
 import io.github.etcdbootstrap.hosts.support.Result;
+import io.github.etcdbootstrap.hosts.support.RunsJobs;
 import io.github.etcdbootstrap.hosts.support.SavedCluster;
 import io.github.etcdbootstrap.hosts.support.TestCluster;
 import io.github.etcdbootstrap.hosts.support.TestFolder;
@@ -74,6 +75,7 @@ class ShutdownHostsTest {
 
   @Test
   @Order(1)
+  @RunsJobs("shutdown")
   void allPisGoOffAndComeBackAgentFirst() {
     laptop.run("cluster shutdown --plan").expect(CHANGES_PENDING);
     laptop.run("cluster shutdown").expect(REFUSED);
@@ -122,6 +124,7 @@ class ShutdownHostsTest {
   /** The member that was off lacks the last writes, and is the first to come back. */
   @Test
   @Order(3)
+  @Tag("variants")
   void nothingHoldsItUpAndTheOutdatedMemberComesBackFirst() throws IOException {
     try (WriteLoad load = WriteLoad.begin(cluster)) {
       hosts.powerCut(2);

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
  * With one or two members, a restart always stops the cluster. So it happens only if all members
  * are healthy, and the output says so.
  */
-@Tag("restarts")
+@Tag("variants")
 @Covers({"member/plan/", "member/quorum/"})
 class SmallRestartHostsTest {
   private static final int FAILED = 1;

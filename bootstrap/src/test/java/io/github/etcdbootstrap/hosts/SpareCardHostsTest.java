@@ -10,6 +10,7 @@ import io.github.etcdbootstrap.hosts.support.Laptop;
 import io.github.etcdbootstrap.hosts.support.LocalCommand;
 import io.github.etcdbootstrap.hosts.support.ResticOnLaptop;
 import io.github.etcdbootstrap.hosts.support.Result;
+import io.github.etcdbootstrap.hosts.support.RunsJobs;
 import io.github.etcdbootstrap.hosts.support.SavedCluster;
 import io.github.etcdbootstrap.hosts.support.TestHosts;
 import io.github.etcdbootstrap.hosts.support.Wait;
@@ -140,6 +141,7 @@ class SpareCardHostsTest {
 
   @Test
   @Order(1)
+  @RunsJobs("spare")
   void inAnotherPiItReplacesTheMemberThatTheOwnerNames() {
     laptop.hosts.cableOut(OLD);
     insertSpareCard(NEW);
@@ -194,6 +196,7 @@ class SpareCardHostsTest {
 
   @Test
   @Order(3)
+  @Tag("variants")
   void twoAtOnceReplaceTheMajority() {
     laptop.hosts.powerCut(OLD);
     Stream.of(1, 2).forEach(this::insertSpareCard);
@@ -207,6 +210,7 @@ class SpareCardHostsTest {
 
   @Test
   @Order(4)
+  @Tag("variants")
   void itAlsoReplacesThatOfAnAgent() {
     insertSpareCard(AGENT);
 
@@ -218,6 +222,7 @@ class SpareCardHostsTest {
   /** Another machine has its address, as if that had replaced it. */
   @Test
   @Order(5)
+  @Tag("variants")
   void theOldPiOfAnAgentKeepsSilentToo() {
     laptop.hosts.powerCut(AGENT);
     laptop.hosts.exec(1, "ip", "addr", "add", "192.168.7.15/24", "dev", "eth0").expect(0);

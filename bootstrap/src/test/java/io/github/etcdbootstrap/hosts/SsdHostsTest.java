@@ -120,6 +120,7 @@ class SsdHostsTest {
 
   @Test
   @Order(3)
+  @Tag("variants")
   void aVolumeThatWasMadeByHandOnTheCardHoldsNothingUp() throws IOException {
     WritingPod movies = withFile(2, "movies");
     listByHand(2);
@@ -136,6 +137,7 @@ class SsdHostsTest {
   /** The host's own kernel has the card slot as ubda, and the SSD as ubdb. */
   @Test
   @Order(4)
+  @Tag("variants")
   void aPiMovesFromItsCardToAnSsd() throws IOException {
     WritingPod photos = withFile(3, "photos");
     on(3, "echo 'host mail' >/etc/msmtprc");
@@ -165,6 +167,7 @@ class SsdHostsTest {
 
   @Test
   @Order(5)
+  @Tag("variants")
   void aRestoreNamesTheVolumesThatK3sNoLongerKnows() throws IOException {
     WritingPod newest = withFile(2, "newest");
     listByHand(2);

@@ -115,8 +115,8 @@ class StartOverHostsTest {
   }
 
   /** Without this program, an owner would move the data away on every host and start etcd. */
-  @Tag("cards")
   @Test
+  @Tag("variants")
   void explainsHowToStartOver() {
     Members before = new Members(cluster.status(1));
     cluster.onEach("rc-service etcd stop && mv /var/lib/etcd /var/lib/etcd.bak", 1, 2, 3);

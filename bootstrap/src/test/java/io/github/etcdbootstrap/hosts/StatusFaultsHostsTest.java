@@ -11,6 +11,7 @@ import io.github.etcdbootstrap.hosts.support.K3sOnLaptop;
 import io.github.etcdbootstrap.hosts.support.KeepalivedOnLaptop;
 import io.github.etcdbootstrap.hosts.support.Laptop;
 import io.github.etcdbootstrap.hosts.support.ResticOnLaptop;
+import io.github.etcdbootstrap.hosts.support.Sample;
 import io.github.etcdbootstrap.hosts.support.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -165,6 +166,7 @@ class StatusFaultsHostsTest {
   /** An owner whose doas wants a password, on two Pis, and one who has no key. */
   @Test
   @Order(6)
+  @Tag("variants")
   void saysWhatAUserCannotSee() throws IOException {
     Stream.of(1, 3)
         .forEach(host -> laptop.hosts.exec(host, "/opt/ssh/start-user", "doas").expect(0));
@@ -180,7 +182,7 @@ class StatusFaultsHostsTest {
   }
 
   private Stream<DynamicTest> rows(List<Fault> all) {
-    return all.stream()
+    return Sample.of(2, all)
         .filter(fault -> SELECTED.matcher(fault.name()).find())
         .map(fault -> DynamicTest.dynamicTest(fault.name(), () -> tryOutAndTell(fault)));
   }

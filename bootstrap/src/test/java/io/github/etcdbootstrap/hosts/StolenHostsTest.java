@@ -9,6 +9,7 @@ import io.github.etcdbootstrap.hosts.support.K3sOnLaptop;
 import io.github.etcdbootstrap.hosts.support.Laptop;
 import io.github.etcdbootstrap.hosts.support.LocalCommand;
 import io.github.etcdbootstrap.hosts.support.Result;
+import io.github.etcdbootstrap.hosts.support.RunsJobs;
 import io.github.etcdbootstrap.hosts.support.SavedCluster;
 import io.github.etcdbootstrap.hosts.support.TestCluster;
 import io.github.etcdbootstrap.hosts.support.TestFolder;
@@ -73,6 +74,7 @@ class StolenHostsTest {
 
   @Test
   @Order(1)
+  @RunsJobs("stolen-pi")
   void theKeysOfAStolenPiBecomeUselessWhileClientsWrite() throws IOException {
     Path stolen = keysOfToday("pi");
     assertThat(opened(stolen, 1, 2)).hasSize(4);
@@ -140,6 +142,7 @@ class StolenHostsTest {
 
   @Test
   @Order(3)
+  @Tag("variants")
   void anOptionThatK3sRefusesAtItsFirstStartCanBeCorrected() {
     k3sFiles = K3sOnLaptop.files(StolenHostsTest.class);
     String files = k3sFiles.toString();
@@ -166,6 +169,7 @@ class StolenHostsTest {
 
   @Test
   @Order(4)
+  @Tag("variants")
   void theKeysOfK3sBecomeUselessToo() throws IOException {
     allRunK3s();
     Path stolen = keysOfToday("pi-with-k3s");
@@ -206,6 +210,7 @@ class StolenHostsTest {
 
   @Test
   @Order(5)
+  @RunsJobs("stolen-laptop")
   void theNextUpContinuesAfterAnyInterruption() throws IOException {
     allRunK3s();
     Path stolen = keysOfToday("laptop");
@@ -222,6 +227,7 @@ class StolenHostsTest {
   /** The failed read must not count as "K3s has no keys". */
   @Test
   @Order(6)
+  @Tag("variants")
   void noLockoutBeginsWhileEtcdGivesNoAnswer() {
     allRunK3s();
     String stall =

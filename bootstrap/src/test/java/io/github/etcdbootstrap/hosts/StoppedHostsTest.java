@@ -1,8 +1,10 @@
 package io.github.etcdbootstrap.hosts;
 
 import io.github.etcdbootstrap.Covers;
+import io.github.etcdbootstrap.hosts.support.Sample;
 import io.github.etcdbootstrap.hosts.support.StopScenario;
 import io.github.etcdbootstrap.hosts.support.Stops;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,11 +20,11 @@ class StoppedHostsTest {
   private static final String ONE = System.getProperty("stop.scenario");
 
   private static Stream<Stops> stops() {
-    return ONE == null ? always() : Stream.of(one());
+    return ONE == null ? Sample.of(2, always()) : Stream.of(one());
   }
 
-  private static Stream<Stops> always() {
-    return Stream.of(
+  private static List<Stops> always() {
+    return List.of(
         new Stops(StopScenario.FIRST_INSTALL, "writes", false, 3),
         new Stops(StopScenario.FIRST_INSTALL, "changes", true, 3),
         new Stops(StopScenario.NOTHING_TO_DO, "all", false, 1),

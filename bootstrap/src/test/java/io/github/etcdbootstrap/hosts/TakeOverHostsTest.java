@@ -8,7 +8,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 
 /** The programs are in /usr/local/bin, and the members keep their names. */
-@Tag("clusters")
+@Tag("variants")
 @Covers({
   "conf/",
   "core/conf/",

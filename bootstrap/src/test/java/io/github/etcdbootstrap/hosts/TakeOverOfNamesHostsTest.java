@@ -7,7 +7,7 @@ import io.github.etcdbootstrap.hosts.support.TestSeed;
 import org.junit.jupiter.api.Tag;
 
 /** Starts like {@link TakeOverHostsTest}, and continues with repairs. */
-@Tag("clusters")
+@Tag("variants")
 @Covers({"member/membership/FoundingRules", "test-fixtures/by-hand/"})
 class TakeOverOfNamesHostsTest extends TakeOverAndAfter {
   TakeOverOfNamesHostsTest() {

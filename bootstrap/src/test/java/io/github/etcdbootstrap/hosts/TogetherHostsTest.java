@@ -9,6 +9,7 @@ import io.github.etcdbootstrap.hosts.support.Background;
 import io.github.etcdbootstrap.hosts.support.EtcdMemberList;
 import io.github.etcdbootstrap.hosts.support.Members;
 import io.github.etcdbootstrap.hosts.support.Result;
+import io.github.etcdbootstrap.hosts.support.Sample;
 import io.github.etcdbootstrap.hosts.support.TestCluster;
 import io.github.etcdbootstrap.hosts.support.Wait;
 import io.github.etcdbootstrap.hosts.support.WriteLoad;
@@ -19,7 +20,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Runs on several hosts at the same time. Only one at a time changes the membership or restarts
@@ -31,7 +32,8 @@ class TogetherHostsTest {
   private static final int TIMES = 20;
 
   /** The number of rounds with three restarts each. `-Dtogether.restarts=20` makes all twenty. */
-  private static final int RESTARTS = Integer.getInteger("together.restarts", 4);
+  private static final int RESTARTS =
+      Integer.getInteger("together.restarts", Sample.SEED.isPresent() ? 1 : 4);
 
   private static final int FAILED = 1;
   private static final int REFUSED = 4;
@@ -40,6 +42,7 @@ class TogetherHostsTest {
   private static final Duration UNTIL_FROZEN = Duration.ofMinutes(3);
 
   @Test
+  @Tag("variants")
   void simultaneousRunsHaveNothingToChange() {
     try (TestCluster cluster = three()) {
       Map<Integer, String> pids = cluster.etcdPids();
@@ -94,6 +97,7 @@ class TogetherHostsTest {
    * waits.
    */
   @Test
+  @Tag("variants")
   void simultaneousRunsReplaceTwoOfFiveMembers() {
     try (TestCluster cluster = ofHosts(5);
         WriteLoad load = WriteLoad.begin(cluster)) {
@@ -115,7 +119,7 @@ class TogetherHostsTest {
    * first run ends by itself.
    */
   @ParameterizedTest
-  @ValueSource(strings = {"remove-member", "Cluster.remove", "add-learner"})
+  @MethodSource("changes")
   void aSuspendedRunLosesItsLock(String before) {
     try (TestCluster cluster = ofHosts(5);
         WriteLoad load = WriteLoad.begin(cluster)) {
@@ -141,6 +145,10 @@ class TogetherHostsTest {
       System.out.println("holder of the lock stopped: " + load.endAndFindAll());
       isWhole(cluster);
     }
+  }
+
+  private static Stream<String> changes() {
+    return Sample.of(1, List.of("remove-member", "Cluster.remove", "add-learner"));
   }
 
   private static boolean isFrozen(TestCluster cluster) {

@@ -7,6 +7,7 @@ import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.hosts.support.K3sOnLaptop;
 import io.github.etcdbootstrap.hosts.support.Laptop;
 import io.github.etcdbootstrap.hosts.support.Result;
+import io.github.etcdbootstrap.hosts.support.RunsJobs;
 import io.github.etcdbootstrap.hosts.support.SavedCluster;
 import io.github.etcdbootstrap.hosts.support.TestFolder;
 import io.github.etcdbootstrap.hosts.support.TestHosts;
@@ -75,6 +76,7 @@ class UpAgainHostsTest {
   }
 
   @Test
+  @RunsJobs("add-member")
   void replacesAMemberOnANewCardAndAddsAHost() {
     laptop.up().expect(0);
     laptop.hosts.powerCut(2);
@@ -153,6 +155,7 @@ class UpAgainHostsTest {
   }
 
   @Test
+  @Tag("variants")
   void anotherLaptopCopiesTheSeedFromTheHosts() throws IOException {
     laptop.forget();
     assertThat(laptop.up(Laptop.login(2)).expect(0).out())
@@ -172,6 +175,7 @@ class UpAgainHostsTest {
 
   /** A fake process keeps the log of K3s' own etcd open. */
   @Test
+  @Tag("variants")
   void reportsAnExistingK3sBeforeChangingAnything() throws IOException {
     String db = "/var/lib/rancher/k3s/server/db";
     String holds = "mkdir -p %s/etcd/member/wal; cd %s/etcd/member/wal; ".formatted(db, db);
@@ -200,6 +204,7 @@ class UpAgainHostsTest {
   }
 
   @Test
+  @Tag("variants")
   void allHostsGetTheSameTokenForK3s() throws IOException {
     laptop.hosts.shell(2, "mkdir -p /etc/rancher/k3s; echo 'token: mine' >" + K3S + "config.yaml");
 
@@ -239,6 +244,7 @@ class UpAgainHostsTest {
   }
 
   @Test
+  @Tag("variants")
   void theNextRunContinuesAFailedInstallationOfK3s() throws IOException {
     K3sOnLaptop.into(laptop.shared("k3s"), UpAgainHostsTest.class);
     for (int host : new int[] {1, 2, 3}) {
@@ -287,6 +293,7 @@ class UpAgainHostsTest {
   }
 
   @Test
+  @RunsJobs("defrag")
   void shrinksDatabasesThatAreMostlyFree() {
     laptop.hosts.shell(1, FILL + "run-parts /etc/periodic/hourly").expect(0);
     for (int host : new int[] {1, 2, 3}) {
@@ -330,6 +337,7 @@ class UpAgainHostsTest {
 
   /** The signal to start reaches the program on its input, which passes through doas here. */
   @Test
+  @Tag("variants")
   void startsTheFirstMembersWithAPassword() {
     Assumptions.assumeTrue(Files.exists(Path.of("/usr/bin/doas")), "it is not here");
     laptop.forget();
@@ -349,6 +357,7 @@ class UpAgainHostsTest {
 
   /** The cluster was restored on the last host, not from the laptop. */
   @Test
+  @Tag("variants")
   void otherHostsJoinARestoredCluster() {
     laptop.hosts.shell(1, "/usr/local/bin/etcd-bootstrap snapshot save").expect(0);
     laptop.newCards(2, 3);
@@ -371,6 +380,7 @@ class UpAgainHostsTest {
    * New cards would start the same cluster again, and an old card could vote in it with other data.
    */
   @Test
+  @Tag("variants")
   void refusesToStartIfAllCardsAreNew() throws IOException {
     laptop.hosts.switchOff(1);
     Path old = laptop.hosts.imageOfCard(1);

@@ -7,6 +7,7 @@ import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.hosts.support.DiskSnapshot;
 import io.github.etcdbootstrap.hosts.support.K3sOnLaptop;
 import io.github.etcdbootstrap.hosts.support.Laptop;
+import io.github.etcdbootstrap.hosts.support.RunsJobs;
 import io.github.etcdbootstrap.hosts.support.TestHosts;
 import io.github.etcdbootstrap.hosts.support.Wait;
 import java.time.Duration;
@@ -43,6 +44,7 @@ class UpAgentHostsTest {
   @AutoClose private final Laptop laptop = Laptop.withHosts(UpAgentHostsTest.class, 2);
 
   @Test
+  @RunsJobs("remove-agent")
   void installsReplacesAndRemovesAnAgent() {
     laptop.knowing("3.5.35");
     K3sOnLaptop.into(laptop.shared("k3s"), UpAgentHostsTest.class);

@@ -10,6 +10,7 @@ import io.github.etcdbootstrap.hosts.support.K3sOnLaptop;
 import io.github.etcdbootstrap.hosts.support.Laptop;
 import io.github.etcdbootstrap.hosts.support.LoadedClasses;
 import io.github.etcdbootstrap.hosts.support.Result;
+import io.github.etcdbootstrap.hosts.support.RunsJobs;
 import io.github.etcdbootstrap.hosts.support.TestFolder;
 import io.github.etcdbootstrap.hosts.support.TestHosts;
 import io.github.etcdbootstrap.owner.up.ssh.HostScript;
@@ -102,6 +103,7 @@ class UpHostsTest {
 
   @Test
   @Order(1)
+  @RunsJobs("new-cluster")
   void createsAClusterAndThenChangesNothing() throws IOException {
     Result first = countingJvms(() -> laptop.onTerminal("", "up", String.join(" ", ALL)).expect(0));
 
@@ -188,7 +190,7 @@ class UpHostsTest {
   /** Tries each option that changes something. */
   @Test
   @Order(3)
-  @Tag("up")
+  @Tag("variants")
   void aPlanChangesNothingWhateverElseIsTyped() throws IOException {
     laptop.up(ALL).expect(0);
     Path backup = laptop.hosts.disk(1).resolve("root/x.db");
@@ -240,7 +242,7 @@ class UpHostsTest {
   /** Uses K3s' own installer with a stand-in for K3s. */
   @Test
   @Order(4)
-  @Tag("up")
+  @Tag("variants")
   void installsK3sOnOneHostAtATimeAndOnlyOnce() {
     laptop.up(ALL).expect(0);
     Path files = K3sOnLaptop.files(UpHostsTest.class);
@@ -288,7 +290,7 @@ class UpHostsTest {
 
   @Test
   @Order(5)
-  @Tag("up")
+  @Tag("variants")
   void aHostIsRemovedAsThePlanSays() {
     Result plan = laptop.up("--plan --remove x-k3s-m-3").expect(3);
     String removal = plan.out().lines().findFirst().orElseThrow();

@@ -8,6 +8,7 @@ import io.github.etcdbootstrap.hosts.support.Background;
 import io.github.etcdbootstrap.hosts.support.Laptop;
 import io.github.etcdbootstrap.hosts.support.LocalCommand;
 import io.github.etcdbootstrap.hosts.support.Result;
+import io.github.etcdbootstrap.hosts.support.RunsJobs;
 import io.github.etcdbootstrap.hosts.support.TestFolder;
 import io.github.etcdbootstrap.hosts.support.TestHosts;
 import io.github.etcdbootstrap.hosts.support.Wait;
@@ -81,7 +82,7 @@ class UpInstallHostsTest {
   }
 
   @Test
-  @Tag("up")
+  @Tag("variants")
   void installsAlpineAndCreatesAClusterWithOneCommand() {
     seed(2);
     blankCard(1);
@@ -112,7 +113,7 @@ class UpInstallHostsTest {
 
   /** All hosts are checked before the first card is erased. */
   @Test
-  @Tag("up")
+  @Tag("variants")
   void erasesNothingIfOneHostHasNoMirror() {
     seed(3);
     Stream.of(1, 2, 3).forEach(this::blankCard);
@@ -158,7 +159,7 @@ class UpInstallHostsTest {
       resources = "/installation/rules.csv",
       delimiter = '|',
       useHeadersInDisplayName = true)
-  @Tag("up")
+  @Tag("variants")
   void erasesNothingAgainstARule(
       String rule, String source, String card, String there, String said) {
     seed(1);
@@ -200,7 +201,7 @@ class UpInstallHostsTest {
 
   /** A check by another laptop must not count as a permitted installation. */
   @Test
-  @Tag("up")
+  @Tag("variants")
   void theCheckOfAnotherLaptopPermitsNothing() throws IOException {
     seed(1);
     blankCard(1);
@@ -257,7 +258,7 @@ class UpInstallHostsTest {
 
   /** The card slot has the card of a camera. */
   @Test
-  @Tag("up")
+  @Tag("variants")
   void installsOnTheUsbDiskFromWhichThePiStarts() {
     seed(1);
     blankCard(1, "ubdb");
@@ -271,6 +272,7 @@ class UpInstallHostsTest {
 
   @Test
   @Tag("up")
+  @RunsJobs("install")
   void erasesAnUnknownCardOnlyIfTheOwnerTypesTheHostName() throws IOException {
     seed(1);
     Path image = blankCard(1);
@@ -302,7 +304,7 @@ class UpInstallHostsTest {
    */
   @ParameterizedTest
   @ValueSource(strings = {"modloop", "erase", "packages"})
-  @Tag("up")
+  @Tag("variants")
   void continuesAfterTheLaptopWasOff(String stage) {
     beginUntil(stage);
     write(host(1).resolve("stop-at"), "");
@@ -312,7 +314,7 @@ class UpInstallHostsTest {
 
   /** The program must not erase another card that was inserted meanwhile. */
   @Test
-  @Tag("up")
+  @Tag("variants")
   void startsAgainOnceTheMirrorIsBack() {
     beginUntil("packages");
     write(host(1).resolve("no-mirror"), "");
@@ -334,7 +336,7 @@ class UpInstallHostsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"modloop", "erase"})
-  @Tag("up")
+  @Tag("variants")
   void startsAgainAfterAPowerCutBeforeErasingTheCard(String stage) {
     beginUntil(stage);
     laptop.hosts.powerCut(1);
@@ -345,7 +347,7 @@ class UpInstallHostsTest {
   }
 
   @Test
-  @Tag("up")
+  @Tag("variants")
   void asksForANewImageAfterAPowerCutDuringTheInstallation() {
     beginUntil("packages");
     laptop.hosts.powerCut(1);

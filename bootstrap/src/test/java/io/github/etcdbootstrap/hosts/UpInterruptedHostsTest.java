@@ -68,6 +68,7 @@ class UpInterruptedHostsTest {
 
   /** The hosts are known to be new, so the cluster cannot be running already. */
   @Test
+  @Tag("variants")
   void startsTheClusterOnlyIfNoHostWouldRefuse() throws IOException {
     laptop.run("seed", "init", "--dir", "seed").expect(0);
     Files.delete(laptop.seed("birth.yml"));
@@ -91,6 +92,7 @@ class UpInterruptedHostsTest {
   }
 
   @Test
+  @Tag("variants")
   void theNextRunContinuesAfterAHostWasUnreachable() throws IOException {
     cutOffAt("copying ");
     assertThat(laptop.hosts.shell(1, "ls /var/lib/etcd/member").exit()).isNotZero();

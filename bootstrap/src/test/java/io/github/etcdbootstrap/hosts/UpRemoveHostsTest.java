@@ -8,6 +8,7 @@ import io.github.etcdbootstrap.hosts.support.DiskSnapshot;
 import io.github.etcdbootstrap.hosts.support.K3sOnLaptop;
 import io.github.etcdbootstrap.hosts.support.Laptop;
 import io.github.etcdbootstrap.hosts.support.Result;
+import io.github.etcdbootstrap.hosts.support.RunsJobs;
 import io.github.etcdbootstrap.hosts.support.TestFolder;
 import io.github.etcdbootstrap.hosts.support.TestHosts;
 import java.io.IOException;
@@ -45,6 +46,7 @@ class UpRemoveHostsTest {
 
   @Test
   @Order(1)
+  @RunsJobs("remove-member")
   void removesEverythingFromAHost() throws IOException {
     laptop.knowing("3.5.35");
     for (int host : new int[] {1, 2, 3}) {
@@ -83,6 +85,7 @@ class UpRemoveHostsTest {
 
   @Test
   @Order(2)
+  @RunsJobs("remove-cluster")
   void removesTheWholeCluster() throws IOException {
     assertThat(laptop.up(Laptop.login(3)).expect(0).out()).contains("3 of 3 members");
     String birth = Files.readString(laptop.seed("birth.yml"));

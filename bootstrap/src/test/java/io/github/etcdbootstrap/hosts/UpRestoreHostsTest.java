@@ -7,6 +7,7 @@ import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.host.TestDatabase;
 import io.github.etcdbootstrap.hosts.support.Laptop;
 import io.github.etcdbootstrap.hosts.support.Result;
+import io.github.etcdbootstrap.hosts.support.RunsJobs;
 import io.github.etcdbootstrap.hosts.support.SavedCluster;
 import io.github.etcdbootstrap.hosts.support.TestFolder;
 import io.github.etcdbootstrap.hosts.support.TestHosts;
@@ -147,7 +148,7 @@ class UpRestoreHostsTest {
 
   /** After a fire, only a copy of the file is left. */
   @Test
-  @Tag("up")
+  @Tag("variants")
   void restoresAFileWithNewCardsAndANewLaptop() throws IOException {
     Files.copy(Path.of(snapshot()), laptop.seed("../brought.db"));
     laptop.newCards(1, 2, 3);
@@ -164,7 +165,7 @@ class UpRestoreHostsTest {
 
   /** Only etcd on the host notices that the file is empty. */
   @Test
-  @Tag("up")
+  @Tag("variants")
   void keepsARefusedRestoreUntilItIsCancelled() throws IOException {
     laptop.newCards(1, 2, 3);
     laptop.forget();
@@ -186,7 +187,7 @@ class UpRestoreHostsTest {
 
   /** The snapshot comes from another etcd, like one of K3s' own. */
   @Test
-  @Tag("up")
+  @Tag("variants")
   void installsTheNewerEtcdOfASnapshot() {
     laptop.newCards(1, 2, 3);
     laptop.forget();
@@ -211,7 +212,7 @@ class UpRestoreHostsTest {
 
   /** The owner runs the same command twice. */
   @Test
-  @Tag("up")
+  @Tag("variants")
   void restoresOnlyOnceAndLetsAMissingHostJoin() {
     laptop.hosts.powerCut(3);
     Wait.until(
@@ -237,7 +238,7 @@ class UpRestoreHostsTest {
   }
 
   @Test
-  @Tag("up")
+  @Tag("variants")
   void startsANewClusterIfNothingIsLeft() throws IOException {
     TestFolder.remove(laptop.seed("snapshots"));
     laptop.newCards(1, 2, 3);
@@ -258,6 +259,7 @@ class UpRestoreHostsTest {
   /** The last host still has all data, including the last write. */
   @Test
   @Tag("up")
+  @RunsJobs("restore-survivor")
   void restoresAllDataFromTheLastHost() {
     deleteSnapshots();
     laptop.newCards(2, 3);
@@ -278,7 +280,7 @@ class UpRestoreHostsTest {
 
   /** The only Pi with the last write has its cable out. */
   @Test
-  @Tag("up")
+  @Tag("variants")
   void doesNotPassOverASilentMember() {
     laptop.hosts.cableOut(3);
     laptop.newCards(1, 2);
@@ -302,6 +304,7 @@ class UpRestoreHostsTest {
   /** The printed command restores the replaced data. */
   @Test
   @Tag("up")
+  @RunsJobs("restore-backup")
   void replacesARunningClusterOnlyIfTheOwnerTypesItsName() {
     startK3s();
     assertThat(laptop.up("--restore", "--yes").expect(REFUSED).out())
@@ -336,7 +339,7 @@ class UpRestoreHostsTest {
   }
 
   @Test
-  @Tag("up")
+  @Tag("variants")
   void thePlainCommandContinuesAfterAnyInterruption() {
     startK3s();
     String[] restore = {"up", "--restore", snapshot()};
@@ -376,7 +379,7 @@ class UpRestoreHostsTest {
   }
 
   @Test
-  @Tag("up")
+  @Tag("variants")
   void thePlainCommandStartsARestoredMemberThatHasNeverRun() {
     // The restore ends after it has written the birth, since it cannot mark its member.
     String marks = "/var/lib/etcd-bootstrap/marks";

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** `up` makes the usual changes to a cluster while clients write. */
-@Tag("up")
+@Tag("variants")
 @Covers("owner/up/etcd/")
 class UpUnderLoadHostsTest {
   private static final String NEW = "3.5.35";

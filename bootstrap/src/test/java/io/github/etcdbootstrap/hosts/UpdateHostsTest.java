@@ -12,6 +12,7 @@ import io.github.etcdbootstrap.hosts.support.KeepalivedOnLaptop;
 import io.github.etcdbootstrap.hosts.support.KubectlWrites;
 import io.github.etcdbootstrap.hosts.support.Laptop;
 import io.github.etcdbootstrap.hosts.support.Result;
+import io.github.etcdbootstrap.hosts.support.RunsJobs;
 import io.github.etcdbootstrap.hosts.support.SavedCluster;
 import io.github.etcdbootstrap.hosts.support.TestCluster;
 import io.github.etcdbootstrap.hosts.support.TestHosts;
@@ -137,6 +138,7 @@ class UpdateHostsTest {
 
   @Test
   @Order(1)
+  @RunsJobs("update")
   void allAreUpdatedWhileClientsWrite() {
     alpine.release(2);
     Result plan = laptop.up("--plan", "--update").expect(3);
@@ -171,6 +173,7 @@ class UpdateHostsTest {
   /** Each run is interrupted one step later than the one before, and the next one continues. */
   @Test
   @Order(2)
+  @Tag("variants")
   void anInterruptedUpdateGoesOn() {
     String[] update = {"--update", "3.20", "--yes"};
     on(1, "k3s kubectl cordon " + TestHosts.name(2));
@@ -210,6 +213,7 @@ class UpdateHostsTest {
 
   @Test
   @Order(4)
+  @Tag("variants")
   void interruptedRestartsGoOnWithTheMachinesThatAreLeft() {
     laptop.upUntilItHasSaid(": healthy", "--reboot", "--yes");
     awaitAll();
@@ -225,6 +229,7 @@ class UpdateHostsTest {
 
   @Test
   @Order(5)
+  @RunsJobs("switch-off")
   void aMachineIsMovedWhileItIsOff() {
     String before = boot(1);
     laptop
@@ -251,6 +256,7 @@ class UpdateHostsTest {
 
   @Test
   @Order(6)
+  @Tag("variants")
   void theOthersWorkOnIfAMachineDoesNotComeBack() {
     on(
         3,

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the messages about copies of volumes while the NAS refuses the login. */
-@Tag("volumes")
+@Tag("variants")
 @Covers({
   "bootstrap/src/test/resources/k3s/",
   "core/k3s/",

@@ -42,7 +42,7 @@ import org.junit.jupiter.api.TestMethodOrder;
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Tag("volumes")
+@Tag("variants")
 @Covers({"owner/up/volumes/", "sh/volumes/restore-volume"})
 class VolumesHostsTest {
   private static final int AGENT = 4;

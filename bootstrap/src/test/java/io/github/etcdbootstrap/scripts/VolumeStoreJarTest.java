@@ -149,9 +149,9 @@ class VolumeStoreJarTest {
   }
 
   /** The manual's figures for a night come from this test, which copies to a member and a disk. */
-  @Tag("volumes")
   @Timeout(1800)
   @Test
+  @Tag("variants")
   void aNightWithFiveGigabytesNeedsAtMost150Megabytes() throws Exception {
     host.useDisk();
     startServer();

@@ -6,7 +6,6 @@ import io.github.etcdbootstrap.Phrases;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
@@ -26,18 +25,13 @@ public abstract class Amnesia {
   private final String lost;
 
   @AutoClose
-  private final TestCluster cluster = TestCluster.ofTable(getClass(), 3, "--manage-hosts");
+  private final TestCluster cluster = TestCluster.formed(getClass(), 3, TestCluster.CURRENT);
 
   /**
    * @param lost the folder that gets lost
    */
   public Amnesia(String lost) {
     this.lost = lost;
-  }
-
-  @BeforeAll
-  void formed() {
-    cluster.form();
   }
 
   @Test

@@ -132,7 +132,11 @@ public record Damage(String name, String commands, List<String> paths, Etcd etcd
               "mkdir -m 700 STAGED && head -c 300000 PROGRAM >STAGED/etcd",
               RELEASES));
 
-  static Stream<Damage> all() {
+  static Stream<Damage> sample() {
+    return Sample.of(4, all().toList());
+  }
+
+  private static Stream<Damage> all() {
     return Stream.of(FIRST, OTHERS).flatMap(List::stream);
   }
 

@@ -13,16 +13,15 @@ public record Stops(StopScenario scenario, String points, boolean powerCut, int 
   /** The first point, for continuing an earlier run. */
   private static final int FROM = Integer.getInteger("stop.from", 1);
 
-  /** With a seed, only a sample of the points is tried: one in {@link #STRIDE}. */
-  private static final Integer SEED = Integer.getInteger("sample.seed");
-
+  /** A sample has one of this many points. */
   private static final int STRIDE = 23;
 
   public void rerunLeavesWhatAnUndisturbedRunLeaves() {
     var outcome =
-        SEED == null
+        Sample.SEED.isEmpty()
             ? new StopEverywhere(scenario, points, powerCut, FROM, 1).run(fleets)
-            : new StopEverywhere(scenario, points, powerCut, 1 + SEED % STRIDE, STRIDE).run(1);
+            : new StopEverywhere(scenario, points, powerCut, 1 + Sample.SEED.get() % STRIDE, STRIDE)
+                .run(1);
 
     System.out.printf(
         "%s: stopped at %d points, %d failed%n",

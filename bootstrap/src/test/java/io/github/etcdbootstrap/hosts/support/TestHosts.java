@@ -25,9 +25,9 @@ public final class TestHosts implements AutoCloseable {
   private static final int THIS_MACHINE_CANNOT = 3;
   private static final AtomicInteger FLEETS = new AtomicInteger();
 
-  /** JVM options for the memory of a Pi with 1 GB, and for the same compiler as in the launcher. */
+  /** JVM options for the memory of a Pi with 1 GB, and the launcher's heap and compiler. */
   private static final String AS_A_PI =
-      "-XX:MaxRAM=920m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=3";
+      "-XX:MaxRAM=920m -XX:+UseSerialGC -Xms32m -XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=3";
 
   /** The process with which the hosts end, even if it is killed. */
   static final String OWN_PID = "" + ProcessHandle.current().pid();

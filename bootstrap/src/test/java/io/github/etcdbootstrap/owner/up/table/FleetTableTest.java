@@ -27,7 +27,7 @@ class FleetTableTest {
       Optional.ofNullable(System.getProperty("fleet.cells"));
 
   /** The sample has one of this many cuts. */
-  private static final int SAMPLED = 25;
+  private static final int SAMPLED = Integer.getInteger("fleet.stride", 50);
 
   @Test
   void everyJobKeepsTheRulesOnEveryBadDay() {
