@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts.support;
 
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -18,8 +19,8 @@ import java.util.zip.ZipFile;
 
 /**
  * Archives of classes for the JVMs of all test hosts and laptops (AppCDS), which save a third of
- * their CPU time. They have the classes of a first install, of `status`, and of `verify`, which
- * loads gRPC.
+ * their CPU time. They have the classes of a first install, of `status` and `verify`, and of
+ * `defrag`, which loads gRPC.
  */
 enum ClassArchive {
   /** Fits the JAR of the build, which most hosts run as it is. */
@@ -73,8 +74,8 @@ enum ClassArchive {
         String learn =
             """
             set -e
-            for command in apply status verify; do
-              java -XX:DumpLoadedClassList=/tmp/$command.list -jar $0 $command >&2 || [ $command != apply ]
+            for command in apply status verify defrag; do
+              java -XX:DumpLoadedClassList=/tmp/$command.list -jar $0 $command --verbose >&2 || [ $command != apply ]
             done
             cp -p $0 $1
             sed 's/ id: .*//' /tmp/*.list | awk '!seen[$0]++' | tee /tmp/classes
@@ -85,6 +86,9 @@ enum ClassArchive {
                 .exec(1, "sh", "-c", learn, TestCluster.JAR, OF_INSTALLED.jar)
                 .expect(0)
                 .out();
+        assertThat(classes.lines().filter(name -> name.startsWith("io/grpc/netty/")))
+            .as("the classes of gRPC, without which most runs take much longer")
+            .isNotEmpty();
         Background<Result> laptop = beginForLaptop(classes);
         OF_BUILD.make(cluster);
         OF_INSTALLED.make(cluster);
@@ -101,7 +105,7 @@ enum ClassArchive {
       Stream<String> ofOwner =
           zip.stream()
               .map(ZipEntry::getName)
-              .filter(name -> name.matches(".*/owner/.*[.]class"))
+              .filter(name -> name.matches("(.*/(owner|core)|picocli)/.*[.]class"))
               .map(name -> name.replace(".class", ""));
       Files.write(list, Stream.concat(classesOfHost.lines(), ofOwner).distinct().toList());
     }
