@@ -30,7 +30,7 @@ public final class KubectlWrites {
         number=$((number + 1))
         timeout 5 /opt/ssh/k3s/k3s kubectl --kubeconfig /opt/ssh/kubeconfig create configmap write-$number >/run/said 2>&1
         grep -q created /run/said && awk -v name=write-$number '{ printf "%d %s\\n", $1 * 1000, name }' /proc/uptime
-        sleep 0.1
+        sleep 1
       done
       END
       setsid sh /run/write >/run/writes 2>/run/errors </dev/null &

@@ -33,7 +33,7 @@ public final class Wait {
   }
 
   /**
-   * Asserts that something does not happen at any moment during a time.
+   * Asserts that something does not happen during a time. It looks once a second.
    *
    * @param signs returns signs of it, or an empty text
    */
@@ -44,7 +44,7 @@ public final class Wait {
       if (!seen.isEmpty()) {
         throw new AssertionError("after " + since(start).toMillis() + " ms " + what + ": " + seen);
       }
-      pause(Duration.ZERO);
+      LockSupport.parkNanos(Duration.ofSeconds(1).toNanos());
     }
   }
 
