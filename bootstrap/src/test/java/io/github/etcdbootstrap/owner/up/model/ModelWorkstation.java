@@ -56,7 +56,7 @@ final class ModelWorkstation implements Workstation, RemoteHosts, ModelFleet.Obs
 
   private int exitOf(List<String> words) {
     try {
-      return ParsedCommand.of(words).runOn(this);
+      return ReusedRsaKey.during(() -> ParsedCommand.of(words).runOn(this));
     } catch (BadInput e) {
       e.problems().forEach(view::say);
       return ExitCode.WRONG_INPUT;
