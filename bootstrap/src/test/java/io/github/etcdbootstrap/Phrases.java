@@ -220,7 +220,6 @@ public final class Phrases {
       "nothing can be written to the cluster";
   public static final String NOTHING_IS_LEFT_OF = "nothing is left of";
   public static final String NOTHING_TO_CHANGE = "nothing to change";
-  public static final String NOTHING_WAS_RESTORED = "Nothing was restored: k3s runs as before";
   public static final String NO_PI_ANSWERS = "no Pi answers from this machine";
   public static final String NOT_LOOKED_AT = "Not looked at";
   public static final String NOT_ABSOLUTE_PATH = "not an absolute path";

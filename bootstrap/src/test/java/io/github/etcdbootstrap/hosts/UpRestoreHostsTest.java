@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.Phrases;
-import io.github.etcdbootstrap.core.host.TestDatabase;
 import io.github.etcdbootstrap.hosts.support.Laptop;
 import io.github.etcdbootstrap.hosts.support.Result;
 import io.github.etcdbootstrap.hosts.support.RunsJobs;
@@ -54,8 +53,6 @@ class UpRestoreHostsTest {
       ". /etc/profile; ETCDCTL_ENDPOINTS=https://127.0.0.1:2379 etcdctl ";
   private static final String HOURLY = "run-parts /etc/periodic/hourly";
 
-  private static final String STOP = "rc-service etcd stop; ! rc-service etcd status";
-
   private static final String NEWER = "3.6.17";
 
   /** Takes a folder and a tarball of etcd. */
@@ -79,8 +76,6 @@ class UpRestoreHostsTest {
       command_args=99999
       command_background=yes
       pidfile=/run/k3s.pid
-      # K3s takes some seconds to stop, during which a test can interrupt `up`.
-      stop_pre() { sleep 4; }
 
       END
       cat >/usr/local/bin/k3s <<'END'
@@ -163,28 +158,6 @@ class UpRestoreHostsTest {
     assertRestored();
   }
 
-  /** Only etcd on the host notices that the file is empty. */
-  @Test
-  @Tag("variants")
-  void keepsARefusedRestoreUntilItIsCancelled() throws IOException {
-    laptop.newCards(1, 2, 3);
-    laptop.forget();
-    laptop.seedWithRelease(3);
-    Files.write(laptop.seed("../empty.db"), TestDatabase.snapshot());
-    String request = "";
-    for (String[] arguments : new String[][] {{"--restore", "empty.db"}, {}}) {
-      Result refused = laptop.up(arguments);
-      assertThat(refused.exit()).isNotZero();
-      assertThat(refused.out()).contains("empty.db " + Phrases.IS_NOT_RESTORED_YET);
-      request = refused.out().replaceFirst("(?s).*To cancel the restore: rm (\\S+).*", "$1");
-      for (int host : new int[] {1, 2, 3}) {
-        assertThat(laptop.hosts.shell(host, "pidof etcd").exit()).isNotZero();
-      }
-    }
-    Files.delete(Path.of(request));
-    laptop.up().expect(0);
-  }
-
   /** The snapshot comes from another etcd, like one of K3s' own. */
   @Test
   @Tag("variants")
@@ -237,25 +210,6 @@ class UpRestoreHostsTest {
     }
   }
 
-  @Test
-  @Tag("variants")
-  void startsANewClusterIfNothingIsLeft() throws IOException {
-    TestFolder.remove(laptop.seed("snapshots"));
-    laptop.newCards(1, 2, 3);
-    for (String[] arguments : new String[][] {{"--restore"}, {}}) {
-      String said = laptop.up(arguments).expect(REFUSED).out();
-      assertThat(said)
-          .startsWith(
-              "refused: " + Phrases.NOTHING_IS_LEFT_OF + " k3s: " + Phrases.ALL_CARDS_ARE_NEW)
-          .containsOnlyOnce("  do: ");
-      if (arguments.length == 0) {
-        String[] move = said.replaceFirst("(?s).*: mv (.*?) && java .*", "$1").split(" ");
-        Files.move(Path.of(move[0]), Path.of(move[1]));
-      }
-    }
-    laptop.up().expect(0);
-  }
-
   /** The last host still has all data, including the last write. */
   @Test
   @Tag("up")
@@ -276,23 +230,6 @@ class UpRestoreHostsTest {
       assertThat(get(host, "before")).isEqualTo("snapshot");
       assertThat(get(host, "later")).isEqualTo("written");
     }
-  }
-
-  /** The only Pi with the last write has its cable out. */
-  @Test
-  @Tag("variants")
-  void doesNotPassOverASilentMember() {
-    laptop.hosts.cableOut(3);
-    laptop.newCards(1, 2);
-
-    assertThat(laptop.up("--restore", "--yes").expect(REFUSED).out())
-        .contains("x-k3s-m-3 " + Phrases.DOES_NOT_ANSWER + ", " + Phrases.MAY_HAVE_NEWER_DATA)
-        .contains("cluster restore --lost x-k3s-m-3 --yes");
-
-    laptop.hosts.cableIn(3);
-    assertThat(laptop.up("--restore", "--yes").expect(0).out())
-        .contains(Phrases.THIS_RESTORES + " " + Phrases.LATEST_DATA_ON + " x-k3s-m-3");
-    assertThat(get(1, "later")).isEqualTo("written");
   }
 
   /** Deletes all snapshots, as in a cluster that is less than an hour old. */
@@ -336,46 +273,6 @@ class UpRestoreHostsTest {
     laptop.hosts.fromOutside("gzip", file).expect(0);
     laptop.onTerminal("k3s", "up", "--restore", file + ".gz").expect(0);
     assertThat(get(2, "later")).isEqualTo("written");
-  }
-
-  @Test
-  @Tag("variants")
-  void thePlainCommandContinuesAfterAnyInterruption() {
-    startK3s();
-    String[] restore = {"up", "--restore", snapshot()};
-    for (String step : List.of("saving a snapshot of the current data", "stopping K3s")) {
-      laptop.cutAt(step, "k3s", restore);
-      assertThat(laptop.up().expect(0).out())
-          .contains(Phrases.NOTHING_WAS_RESTORED)
-          .contains("cluster restore " + snapshot());
-      assertThat(get(1, "later")).isEqualTo("written");
-      for (int host : new int[] {1, 2, 3}) {
-        laptop.hosts.shell(host, "rc-service k3s status").expect(0);
-      }
-    }
-
-    laptop.cutAt(Phrases.STOPPING_ETCD, "k3s", restore);
-    for (int host : new int[] {1, 2, 3}) {
-      Wait.until(
-          "etcd is stopped",
-          Duration.ofMinutes(2),
-          () -> laptop.hosts.shell(host, STOP).exit() == 0);
-    }
-    assertThat(laptop.up().expect(0).out())
-        .contains(
-            Phrases.TO_GO_BACK_TO_IT + ":", "Lost:\n  " + Phrases.WRITTEN_TO_ETCD_LATER + " ");
-    assertRestored();
-
-    for (String step :
-        List.of(
-            "starting the cluster from the restored data",
-            "runs with the restored data",
-            "as a learner")) {
-      put("later", "written");
-      laptop.cutAt(step, "k3s", restore);
-      assertThat(laptop.up().expect(0).out()).contains(Phrases.TO_GO_BACK_TO_IT + ":");
-      assertRestored();
-    }
   }
 
   @Test

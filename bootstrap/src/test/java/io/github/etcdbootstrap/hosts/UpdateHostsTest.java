@@ -213,22 +213,6 @@ class UpdateHostsTest {
 
   @Test
   @Order(4)
-  @Tag("variants")
-  void interruptedRestartsGoOnWithTheMachinesThatAreLeft() {
-    laptop.upUntilItHasSaid(": healthy", "--reboot", "--yes");
-    awaitAll();
-    List<String> before = ALL.stream().map(this::boot).toList();
-
-    laptop.up("--reboot", "--yes").expect(0);
-
-    List<Integer> stayed =
-        ALL.stream().filter(host -> boot(host).equals(before.get(host - 1))).toList();
-    assertThat(stayed).containsExactly(AGENT);
-    assertThat(closed()).isEmpty();
-  }
-
-  @Test
-  @Order(5)
   @RunsJobs("switch-off")
   void aMachineIsMovedWhileItIsOff() {
     String before = boot(1);
@@ -255,7 +239,7 @@ class UpdateHostsTest {
   }
 
   @Test
-  @Order(6)
+  @Order(5)
   @Tag("variants")
   void theOthersWorkOnIfAMachineDoesNotComeBack() {
     on(

@@ -56,6 +56,7 @@ class RestoreStepsTest {
         .containsExactly(
             ("snapshot " + "k3s-service ".repeat(3) + "take-down ".repeat(3) + "program snapshot")
                 .split(" "));
+    run.says(Phrases.TO_GO_BACK_TO_IT, Phrases.WRITTEN_TO_ETCD_LATER);
     SeedSnapshots here = new SeedSnapshots(fleet.seed());
     assertThat(here.folder().names()).anyMatch(name -> name.matches("replaced-.*\\.db"));
     assertThat(here.newest(fleet.now()).orElseThrow().birth())
@@ -75,6 +76,35 @@ class RestoreStepsTest {
       assertThat(run.calls(ON_HOST)).hasSize(1);
     }
     assertThat(fleet.etcd()).isEmpty();
+  }
+
+  @Test
+  void restoresNothingFromOneHostWhileAQuorumHasItsData() {
+    ModelFleet fleet = ModelFleets.etcd(3);
+    List.of(1, 2, 3).forEach(number -> fleet.pi(number).member().stop());
+
+    ModelRun run = fleet.type("cluster restore --yes").expect(ExitCode.REFUSED);
+
+    assertThat(run.says("a quorum of members has its data").calls(ON_HOST)).isEmpty();
+  }
+
+  @Test
+  void waitsForASilentMemberThatHasTheLastWrite() {
+    ModelFleet fleet = ModelFleets.etcd(3);
+    fleet.pi(1).cutPower();
+    fleet.etcd().orElseThrow().put("last", "written");
+    fleet.rest();
+    fleet.pi(3).cutPower();
+    fleet.pi(2).newCard();
+    fleet.pi(1).switchOn();
+
+    ModelRun run = fleet.type("cluster restore --yes").expect(ExitCode.REFUSED);
+
+    run.says(Phrases.MAY_HAVE_NEWER_DATA, "cluster restore --lost x-k3s-m-3 --yes");
+    assertThat(run.calls(ON_HOST)).isEmpty();
+    fleet.pi(3).switchOn();
+    fleet.type("up").expect(0);
+    assertThat(fleet.etcd().orElseThrow().withPrefix("last")).containsValue("written");
   }
 
   /** The table of jobs cuts only the restores of a cluster that has run. */
