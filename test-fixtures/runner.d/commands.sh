@@ -22,10 +22,10 @@ ensure_built() {
 }
 
 # Builds the JAR too, even if a test fails, since the end-to-end tests still have their own to tell.
-unit_tests() {
+unit_tests() { # [OPTION-OF-MAVEN...]
   if [ -e "$work/built" ]; then
-    maven -pl bootstrap test
-  elif ! build; then
+    maven -pl bootstrap "$@" test
+  elif ! build "$@"; then
     ensure_built
     return 1
   fi
@@ -74,8 +74,8 @@ simulate() { # HISTORIES-OF-EACH-KIND-AND-SIZE
 }
 
 # Cuts the jobs in memory at more calls than the unit tests do, and at others.
-cut_jobs() {
-  maven -pl bootstrap surefire:test '-Dtest=FleetTableTest#*Cut*+*Question*' -Dfleet.stride=10 "-Dfleet.seed=$seed"
+cut_jobs() { # ONE-IN
+  maven -pl bootstrap surefire:test '-Dtest=FleetTableTest#*Cut*+*Question*' "-Dfleet.stride=$1" "-Dfleet.seed=$seed"
 }
 
 kill_hosts() { # COUNT

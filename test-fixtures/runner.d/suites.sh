@@ -16,14 +16,16 @@ suite bad-input-sample --all input bad_input_sample 8
 covers bad-input-sample 'test-fixtures/bad-input*'
 suite simulation --all simulation simulate 100
 covers simulation member/{membership,quorum}/ test-fixtures/simulate
-suite fleet --all fleet cut_jobs
+suite fleet --all fleet cut_jobs 10
 covers fleet owner/up/ owner/up/{gate,k3s,step}/
 suite kills --all kills kill_hosts 10
 covers kills member/change/
 
 suite all-bad-input --long input test-fixtures/bad-input
 suite all-cases --long input maven -pl bootstrap test -Dcases.all=true
+suite all-cuts --long fleet cut_jobs 1
 suite all-histories --long simulation simulate 2273
+suite all-months --long simulation run_class SnapshotMonthsJarTest -Dcases.all=true
 suite all-kills --long kills kill_hosts 100
 suite all-stops --long stops run_class StoppedHostsTest
 suite all-membership-stops --long stops run_class StoppedMembershipHostsTest

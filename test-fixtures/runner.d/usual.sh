@@ -4,11 +4,11 @@
 
 run_usual() {
   # Beside the compiler, which takes one processor.
-  beside "shell scripts" test-fixtures/shellcheck
-  timed "build and unit tests" logged unit_tests
+  beside "shell scripts and format" check_sources
+  timed "build and unit tests" logged unit_tests -Dspotless.check.skip
   [ -e "$work/built" ] || exit 1
   classes surefire
-  tell "shell scripts"
+  tell "shell scripts and format"
   if can_run_hosts; then
     # It gets what others leave idle: the test hosts measure times.
     beside "release and images" packaging_usual
@@ -19,6 +19,11 @@ run_usual() {
     tell "release and images"
   fi
   conclude
+}
+
+check_sources() {
+  test-fixtures/shellcheck
+  maven --quiet -pl bootstrap spotless:check
 }
 
 logged() { # COMMAND...

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * The launcher's archive of classes on the owner's machine never changes what a command does.
  * `-Dlauncher.java=FOLDER` tries another Java.
  */
+@Tag("input")
 @Covers("packaging/*")
 class ClassArchiveJarTest {
   private static final Duration LONGEST = Duration.ofMinutes(3);

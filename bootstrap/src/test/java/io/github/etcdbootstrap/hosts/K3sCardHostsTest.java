@@ -112,6 +112,7 @@ class K3sCardHostsTest extends K3sCardFixture {
   @Test
   @Order(3)
   @RunsJobs("restore-volume")
+  @Tag("up")
   void oneVolumeGoesBackToAnEarlierCopy() {
     laptop.hosts.shell(3, "echo oops >" + STORAGE + PHOTOS + "/1.jpg").expect(0);
 

@@ -31,6 +31,43 @@ class RunnerTest {
   }
 
   @Test
+  void onlyLongRunsVariantsAndWholeTables() {
+    addVariants();
+
+    checkout.shell("./test --all up; ./test --long variants").expect(0);
+
+    assertThat(checkout.calls())
+        .filteredOn(call -> call.contains("-Dit.test="))
+        .extracting(call -> call.replaceAll(".*-Dit.test=| -D(it.reports|tempDir)=\\S+|=\\d+$", ""))
+        .containsExactlyInAnyOrder(
+            "SlowHostsTest -Dpart=!alpine & !variants -Dsample.seed",
+            "QuickHostsTest -Dpart=up & !variants -Dsample.seed",
+            "SlowHostsTest -Dpart=!alpine",
+            "MediumHostsTest -Dpart=!alpine");
+  }
+
+  @Test
+  void aNameOrAChangeSelectsVariantsToo() {
+    addVariants();
+
+    assertThat(checkout.plan("--all MediumHostsTest")).containsExactly("build", "MediumHostsTest");
+    assertThat(checkout.planAfter("rm sh/a/one; echo >>$TESTS/hosts/SlowHostsTest.java"))
+        .containsExactly(
+            "unit", "QuickHostsTest@usual", "MediumHostsTest", "SlowHostsTest@variants");
+  }
+
+  /** Makes one case of a class a variant, and all cases of another. */
+  private void addVariants() {
+    String edit =
+        """
+        echo '  @Tag("variants")' >>$TESTS/hosts/SlowHostsTest.java
+        sed -i s/up/variants/ $TESTS/hosts/MediumHostsTest.java
+        git commit -qam variants
+        """;
+    checkout.shell(edit).expect(0);
+  }
+
+  @Test
   void eachTestIsInOneShardWhateverThisMachineHasMeasured() {
     assertThat(checkout.plan("--all --shard 1/2"))
         .containsExactly("build", "SlowHostsTest", "MediumHostsTest", "OtherHostsTest");
@@ -80,6 +117,7 @@ class RunnerTest {
   @CsvSource({
     "./test, package, echo NOT RUN: PodTest, 0",
     "./test, package, exit 1, 1",
+    "./test, spotless:check, exit 1, 1",
     "./test, failsafe:verify, exit 1, 1",
     "CI=true ./test, package, echo NOT RUN: PodTest, 1",
     "CI=true ./test, failsafe:verify, echo NOT RUN: OtherHostsTest, 1",

@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.scripts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.etcdbootstrap.core.program.Program;
+import io.github.etcdbootstrap.core.text.Cases;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
@@ -27,7 +28,7 @@ class DiskScriptTest {
   private static final int HOUR = 3600;
 
   /** The number of made-up years in each test of the rule. */
-  private static final int YEARS = 5;
+  private static final int YEARS = Cases.of(10);
 
   private static final String RECORD = "var/lib/etcd-bootstrap/disk";
   private static final String CARD = "sys/class/block/mmcblk0/";

@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tries every job on every bad day in memory, and cuts it at every call to a host. Without
- * `-Dcases.all=true` it takes a sample of the cuts, which `-Dfleet.seed` changes.
+ * Tries every job on every bad day in memory, and cuts it at every call to a host. It takes a
+ * sample of the cuts, which `-Dfleet.seed` changes; `-Dfleet.stride=1` takes all.
  * `-Dfleet.cells=PATTERN` selects cells by their names.
  */
 class FleetTableTest {
@@ -55,8 +55,8 @@ class FleetTableTest {
 
   private static List<FleetCell> sampled(Stream<FleetCell> cells) {
     Random random = new Random(Long.getLong("fleet.seed", 1));
-    boolean isAll = Boolean.getBoolean("cases.all") || SELECTED.isPresent();
-    return cells.filter(any -> isAll || random.nextInt(SAMPLED) == 0).toList();
+
+    return cells.filter(any -> SELECTED.isPresent() || random.nextInt(SAMPLED) == 0).toList();
   }
 
   @Test

@@ -4,6 +4,7 @@ import static io.github.etcdbootstrap.scripts.CronHost.HOUR;
 import static io.github.etcdbootstrap.scripts.CronHost.SNAPSHOTS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.core.model.Retention;
 import io.github.etcdbootstrap.core.text.Cases;
 import java.nio.file.Files;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,7 +27,9 @@ import org.junit.jupiter.params.provider.MethodSource;
  * hour at which it was really taken.
  */
 @Timeout(300)
-class SnapshotMonthsTest {
+@Tag("simulation")
+@Covers({"sh/cron/etcd-snapshot", "core/model/Retention"})
+class SnapshotMonthsJarTest {
   private static final int KEEP = 3;
   private static final int STEP = 6;
   private static final int PERIOD = 12;
@@ -154,7 +158,7 @@ class SnapshotMonthsTest {
     try (Stream<Path> files = Files.list(root.resolve(folder))) {
       return files
           .filter(file -> file.getFileName().toString().matches("scheduled-.*\\.db"))
-          .map(SnapshotMonthsTest::hour)
+          .map(SnapshotMonthsJarTest::hour)
           .sorted()
           .toList();
     }

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.scripts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Covers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,7 +25,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The rules of `k3s-volumes`, with a fake restic. */
 @Timeout(300)
-class K3sVolumesTest {
+@Tag("volumes")
+@Covers("sh/volumes/")
+class K3sVolumesJarTest {
   private static final int HOUR = 3600;
   private static final int DAY = 24 * HOUR;
   private static final long MIDNIGHT = 1_800_000_000L / DAY * DAY;
