@@ -33,7 +33,12 @@ final class PemBlocks {
 
   private static final Pattern NOT_BASE64 = Pattern.compile("[^A-Za-z0-9+/= \t\r]");
 
-  /** The blocks of each text that was read without an error. A run reads most files many times. */
+  private static final int LONGEST_CACHED = 8192;
+  private static final int MOST_CACHED = 256;
+
+  /**
+   * The blocks of short texts that were read without an error. A run reads most files many times.
+   */
   private static final Map<String, List<PemObject>> READ = new ConcurrentHashMap<>();
 
   private final PemFile file;
@@ -54,7 +59,13 @@ final class PemBlocks {
    */
   static List<PemObject> read(PemFile file) {
     SavedText.requireNotUtf16(file.name(), file.content().bytes());
-    return READ.computeIfAbsent(file.content().text(), any -> parse(file));
+    String text = file.content().text();
+    if (READ.size() >= MOST_CACHED) {
+      READ.clear();
+    }
+    return text.length() > LONGEST_CACHED
+        ? parse(file)
+        : READ.computeIfAbsent(text, any -> parse(file));
   }
 
   private static List<PemObject> parse(PemFile file) {
