@@ -56,7 +56,7 @@ class OldCopiesHostsTest {
           .filteredOn(row -> row.contains("| good |"))
           .as("the old and the new copy, each in both stores")
           .hasSize(2)
-          .allMatch(row -> row.matches(".*7[.]1\\d, 192.*"));
+          .allMatch(row -> row.matches(".*x-k3s-m-1, x-k3s-m-[23] .*"));
       volume.copies("check").expect(0);
     }
   }
