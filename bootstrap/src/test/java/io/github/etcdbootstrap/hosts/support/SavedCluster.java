@@ -1,6 +1,5 @@
 package io.github.etcdbootstrap.hosts.support;
 
-
 import io.github.etcdbootstrap.core.text.Unchecked;
 import java.nio.file.Files;
 import java.nio.file.Path;
