@@ -2,7 +2,6 @@ package io.github.etcdbootstrap.scripts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.etcdbootstrap.Covers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +15,6 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,9 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The rules of `k3s-volumes`, with a fake restic. */
 @Timeout(300)
-@Tag("volumes")
-@Covers("sh/volumes/")
-class K3sVolumesJarTest {
+class K3sVolumesTest {
   private static final int HOUR = 3600;
   private static final int DAY = 24 * HOUR;
   private static final long MIDNIGHT = 1_800_000_000L / DAY * DAY;
