@@ -30,11 +30,9 @@ final class CommandList {
 
   static void ofProgram(CommandLine program, boolean isOnPi) {
     // A header is the short line in this list. The command's own help has its description.
-    program
-        .getSubcommands()
-        .values()
-        .forEach(
-            command -> command.getHelpSectionMap().remove(UsageMessageSpec.SECTION_KEY_HEADER));
+    for (CommandLine command : program.getSubcommands().values()) {
+      command.getHelpSectionMap().remove(UsageMessageSpec.SECTION_KEY_HEADER);
+    }
     // The keys of the sections would be passed on to all commands, so the others are removed.
     program.getHelpSectionMap().clear();
     program

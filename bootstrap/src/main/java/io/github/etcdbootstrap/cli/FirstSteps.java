@@ -13,21 +13,14 @@ import picocli.CommandLine.Model.CommandSpec;
 final class FirstSteps {
   /** The commands of the owner's machine that do the work of a Pi's commands. */
   private static final Map<String, String> COUNTERPARTS =
-      Map.of(
-          "apply",
-          "up",
-          "plan",
-          "up --plan",
-          "verify",
-          "status",
-          "leave",
-          "host remove HOST",
-          "k3s",
-          "up --k3s",
-          "defrag",
-          "cluster defrag",
-          "restore",
-          "cluster restore");
+      Map.ofEntries(
+          Map.entry("apply", "up"),
+          Map.entry("plan", "up --plan"),
+          Map.entry("verify", "status"),
+          Map.entry("leave", "host remove HOST"),
+          Map.entry("k3s", "up --k3s"),
+          Map.entry("defrag", "cluster defrag"),
+          Map.entry("restore", "cluster restore"));
 
   private FirstSteps() {}
 

@@ -106,22 +106,13 @@ record WrongCommandLine(CommandLine program) {
         refusal instanceof UnmatchedArgumentException unmatched
             ? unmatched.getUnmatched()
             : refusal.getCommandLine().getUnmatchedArguments();
-    return unknown.stream()
-        .limit(1)
-        .map(word -> indexOf(word, line.words(), Correction.path(command).size()))
-        .flatMap(Optional::stream)
-        .map(
+    return IntStream.range(Correction.path(command).size(), line.words().size())
+        .filter(index -> !unknown.isEmpty() && line.words().get(index).equals(unknown.get(0)))
+        .mapToObj(
             index ->
                 TypedLine.isOption(line.words().get(index))
                     ? new UnknownOption(command, line, index).correction()
                     : extraWord(command, line, index))
-        .findFirst();
-  }
-
-  private static Optional<Integer> indexOf(String word, List<String> words, int from) {
-    return IntStream.range(from, words.size())
-        .boxed()
-        .filter(index -> words.get(index).equals(word))
         .findFirst();
   }
 
