@@ -73,20 +73,16 @@ final class AlpineHost extends LiveHost {
    */
   static List<NetworkAddress> addresses(NetworkInterfaces interfaces) {
     try {
-      return interfaces
-          .all()
-          .flatMap(
-              networkInterface ->
-                  networkInterface.getInterfaceAddresses().stream()
-                      .filter(address -> !isShared(address.getAddress(), networkInterface))
-                      .map(
-                          address ->
-                              new NetworkAddress(
-                                  networkInterface.getName(), Resolver.ip(address.getAddress()))))
-          .toList();
+      return interfaces.all().flatMap(AlpineHost::ownAddresses).toList();
     } catch (SocketException e) {
       return List.of();
     }
+  }
+
+  private static Stream<NetworkAddress> ownAddresses(NetworkInterface networkInterface) {
+    return networkInterface.getInterfaceAddresses().stream()
+        .filter(own -> !isShared(own.getAddress(), networkInterface))
+        .map(own -> new NetworkAddress(networkInterface.getName(), Resolver.ip(own.getAddress())));
   }
 
   /** Java shows an address with a label as that of a part of its interface, such as eth0:k3s. */

@@ -172,10 +172,6 @@ final class ChecksumCache {
   }
 
   private String boot() {
-    try {
-      return Files.readString(bootId).strip();
-    } catch (IOException e) {
-      return "unknown";
-    }
+    return FileErrors.ifReadable(bootId, Files::readString).orElse("unknown").strip();
   }
 }

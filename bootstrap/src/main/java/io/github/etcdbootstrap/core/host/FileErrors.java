@@ -11,6 +11,7 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /** Turns the operating system's errors about files into a cause and a remedy. */
 public final class FileErrors {
@@ -49,6 +50,15 @@ public final class FileErrors {
 
   public static <T> T reading(Object path, Path real, Work<T> work) {
     return doing("reading", path, real, work);
+  }
+
+  /** Reads a file that may be gone or forbidden, as in /proc and /sys; empty if that fails. */
+  static <T> Optional<T> ifReadable(Path file, Work<T> work) {
+    try {
+      return Optional.of(work.on(file));
+    } catch (IOException e) {
+      return Optional.empty();
+    }
   }
 
   public static HostFailure of(String doing, Object path, Path real, IOException e) {

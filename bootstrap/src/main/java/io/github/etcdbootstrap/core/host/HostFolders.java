@@ -46,7 +46,7 @@ public class HostFolders {
               + Pattern.quote(InstalledEtcdctl.PART)
               + ")?");
 
-  private static final HostPath ETC = HostPath.of("/etc");
+  static final HostPath ETC = HostPath.of("/etc");
 
   /**
    * The temporary files of busybox' adduser, addgroup and passwd. As long as one of them exists,

@@ -56,11 +56,9 @@ record Listeners(Path proc, Processes processes, Runnable pause) {
 
   /** Returns the lines of a table; none if it does not exist, as tcp6 on a machine without IPv6. */
   private List<String> lines(String table) {
-    try {
-      return Files.readAllLines(proc.resolve(table), StandardCharsets.ISO_8859_1);
-    } catch (IOException e) {
-      return List.of();
-    }
+    return FileErrors.ifReadable(
+            proc.resolve(table), file -> Files.readAllLines(file, StandardCharsets.ISO_8859_1))
+        .orElse(List.of());
   }
 
   /** Parses a line of the table: `sl local_address rem_address st … inode`. */

@@ -39,7 +39,7 @@ record MountTable(List<Line> lines) {
     for (Optional<Line> next = here; next.isPresent(); next = below(next.get(), path)) {
       here = next;
     }
-    return here.or(() -> longest(lines, path));
+    return here.or(() -> longest(path));
   }
 
   private Optional<Line> root() {
@@ -63,7 +63,7 @@ record MountTable(List<Line> lines) {
    * Returns the mount with the longest matching path, for a process in a chroot whose root is not a
    * mount.
    */
-  private static Optional<Line> longest(List<Line> lines, HostPath path) {
+  private Optional<Line> longest(HostPath path) {
     return lines.stream()
         .filter(line -> path.isUnder(line.point))
         .reduce((a, b) -> b.point.isUnder(a.point) ? b : a);

@@ -21,9 +21,6 @@ final class Mounts {
   static final List<String> SERIALS =
       List.of("device/cid", "device/wwid", "device/serial", "serial", "wwid");
 
-  /** The kernel adds this to the path of an open file that was deleted. */
-  private static final String DELETED = " (deleted)";
-
   private static final int MAX_DEPTH = 8;
   private static final int TYPE = 0170000;
   private static final int BLOCK_DEVICE = 0060000;
@@ -133,7 +130,7 @@ final class Mounts {
    * namespace has a path of that namespace.
    */
   private boolean isVisible(HostPath file) {
-    return file.value().endsWith(DELETED) || Files.isRegularFile(root.follow(file));
+    return file.value().endsWith(Processes.DELETED) || Files.isRegularFile(root.follow(file));
   }
 
   /**
@@ -164,11 +161,7 @@ final class Mounts {
   }
 
   private static Optional<Path> realPath(Path path) {
-    try {
-      return Optional.of(path.toRealPath());
-    } catch (IOException e) {
-      return Optional.empty();
-    }
+    return FileErrors.ifReadable(path, Path::toRealPath);
   }
 
   /**
@@ -176,11 +169,8 @@ final class Mounts {
    * cannot be read.
    */
   private static String firstLine(Path file) {
-    try {
-      String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
-      return text.lines().findFirst().orElse("").replace("\0", "").strip();
-    } catch (IOException e) {
-      return "";
-    }
+    byte[] bytes = FileErrors.ifReadable(file, Files::readAllBytes).orElse(new byte[0]);
+    String text = new String(bytes, StandardCharsets.UTF_8);
+    return text.lines().findFirst().orElse("").replace("\0", "").strip();
   }
 }

@@ -1,8 +1,8 @@
 package io.github.etcdbootstrap.core.host;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import io.github.etcdbootstrap.core.port.Host;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -17,7 +17,9 @@ import java.util.stream.Stream;
 
 /** The running processes, as /proc shows them. */
 public record Processes(Path proc) {
-  private static final String DELETED = " (deleted)";
+  /** The kernel adds this to the path of an open file that was deleted. */
+  static final String DELETED = " (deleted)";
+
   private static final long PAUSE_NANOS = 50_000_000;
 
   /**
@@ -100,11 +102,8 @@ public record Processes(Path proc) {
 
   /** Reads a file about a process; empty if the process is gone, or belongs to another user. */
   private String text(long pid, String file) {
-    try {
-      return Files.readString(folder(pid).resolve(file), StandardCharsets.ISO_8859_1);
-    } catch (IOException e) {
-      return "";
-    }
+    Path path = folder(pid).resolve(file);
+    return FileErrors.ifReadable(path, f -> Files.readString(f, ISO_8859_1)).orElse("");
   }
 
   boolean isRunning(Running process) {
@@ -183,19 +182,12 @@ public record Processes(Path proc) {
   /** Returns the open files of a process; none if it has ended, or belongs to another user. */
   private Stream<String> openFiles(long pid) {
     Path descriptors = folder(pid).resolve("fd");
-    try {
-      return HostFolders.names(descriptors).stream().map(name -> target(descriptors.resolve(name)));
-    } catch (IOException e) {
-      return Stream.empty();
-    }
+    return FileErrors.ifReadable(descriptors, HostFolders::names).orElse(List.of()).stream()
+        .map(name -> target(descriptors.resolve(name)));
   }
 
   private static String target(Path link) {
-    try {
-      return Files.readSymbolicLink(link).toString();
-    } catch (IOException e) {
-      return "";
-    }
+    return FileErrors.ifReadable(link, Files::readSymbolicLink).map(Path::toString).orElse("");
   }
 
   /** Returns the environment and then the arguments of a process. */
