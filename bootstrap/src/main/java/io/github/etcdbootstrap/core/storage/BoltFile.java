@@ -128,7 +128,7 @@ public final class BoltFile implements AutoCloseable {
    */
   public long inUse() throws IOException {
     Deque<Long> unread = new ArrayDeque<>(List.of(root));
-    for (Entry bucket : entries(root)) {
+    for (Entry bucket : entries(page(root))) {
       if (bucket.page() != 0) {
         unread.push(bucket.page());
       }
@@ -149,12 +149,8 @@ public final class BoltFile implements AutoCloseable {
 
   /** Returns the content of a small bucket; empty if there is no such bucket. */
   public List<Entry> entries(String bucket) throws IOException {
-    Optional<Entry> found = entries(root).stream().filter(e -> e.hasKey(bucket)).findFirst();
+    Optional<Entry> found = entries(page(root)).stream().filter(e -> e.hasKey(bucket)).findFirst();
     return found.isPresent() ? entries(first(found.get())) : List.of();
-  }
-
-  private List<Entry> entries(long page) throws IOException {
-    return entries(page(page));
   }
 
   private List<Entry> entries(BoltPage page) throws IOException {
