@@ -1,6 +1,7 @@
 package io.github.etcdbootstrap.core.program;
 
 import io.github.etcdbootstrap.core.host.Commands;
+import io.github.etcdbootstrap.core.port.Daemon;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.text.Shell;
 import java.io.IOException;
@@ -32,9 +33,7 @@ public final class Keyboard {
   public void listen() {
     settings = shell(LISTEN);
     if (settings.isPresent()) {
-      Thread reader = new Thread(this::read, "keys");
-      reader.setDaemon(true);
-      reader.start();
+      Daemon.start("keys", this::read);
     }
   }
 
@@ -59,7 +58,8 @@ public final class Keyboard {
     }
   }
 
-  private static Optional<String> shell(String script) {
+  /** Runs a script that uses `stty`, and returns what it prints; empty if it prints nothing. */
+  static Optional<String> shell(String script) {
     try {
       String out =
           Commands.ofUser(System.getenv()).run(Duration.ofSeconds(5), "sh", "-c", script).out();

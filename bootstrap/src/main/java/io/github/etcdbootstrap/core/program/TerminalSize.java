@@ -1,9 +1,6 @@
 package io.github.etcdbootstrap.core.program;
 
-import io.github.etcdbootstrap.core.host.Commands;
-import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.text.Terminal;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -29,18 +26,10 @@ public final class TerminalSize {
   }
 
   private static Optional<Terminal> query() {
-    try {
-      Matcher size =
-          SIZE.matcher(
-              Commands.ofUser(System.getenv())
-                  .run(Duration.ofSeconds(5), "sh", "-c", "stty size </dev/tty")
-                  .out());
-      return size.matches() && Integer.parseInt(size.group(2)) >= FEWEST_COLUMNS
-          ? Optional.of(
-              new Terminal(Integer.parseInt(size.group(2)), Integer.parseInt(size.group(1))))
-          : Optional.empty();
-    } catch (HostFailure e) {
-      return Optional.empty();
-    }
+    return Keyboard.shell("stty size </dev/tty")
+        .map(SIZE::matcher)
+        .filter(Matcher::matches)
+        .map(size -> new Terminal(Integer.parseInt(size.group(2)), Integer.parseInt(size.group(1))))
+        .filter(terminal -> terminal.columns() >= FEWEST_COLUMNS);
   }
 }
