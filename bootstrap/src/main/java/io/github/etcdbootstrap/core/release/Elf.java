@@ -29,9 +29,8 @@ public final class Elf {
    *
    * @throws IOException if the program is made for another processor
    */
-  static void check(String program, byte[] head, int length, Architecture wanted)
-      throws IOException {
-    OptionalInt machine = machine(head, length);
+  static void check(String program, byte[] head, Architecture wanted) throws IOException {
+    OptionalInt machine = machine(head, head.length);
     if (machine.isPresent() && machine.getAsInt() != wanted.elfMachine()) {
       String is =
           Architecture.ofElf(machine.getAsInt())

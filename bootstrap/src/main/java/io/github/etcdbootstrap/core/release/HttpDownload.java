@@ -1,5 +1,6 @@
 package io.github.etcdbootstrap.core.release;
 
+import io.github.etcdbootstrap.core.port.Daemon;
 import io.github.etcdbootstrap.core.text.NetworkErrors;
 import io.github.etcdbootstrap.core.text.SafeText;
 import java.io.IOException;
@@ -73,9 +74,7 @@ record HttpDownload(Proxies proxies, DownloadLimits limits) {
    */
   <T> T watched(Duration window, LongSupplier came, Callable<T> work) throws IOException {
     FutureTask<T> task = new FutureTask<>(work);
-    Thread thread = new Thread(task, "download");
-    thread.setDaemon(true);
-    thread.start();
+    Daemon.start("download", task);
     try {
       while (true) {
         long before = came.getAsLong();

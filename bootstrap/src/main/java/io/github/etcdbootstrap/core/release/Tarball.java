@@ -88,7 +88,7 @@ record Tarball(Release release, Staging staging) {
 
   private void write(String program, InputStream content) throws IOException {
     byte[] head = content.readNBytes(Elf.HEAD);
-    Elf.check(program, head, head.length, release.architecture());
+    Elf.check(program, head, release.architecture());
     try (OutputStream out = new BufferedOutputStream(staging.append(program), BUFFER)) {
       out.write(head);
       content.transferTo(out);

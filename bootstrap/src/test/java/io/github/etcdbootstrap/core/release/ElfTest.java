@@ -19,7 +19,7 @@ class ElfTest {
     "40, ARM64, another processor (ELF machine 40)"
   })
   void aProgramForAnotherProcessorIsRefused(int machine, Architecture wanted, String is) {
-    assertThatThrownBy(() -> Elf.check("etcd", head(machine), Elf.HEAD, wanted))
+    assertThatThrownBy(() -> Elf.check("etcd", head(machine), wanted))
         .isInstanceOf(IOException.class)
         .hasMessage("holds etcd for " + is);
   }
@@ -27,13 +27,13 @@ class ElfTest {
   @ParameterizedTest
   @CsvSource({"62, AMD64", "183, ARM64"})
   void aProgramForThisProcessorPasses(int machine, Architecture wanted) throws IOException {
-    Elf.check("etcd", head(machine), Elf.HEAD, wanted);
+    Elf.check("etcd", head(machine), wanted);
   }
 
   @Test
   void filesThatAreNotElfProgramsPass() throws IOException {
-    Elf.check("etcd", Arrays.copyOf(new byte[] {35, 33}, Elf.HEAD), Elf.HEAD, Architecture.ARM64);
-    Elf.check("etcd", head(62), Elf.HEAD - 1, Architecture.ARM64);
+    Elf.check("etcd", Arrays.copyOf(new byte[] {35, 33}, Elf.HEAD), Architecture.ARM64);
+    Elf.check("etcd", Arrays.copyOf(head(62), Elf.HEAD - 1), Architecture.ARM64);
   }
 
   /** The Java that runs this test is a program for this machine. */
@@ -43,9 +43,8 @@ class ElfTest {
     byte[] head = Arrays.copyOf(Files.readAllBytes(java), Elf.HEAD);
     Architecture here = Architecture.of(System.getProperty("os.arch")).orElseThrow();
     Architecture other = here == Architecture.AMD64 ? Architecture.ARM64 : Architecture.AMD64;
-    Elf.check("java", head, Elf.HEAD, here);
-    assertThatThrownBy(() -> Elf.check("java", head, Elf.HEAD, other))
-        .hasMessage("holds java for " + here);
+    Elf.check("java", head, here);
+    assertThatThrownBy(() -> Elf.check("java", head, other)).hasMessage("holds java for " + here);
   }
 
   private static byte[] head(int machine) {
