@@ -5,6 +5,7 @@ import java.time.LocalDate;
 import java.time.format.DateTimeParseException;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Parses values, and returns nothing if the text is not one. */
 public final class Parse {
@@ -15,6 +16,15 @@ public final class Parse {
     try {
       return Optional.of(type.apply(text));
     } catch (IllegalArgumentException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** Returns the result of {@code reading}; empty if that throws {@link BadInput}. */
+  public static <T> Optional<T> unlessBad(Supplier<T> reading) {
+    try {
+      return Optional.of(reading.get());
+    } catch (BadInput e) {
       return Optional.empty();
     }
   }

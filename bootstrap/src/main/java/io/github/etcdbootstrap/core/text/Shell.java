@@ -1,10 +1,7 @@
 package io.github.etcdbootstrap.core.text;
 
 import java.util.List;
-import java.util.regex.MatchResult;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Quotes and splits words as a POSIX shell does. */
 public final class Shell {
@@ -25,16 +22,7 @@ public final class Shell {
   }
 
   private static String unquoted(String word) {
-    return Pattern.compile(PIECE, Pattern.DOTALL)
-        .matcher(word)
-        .replaceAll(piece -> Matcher.quoteReplacement(content(piece)));
-  }
-
-  private static String content(MatchResult piece) {
-    return Stream.of(1, 2, 3, 4)
-        .map(piece::group)
-        .filter(text -> text != null)
-        .findFirst()
-        .orElseThrow();
+    // Only one of the groups matches in each piece; the others add nothing.
+    return Pattern.compile(PIECE, Pattern.DOTALL).matcher(word).replaceAll("$1$2$3$4");
   }
 }
