@@ -79,7 +79,7 @@ public record AuthorityFolder(Folder folder, Passphrase passphrase) {
     folder.make(Folder.Access.OWNER_ALONE);
     KeyPair pair = PemFile.of(folder, KEY).map(this::readPair).orElseGet(this::newPair);
     Authority authority = Authority.make(folder.nameOf(CA), cluster, pair, validity);
-    add(CA, authority.file().content(), Folder.Access.ALL);
+    add(folder, CA, authority.file().content(), Folder.Access.ALL);
     return authority;
   }
 
@@ -88,7 +88,8 @@ public record AuthorityFolder(Folder folder, Passphrase passphrase) {
     folder.replace(CA, renewed.file().content(), Folder.Access.ALL);
   }
 
-  private void add(String file, Content content, Folder.Access access) {
+  /** Adds a file that did not exist when this run looked for it. */
+  static void add(Folder folder, String file, Content content, Folder.Access access) {
     if (!folder.add(file, content, access)) {
       throw new BadInput(
           folder.nameOf(file) + " was created by another run at the same time",
@@ -104,13 +105,12 @@ public record AuthorityFolder(Folder folder, Passphrase passphrase) {
   private KeyPair newPair() {
     KeyPair pair = PrivateKeys.generate();
     PrivateKey key = pair.getPrivate();
-    add(
-        KEY,
+    Content pem =
         passphrase
             .forNewKey()
             .map(p -> EncryptedKey.encrypt(key, p, EncryptedKey.ROUNDS))
-            .orElseGet(() -> PrivateKeys.pem(key)),
-        Folder.Access.OWNER_ALONE);
+            .orElseGet(() -> PrivateKeys.pem(key));
+    add(folder, KEY, pem, Folder.Access.OWNER_ALONE);
     return pair;
   }
 

@@ -55,15 +55,13 @@ final class CertificateBuilder {
 
   /** Returns a self-signed CA certificate that cannot issue further authorities. */
   static X509Certificate authority(String cluster, KeyPair pair, Validity validity) {
-    return authority(name(cluster, "etcd CA"), pair, validity);
+    return authority(cluster, "etcd CA", pair, validity);
   }
 
-  /** Returns a CA certificate for K3s, which names its own ones in the same way. */
-  static X509Certificate authorityOfK3s(String commonName, KeyPair pair, Validity validity) {
-    return authority(name("k3s", commonName), pair, validity);
-  }
-
-  private static X509Certificate authority(X500Principal name, KeyPair pair, Validity validity) {
+  /** Does the same with another name, such as one that K3s gives its own authorities. */
+  static X509Certificate authority(
+      String organisation, String commonName, KeyPair pair, Validity validity) {
+    X500Principal name = name(organisation, commonName);
     return new CertificateBuilder(name, name, pair.getPublic(), validity)
         .issuing(identifier(pair.getPublic()), new BasicConstraints(0))
         .signed(pair.getPrivate());

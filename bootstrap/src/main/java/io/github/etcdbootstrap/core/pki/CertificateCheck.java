@@ -10,6 +10,7 @@ import io.github.etcdbootstrap.core.port.Certificates;
 import io.github.etcdbootstrap.core.port.Clock;
 import io.github.etcdbootstrap.core.port.SmallFiles;
 import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.core.text.Unchecked;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
@@ -104,11 +105,9 @@ public record CertificateCheck(SmallFiles seed, Clock clock) implements Certific
       }
       return reader.apply(PemFile.in(seed, name));
     } catch (BadInput e) {
-      e.problems()
-          .forEach(
-              p ->
-                  findings.add(
-                      new CertificateFinding(CertificateFinding.Kind.FAULT, seed.nameOf(name), p)));
+      for (Problem p : e.problems()) {
+        findings.add(new CertificateFinding(CertificateFinding.Kind.FAULT, seed.nameOf(name), p));
+      }
       return List.of();
     }
   }

@@ -10,7 +10,7 @@ import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.port.SmallFiles;
 import io.github.etcdbootstrap.core.text.BadInput;
-import io.github.etcdbootstrap.core.text.InputProblems;
+import io.github.etcdbootstrap.core.text.Parse;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.core.text.Shell;
@@ -43,8 +43,7 @@ public record CertificateSearch(SmallFiles files) {
     }
 
     boolean isKeyOf(X509Certificate certificate) {
-      return new InputProblems()
-          .collect(pem::key)
+      return Parse.unlessBad(pem::key)
           .filter(key -> PrivateKeys.match(key, certificate.getPublicKey()))
           .isPresent();
     }

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.core.pki;
 
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.core.text.Parse;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.util.Comparator;
@@ -40,11 +41,8 @@ public record CertificateWithKey(Content certificate, Content key) {
   }
 
   private boolean isComplete() {
-    try {
-      return PrivateKeys.match(file(key).key(), leaf().getPublicKey());
-    } catch (BadInput e) {
-      return false;
-    }
+    return Parse.unlessBad(() -> PrivateKeys.match(file(key).key(), leaf().getPublicKey()))
+        .orElse(false);
   }
 
   /** Returns the position of the last authority that signed this certificate, or -1 if none did. */

@@ -1,7 +1,6 @@
 package io.github.etcdbootstrap.core.pki;
 
 import io.github.etcdbootstrap.core.model.Content;
-import io.github.etcdbootstrap.core.text.InputProblems;
 import io.github.etcdbootstrap.core.text.Parse;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.core.text.Shell;
@@ -33,8 +32,8 @@ record EmbeddedPem(String field, Content pem, boolean isJson, boolean isBase64) 
     }
     List<EmbeddedPem> found = new ArrayList<>();
     // JSON may be indented by tabs, which YAML does not allow.
-    new InputProblems()
-        .collect(() -> YamlReader.readMapping("file", text.replace('\t', ' ').replace("\\/", "/")))
+    Parse.unlessBad(
+            () -> YamlReader.readMapping("file", text.replace('\t', ' ').replace("\\/", "/")))
         .ifPresent(top -> collect("", top, isJson, found));
     return found;
   }

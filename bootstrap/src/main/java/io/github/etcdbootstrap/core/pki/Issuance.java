@@ -119,22 +119,19 @@ public record Issuance(
    * @throws BadInput where {@link #complete} would
    */
   public boolean renew(ClusterSpec spec, List<Profile> profiles, boolean newKeys) {
-    if (caCertificate().isEmpty()) {
+    Optional<PemFile> ca = caCertificate();
+    if (ca.isEmpty()) {
       BadInput.throwIfAny(new CertificateSearch(seed).authority().stream().toList());
+      throw new BadInput(
+          seed.nameOf(CA) + " is missing",
+          "create what is missing first: etcd-bootstrap seed init");
     }
-    PemFile ca =
-        caCertificate()
-            .orElseThrow(
-                () ->
-                    new BadInput(
-                        seed.nameOf(CA) + " is missing",
-                        "create what is missing first: etcd-bootstrap seed init"));
     StagedPair.finishAll(seed, profiles);
-    List<SeedPair> existing = pairs(Optional.of(ca), spec, profiles);
+    List<SeedPair> existing = pairs(ca, spec, profiles);
     Instant now = IssuingClock.now(clock);
-    Authority opened = renewed(open(ca, spec, profiles), spec, now);
+    Authority opened = renewed(open(ca.get(), spec, profiles), spec, now);
     List<SeedPair> pairs = permittedPairs(spec, opened, existing, now);
-    boolean isRenewed = !opened.file().equals(ca);
+    boolean isRenewed = !opened.file().equals(ca.get());
     if (isRenewed) {
       replace(opened);
     }
@@ -148,12 +145,8 @@ public record Issuance(
     StagedPair.finishAll(seed, profiles);
     Instant now = IssuingClock.now(clock);
     Authority opened = open(ca, spec, profiles).validAt(now);
-    issue(
-        spec,
-        opened,
-        permittedPairs(spec, opened, pairs(Optional.of(ca), spec, profiles), now),
-        true,
-        now);
+    List<SeedPair> existing = pairs(Optional.of(ca), spec, profiles);
+    issue(spec, opened, permittedPairs(spec, opened, existing, now), true, now);
   }
 
   /**
@@ -201,7 +194,7 @@ public record Issuance(
       if (newKeys && pair.key().isPresent()) {
         replace(spec.cluster(), opened, pair, validity);
       } else {
-        issue(spec.cluster(), opened, pair.renewed(), validity);
+        issue(spec.cluster(), opened, pair, validity);
       }
     }
     if (opened.end().plus(TOLERANCE).isBefore(validity.to())) {
@@ -274,7 +267,8 @@ public record Issuance(
             .formatted(
                 seed.nameOf(file),
                 isRenewed
-                    ? "issued again, for the same key: it " + pair.reason().orElseThrow()
+                    ? "issued again, for the same key: it "
+                        + pair.reason().orElse("was to be renewed")
                     : "issued",
                 pair.profile().hosts().isEmpty()
                     ? ""
@@ -283,11 +277,7 @@ public record Issuance(
 
   private PublicKey newKey(String file) {
     KeyPair pair = PrivateKeys.generate();
-    if (!seed.add(file, PrivateKeys.pem(pair.getPrivate()), Folder.Access.OWNER_ALONE)) {
-      throw new BadInput(
-          seed.nameOf(file) + " was created by another run at the same time",
-          "run again when the other run has finished");
-    }
+    AuthorityFolder.add(seed, file, PrivateKeys.pem(pair.getPrivate()), Folder.Access.OWNER_ALONE);
     return pair.getPublic();
   }
 }

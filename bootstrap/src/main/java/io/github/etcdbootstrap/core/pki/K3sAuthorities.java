@@ -38,7 +38,7 @@ public final class K3sAuthorities {
       String file = "tls/" + purpose + "-ca";
       files.put(
           file + ".crt",
-          CertificateBuilder.pem(CertificateBuilder.authorityOfK3s(name, pair, validity)));
+          CertificateBuilder.pem(CertificateBuilder.authority("k3s", name, pair, validity)));
       files.put(file + ".key", PrivateKeys.pem(pair.getPrivate()));
     }
     files.put("tls/service.key", serviceKey());

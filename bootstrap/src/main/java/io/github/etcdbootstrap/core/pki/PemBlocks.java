@@ -19,7 +19,6 @@ import org.bouncycastle.util.io.pem.PemObject;
  * names its line.
  */
 final class PemBlocks {
-  private static final String BYTE_ORDER_MARK = "\ufeff";
   private static final String COPY = "copy the file again from where it was made";
   private static final String COPY_THE_FILE =
       "copy the file itself again (with a USB stick or scp), not text from a window";
@@ -140,7 +139,7 @@ final class PemBlocks {
 
   /** Returns the error for a damaged marker. It never quotes the line, which may hold a key. */
   private BadInput damagedMarker(String text) {
-    if (text.startsWith(BYTE_ORDER_MARK)) {
+    if (text.startsWith(SavedText.BYTE_ORDER_MARK)) {
       return fault(
           line,
           "has a byte order mark before -----BEGIN, and etcd skips such a block",

@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.core.pki;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.port.SmallFiles;
 import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.core.text.Parse;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.core.text.Shell;
 import java.io.ByteArrayInputStream;
@@ -49,11 +50,7 @@ public record PemFile(String name, Content content) {
    * read.
    */
   static Optional<X509Certificate> leaf(Content pem) {
-    try {
-      return Optional.of(new PemFile("certificate", pem).leaf());
-    } catch (BadInput e) {
-      return Optional.empty();
-    }
+    return Parse.unlessBad(() -> new PemFile("certificate", pem).leaf());
   }
 
   /** Returns a file that must exist. */
@@ -141,28 +138,23 @@ public record PemFile(String name, Content content) {
     if (found.isEmpty()) {
       throw new BadInput(
           name + " is " + kind(all.get(0)) + ", expected " + expected,
-          conversion(types, all.get(0).getType())
-              .map(command -> "convert it: " + converted(command))
-              .orElse(
-                  "put the right file there (cfssl writes the certificate to NAME.pem and its key"
-                      + " to NAME-key.pem)"));
+          remedy(types, all.get(0).getType()));
     }
     return found;
   }
 
   /**
-   * Returns the openssl command that turns a block of this type into a certificate, if a
-   * certificate is expected and there is such a command.
+   * Returns what to do about a block of the wrong type. If a certificate is expected, openssl can
+   * turn some types into one.
    */
-  private static Optional<String> conversion(String wanted, String type) {
-    if (!wanted.equals(CERTIFICATE)) {
-      return Optional.empty();
-    } else if (type.matches("(TRUSTED|X509) CERTIFICATE")) {
-      return Optional.of("openssl x509 -in %s -out %s");
+  private String remedy(String wanted, String type) {
+    if (wanted.equals(CERTIFICATE) && type.matches("(TRUSTED|X509) CERTIFICATE")) {
+      return "convert it: " + converted("openssl x509 -in %s -out %s");
+    } else if (wanted.equals(CERTIFICATE) && type.equals("PKCS7")) {
+      return "convert it: " + converted("openssl pkcs7 -print_certs -in %s -out %s");
     }
-    return type.equals("PKCS7")
-        ? Optional.of("openssl pkcs7 -print_certs -in %s -out %s")
-        : Optional.empty();
+    return "put the right file there (cfssl writes the certificate to NAME.pem and its key"
+        + " to NAME-key.pem)";
   }
 
   /**

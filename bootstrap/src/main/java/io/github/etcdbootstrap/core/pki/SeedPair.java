@@ -39,14 +39,12 @@ record SeedPair(Profile profile, Optional<PublicKey> key, Optional<String> reaso
     X509Certificate leaf = certificates.get(0);
     if (key.isEmpty()) {
       BadInput.throwIfAny(new CertificateSearch(seed).key(keyName, leaf).stream().toList());
+      throw new BadInput(
+          file.name() + ": exists without its key",
+          "copy %s there, or move the certificate away, then run again"
+              .formatted(seed.nameOf(keyName)));
     }
-    PemFile keyFile =
-        key.orElseThrow(
-            () ->
-                new BadInput(
-                    file.name() + ": exists without its key",
-                    "copy %s there, or move the certificate away, then run again"
-                        .formatted(seed.nameOf(keyName))));
+    PemFile keyFile = key.get();
     if (!PrivateKeys.match(keyFile.key(), leaf.getPublicKey())) {
       throw new BadInput(
           keyFile.name() + " is not the key of " + file.name(),
@@ -99,10 +97,5 @@ record SeedPair(Profile profile, Optional<PublicKey> key, Optional<String> reaso
   /** Returns this pair with a profile that its authority may certify. */
   SeedPair with(Profile permitted) {
     return new SeedPair(permitted, key, reason);
-  }
-
-  /** Returns this pair marked for a new certificate, even if nothing is wrong with the old one. */
-  SeedPair renewed() {
-    return new SeedPair(profile, key, reason.or(() -> Optional.of("was to be renewed")));
   }
 }

@@ -6,6 +6,7 @@ import java.security.cert.X509Certificate;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -205,19 +206,15 @@ record Verification(
   }
 
   private void checkNames(Chain.Link issued, CaNameConstraints limits, Chain.Link issuer) {
-    limits
-        .forbiddenName(issued.certificate())
-        .map(name -> name.isEmpty() ? "an empty name" : SafeText.text(name))
-        .map(
-            name ->
-                "covers %s, but %s may not issue certificates for it"
-                    .formatted(name, subject(issuer)))
-        .ifPresent(
-            text ->
-                fault(
-                    issued,
-                    text + " (nameConstraints)",
-                    "issue it again without that name: etcd-bootstrap seed init on the machine with"
-                        + " the CA key, or cfssl with other `hosts`"));
+    Optional<String> forbidden = limits.forbiddenName(issued.certificate());
+    if (forbidden.isPresent()) {
+      String name = forbidden.get().isEmpty() ? "an empty name" : SafeText.text(forbidden.get());
+      fault(
+          issued,
+          "covers %s, but %s may not issue certificates for it".formatted(name, subject(issuer))
+              + " (nameConstraints)",
+          "issue it again without that name: etcd-bootstrap seed init on the machine with"
+              + " the CA key, or cfssl with other `hosts`");
+    }
   }
 }
