@@ -132,13 +132,9 @@ public record CardSettings(Folder seed) {
   /** Saves the settings of a new card, in place of those of the host's last one. */
   public void add(Card card) {
     Stream<Card> others = all().stream().filter(old -> !old.host().clashesWith(card.host()));
-    write(Stream.concat(others, Stream.of(card)));
-  }
-
-  private void write(Stream<Card> cards) {
     String lines =
-        cards
-            .map(card -> card.line(SeedKeys.otherEntries(seed, FILE, card.host().name())))
+        Stream.concat(others, Stream.of(card))
+            .map(one -> one.line(SeedKeys.otherEntries(seed, FILE, one.host().name())))
             .collect(Collectors.joining());
     seed.make(Folder.Access.ALL);
     seed.update(FILE, Content.of(ABOUT + lines), Folder.Access.ALL);

@@ -32,16 +32,8 @@ public record ExposedSecrets(Host host, List<HostPath> files) {
   /**
    * Returns the secrets that others can read, if there are any.
    *
+   * @param named the secrets whose names the owner has chosen
    * @param folders a seed, and folders with similar files, such as the one with the CA key
-   */
-  public static Optional<ExposedSecrets> in(Host host, Seed... folders) {
-    return in(host, List.of(), folders);
-  }
-
-  /**
-   * Does the same for a seed with secrets whose names the owner has chosen.
-   *
-   * @param named the names of these files
    */
   public static Optional<ExposedSecrets> in(Host host, List<String> named, Seed... folders) {
     List<HostPath> open =
@@ -75,7 +67,7 @@ public record ExposedSecrets(Host host, List<HostPath> files) {
    * Returns a warning about the secrets in these folders that others can read, if there are any.
    */
   public static Optional<String> warning(Host host, Seed... folders) {
-    return in(host, folders).map(ExposedSecrets::warning);
+    return in(host, List.of(), folders).map(ExposedSecrets::warning);
   }
 
   public String warning() {

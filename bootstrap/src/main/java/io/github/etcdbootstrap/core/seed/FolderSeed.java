@@ -24,16 +24,11 @@ public final class FolderSeed implements Seed {
   private final Optional<Object> device;
   private final boolean hadClusterFile;
 
-  private FolderSeed(SeedFiles files, Optional<String> missingSeed) {
+  FolderSeed(SeedFiles files, Optional<String> missingSeed) {
     this.files = files;
     this.missingSeed = missingSeed;
     this.device = MountedMedia.device(files.folder());
     this.hadClusterFile = MountedMedia.mayCarrySeed(files.folder());
-  }
-
-  /** Returns the seed that consists of these files. */
-  static FolderSeed of(SeedFiles files) {
-    return new FolderSeed(files, Optional.empty());
   }
 
   /** Returns a seed on the machine with this root folder. Messages name it as that machine does. */

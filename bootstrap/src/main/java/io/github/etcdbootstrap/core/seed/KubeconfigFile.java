@@ -43,7 +43,10 @@ public record KubeconfigFile(
    * @throws BadInput if it is not YAML
    */
   public static KubeconfigFile read(String source, Content text) {
-    Yaml.Mapping top = YamlReader.readMapping(source, text.bytes());
+    return of(YamlReader.readMapping(source, text.bytes()));
+  }
+
+  private static KubeconfigFile of(Yaml.Mapping top) {
     Map<String, Yaml> others = new LinkedHashMap<>(top.entries());
     return new KubeconfigFile(
         take(others, CLUSTER), take(others, USER), take(others, CONTEXT), others);
@@ -117,15 +120,7 @@ public record KubeconfigFile(
    */
   public Content forSeed(SmallFiles seed, String server) {
     String name = clusterIn(seed);
-    KubeconfigFile file =
-        in(seed)
-            .orElseGet(
-                () ->
-                    new KubeconfigFile(
-                        new LinkedHashMap<>(),
-                        new LinkedHashMap<>(),
-                        new LinkedHashMap<>(),
-                        new LinkedHashMap<>()));
+    KubeconfigFile file = in(seed).orElseGet(() -> of(mapping(Map.of())));
     String before = file.nameOf(seed);
     file.clusters.remove(before);
     file.users.remove(before);

@@ -70,7 +70,7 @@ final class MisnamedFiles {
   static List<String> of(Path folder, String name) {
     return name.contains("/") || Files.exists(folder.resolve(name), LinkOption.NOFOLLOW_LINKS)
         ? List.of(name)
-        : names(folder).filter(file -> shouldHave(file, name)).sorted().toList();
+        : files(folder).stream().filter(file -> shouldHave(file, name)).toList();
   }
 
   /** No rule changes the first letter. Comparing it saves most of the time for a missing file. */
@@ -88,11 +88,7 @@ final class MisnamedFiles {
   }
 
   static List<String> files(Path folder) {
-    return names(folder).sorted().toList();
-  }
-
-  private static Stream<String> names(Path folder) {
-    return Stream.ofNullable(folder.toFile().list()).flatMap(Stream::of);
+    return Stream.ofNullable(folder.toFile().list()).flatMap(Stream::of).sorted().toList();
   }
 
   /** Returns the entries of a folder, sorted. */

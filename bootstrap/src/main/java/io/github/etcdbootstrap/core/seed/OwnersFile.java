@@ -14,15 +14,11 @@ import java.util.Optional;
 /**
  * A small file that the owner wrote on any system. Every command reads its text through {@link
  * SavedText}, so that all accept the same encodings.
+ *
+ * @param name the name for messages
+ * @param asSaved the bytes, for readers that handle encodings themselves
  */
-public final class OwnersFile {
-  private final String name;
-  private final Content content;
-
-  private OwnersFile(String name, Content content) {
-    this.name = name;
-    this.content = content;
-  }
+public record OwnersFile(String name, Content asSaved) {
 
   /**
    * Returns the file that an option names.
@@ -59,22 +55,12 @@ public final class OwnersFile {
     return new OwnersFile(file.toString(), SeedFiles.read(file.toString(), file));
   }
 
-  /** Returns the name for messages. */
-  public String name() {
-    return name;
-  }
-
   public String text() {
-    return SavedText.of(name, content.bytes());
+    return SavedText.of(name, asSaved.bytes());
   }
 
   /** Returns the text of a secret, in which every character counts. */
   public String secret() {
-    return SavedText.secret(name, content.bytes());
-  }
-
-  /** Returns the bytes, for readers that handle encodings themselves. */
-  public Content asSaved() {
-    return content;
+    return SavedText.secret(name, asSaved.bytes());
   }
 }

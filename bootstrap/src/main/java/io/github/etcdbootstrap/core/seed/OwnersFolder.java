@@ -52,14 +52,11 @@ public final class OwnersFolder implements Folder {
   private record GitIgnore(OwnersFolder top, String rules) {}
 
   private OwnersFolder(Path folder) {
-    this(
-        folder,
-        new SeedFiles(folder, FolderSeed.shownFrom(Path.of("/"), folder)),
-        Optional.empty());
+    this(new SeedFiles(folder, FolderSeed.shownFrom(Path.of("/"), folder)), Optional.empty());
   }
 
-  private OwnersFolder(Path folder, SeedFiles files, Optional<GitIgnore> gitIgnore) {
-    this.folder = folder;
+  private OwnersFolder(SeedFiles files, Optional<GitIgnore> gitIgnore) {
+    this.folder = files.folder();
     this.files = files;
     this.gitIgnore = gitIgnore;
   }
@@ -115,20 +112,18 @@ public final class OwnersFolder implements Folder {
   }
 
   private OwnersFolder ignoring(String rules) {
-    return new OwnersFolder(
-        folder, files, gitIgnore.or(() -> Optional.of(new GitIgnore(this, rules))));
+    return new OwnersFolder(files, gitIgnore.or(() -> Optional.of(new GitIgnore(this, rules))));
   }
 
   /** Returns this folder for {@code up --plan}, which can change nothing in it. */
   public OwnersFolder readOnly() {
-    return new OwnersFolder(folder, files.readOnly(), gitIgnore);
+    return new OwnersFolder(files.readOnly(), gitIgnore);
   }
 
   /** Returns a folder that belongs to this one. If this one is read-only, so is that. */
   public OwnersFolder related(String path) {
     OwnersFolder other = at(path);
     return new OwnersFolder(
-        other.folder,
         files.mayWrite() ? other.files : other.files.readOnly(),
         gitIgnore.filter(file -> other.folder.startsWith(file.top.folder)));
   }
@@ -176,7 +171,7 @@ public final class OwnersFolder implements Folder {
 
   /** Returns this folder as a host would read it. */
   public FolderSeed asSeed() {
-    return FolderSeed.of(files);
+    return new FolderSeed(files, Optional.empty());
   }
 
   @Override

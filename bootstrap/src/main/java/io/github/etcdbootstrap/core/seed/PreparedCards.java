@@ -31,10 +31,6 @@ public final class PreparedCards {
   private static final String ABOUT =
       "# Cards that `etcd-bootstrap card` prepared. `up` may erase each once, to install Alpine.\n";
 
-  private static final String ADDRESS = "address";
-  private static final String NUMBER = "number";
-  private static final String LOGINS = "logins";
-
   private final Folder folder;
 
   public PreparedCards(Folder folder) {
@@ -53,6 +49,11 @@ public final class PreparedCards {
     /** Returns whether one of these ssh keys can log in to its host, as far as is known. */
     public boolean mayLetIn(Collection<String> fingerprints) {
       return logins.isEmpty() || logins.stream().anyMatch(fingerprints::contains);
+    }
+
+    private String line(String otherEntries) {
+      return "%s: {address: \"%s\", number: \"%s\", logins: \"%s\"%s}\n"
+          .formatted(host.name(), host.address(), number, String.join(" ", logins), otherEntries);
     }
   }
 
@@ -111,13 +112,13 @@ public final class PreparedCards {
   }
 
   private static Card card(YamlFields names, String name) {
-    Optional<String> address = names.fields(name).rawText(ADDRESS);
-    Optional<String> number = names.fields(name).rawText(NUMBER);
+    Optional<String> address = names.fields(name).rawText("address");
+    Optional<String> number = names.fields(name).rawText("number");
     if (address.isEmpty() || number.isEmpty()) {
       throw new IllegalArgumentException(name + " has no address, or no number");
     }
     List<String> logins =
-        names.fields(name).rawText(LOGINS).stream()
+        names.fields(name).rawText("logins").stream()
             .flatMap(all -> Stream.of(all.split(" ")))
             .filter(login -> !login.isEmpty())
             .toList();
@@ -153,18 +154,7 @@ public final class PreparedCards {
     }
     String lines =
         cards.stream()
-            .map(
-                card ->
-                    "%s: {%s: \"%s\", %s: \"%s\", %s: \"%s\"%s}\n"
-                        .formatted(
-                            card.host().name(),
-                            ADDRESS,
-                            card.host().address(),
-                            NUMBER,
-                            card.number(),
-                            LOGINS,
-                            String.join(" ", card.logins()),
-                            SeedKeys.otherEntries(folder, FILE, card.host().name())))
+            .map(card -> card.line(SeedKeys.otherEntries(folder, FILE, card.host().name())))
             .collect(Collectors.joining());
     folder.replace(FILE, Content.of(ABOUT + lines), Folder.Access.ALL);
   }

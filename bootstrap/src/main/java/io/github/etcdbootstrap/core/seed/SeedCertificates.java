@@ -71,20 +71,17 @@ public record SeedCertificates(
       HostPlacement placement) {
     boolean covered =
         spec.domain().isPresent()
-            && seed.read(certificates.server())
-                .filter(
-                    pem ->
-                        new PemFile("server certificate", pem).covers(spec.fullName(self.name())))
-                .isPresent();
+            && covers(seed, certificates.server(), spec.fullName(self.name()));
     return Endpoints.of(spec, self, covered, placement);
   }
 
   /** Returns a test of whether a member's peer certificate exists and covers an address. */
   public static Predicate<IpAddress> peerCovers(Seed seed, ClusterSpec spec, MemberName self) {
-    return address ->
-        seed.read(toCreate(seed, spec, self).peer())
-            .filter(pem -> new PemFile("peer certificate", pem).covers(address.value()))
-            .isPresent();
+    return address -> covers(seed, toCreate(seed, spec, self).peer(), address.value());
+  }
+
+  private static boolean covers(Seed seed, String file, String host) {
+    return seed.read(file).filter(pem -> new PemFile(file, pem).covers(host)).isPresent();
   }
 
   private String existingOrFirst(List<String> candidates) {

@@ -53,11 +53,7 @@ record SeedFiles(Path folder, HostPath shown, Linker linker, boolean mayWrite) {
       Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
 
   SeedFiles(Path folder, HostPath shown) {
-    this(folder, shown, Files::createLink);
-  }
-
-  SeedFiles(Path folder, HostPath shown, Linker linker) {
-    this(folder, shown, linker, true);
+    this(folder, shown, Files::createLink, true);
   }
 
   SeedFiles readOnly() {

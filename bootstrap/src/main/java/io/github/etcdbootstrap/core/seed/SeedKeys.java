@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
@@ -40,21 +40,14 @@ public final class SeedKeys {
   /** Returns a warning for each unknown key. */
   public static List<String> warnings(SmallFiles seed) {
     List<String> warnings = new ArrayList<>();
-    new TreeMap<>(AT_TOP)
-        .forEach(
-            (file, known) ->
-                fields(seed, file).ifPresent(top -> warnings.addAll(top.unknownKeys(known))));
-    new TreeMap<>(BELOW_HOST)
-        .forEach(
-            (file, known) ->
-                fields(seed, file)
-                    .ifPresent(
-                        top ->
-                            top.mapping()
-                                .entries()
-                                .keySet()
-                                .forEach(
-                                    host -> warnings.addAll(top.fields(host).unknownKeys(known)))));
+    for (String file : new TreeSet<>(AT_TOP.keySet())) {
+      fields(seed, file).ifPresent(top -> warnings.addAll(top.unknownKeys(AT_TOP.get(file))));
+    }
+    for (String file : new TreeSet<>(BELOW_HOST.keySet())) {
+      fields(seed, file).stream()
+          .flatMap(top -> top.mapping().entries().keySet().stream().map(top::fields))
+          .forEach(host -> warnings.addAll(host.unknownKeys(BELOW_HOST.get(file))));
+    }
     return warnings;
   }
 

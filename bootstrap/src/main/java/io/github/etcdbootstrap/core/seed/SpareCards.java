@@ -5,6 +5,7 @@ import io.github.etcdbootstrap.core.model.MemberName;
 import io.github.etcdbootstrap.core.port.Folder;
 import io.github.etcdbootstrap.core.port.SmallFiles;
 import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.core.text.Parse;
 import io.github.etcdbootstrap.core.text.SafeText;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -60,11 +61,9 @@ public record SpareCards(Folder folder) {
 
   /** Returns the names of all cards; none if the file is damaged, which `up` reports. */
   public List<String> names() {
-    try {
-      return all().stream().map(card -> card.name().value()).toList();
-    } catch (BadInput e) {
-      return List.of();
-    }
+    return Parse.unlessBad(this::all).orElse(List.of()).stream()
+        .map(card -> card.name().value())
+        .toList();
   }
 
   /** Notes that the seed is being copied from the Pis, which have no list of spare cards. */

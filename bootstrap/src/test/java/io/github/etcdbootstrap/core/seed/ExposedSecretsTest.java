@@ -87,12 +87,12 @@ class ExposedSecretsTest {
     folder("snapshots", 0755);
     put("snapshots/snapshot-1.db", 0644);
 
-    assertThat(ExposedSecrets.in(world.host, world.seed).map(ExposedSecrets::close))
+    assertThat(ExposedSecrets.in(world.host, List.of(), world.seed).map(ExposedSecrets::close))
         .contains(
             "keys or tokens in /media/usb could be read by other users of this machine: made them"
                 + " private");
 
-    assertThat(ExposedSecrets.in(world.host, world.seed)).isEmpty();
+    assertThat(ExposedSecrets.in(world.host, List.of(), world.seed)).isEmpty();
     assertThat(mode("client-key.pem")).isEqualTo(0600);
     assertThat(mode("snapshots")).isEqualTo(0700);
   }
@@ -120,7 +120,7 @@ class ExposedSecretsTest {
         };
     host.mounts.putAll(world.host.mounts);
 
-    assertThat(ExposedSecrets.in(host, world.seed).map(ExposedSecrets::close))
+    assertThat(ExposedSecrets.in(host, List.of(), world.seed).map(ExposedSecrets::close))
         .contains("warning: keys or tokens in /media/usb can be read by other users: " + remedy);
   }
 

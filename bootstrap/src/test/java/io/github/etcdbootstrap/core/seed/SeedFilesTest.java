@@ -91,7 +91,7 @@ class SeedFilesTest {
   }
 
   private SeedFiles linkedBy(SeedFiles.Linker linker) {
-    return new SeedFiles(folder, HostPath.of(folder.toString()), linker);
+    return new SeedFiles(folder, HostPath.of(folder.toString()), linker, true);
   }
 
   private static boolean publish(SeedFiles files, Content content) {
