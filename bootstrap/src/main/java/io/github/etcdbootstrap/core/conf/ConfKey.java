@@ -143,17 +143,14 @@ public record ConfKey(
       String[] reason = line.split(": ");
       String[] words = reason[0].split(" ");
       String why = reason.length > 1 ? reason[1] : "this program sets it";
+      Role role = Role.valueOf(words[0].toUpperCase(Locale.ROOT));
+      EtcdVersion since = EtcdVersion.parse(words[2]);
+      boolean signed = words[1].equals("signed");
       for (String name : List.of(words).subList(3, words.length)) {
-        keys.put(name, key(name, words, why));
+        keys.put(name, new ConfKey(name, type(words[1]), signed, since, role, why));
       }
     }
     return keys;
-  }
-
-  private static ConfKey key(String name, String[] words, String why) {
-    Role role = Role.valueOf(words[0].toUpperCase(Locale.ROOT));
-    return new ConfKey(
-        name, type(words[1]), words[1].equals("signed"), EtcdVersion.parse(words[2]), role, why);
   }
 
   private static Type type(String word) {
