@@ -33,7 +33,8 @@ public record InstallLine(String release, List<String> arguments, boolean isTher
   public static final String OPTION = "--install-line";
 
   /** The command from the documentation of K3s, which needs Internet access. */
-  public static final InstallLine USUAL = new InstallLine("INSTALL_K3S_CHANNEL=stable", List.of());
+  public static final InstallLine USUAL =
+      new InstallLine("INSTALL_K3S_CHANNEL=stable", List.of(), false);
 
   /**
    * The settings that this program makes itself, and those without which nobody could see whether a
@@ -64,10 +65,6 @@ public record InstallLine(String release, List<String> arguments, boolean isTher
   private static final Pattern VERSION =
       Pattern.compile("v?(\\d+\\.\\d+\\.\\d+(?:-[a-z]+\\d+)?)[+-]k3s(\\d+)");
 
-  private InstallLine(String release, List<String> arguments) {
-    this(release, arguments, false);
-  }
-
   /**
    * Creates the command from what the owner has typed.
    *
@@ -79,7 +76,8 @@ public record InstallLine(String release, List<String> arguments, boolean isTher
     String release = release("--k3s-channel ", channel);
     return new InstallLine(
         version.map(text -> release("--k3s-version ", text)).orElse(release),
-        checked(words(SavedText.of(ARGUMENTS.strip(), arguments))));
+        checked(words(SavedText.of(ARGUMENTS.strip(), arguments))),
+        false);
   }
 
   /**
@@ -200,11 +198,6 @@ public record InstallLine(String release, List<String> arguments, boolean isTher
    * counts.
    */
   public Optional<String> dataDir() {
-    return dataDir(arguments);
-  }
-
-  /** Returns the data folder that these arguments of K3s set. */
-  public static Optional<String> dataDir(List<String> arguments) {
     for (int i = arguments.size() - 1; i >= 0; i--) {
       String[] parts = arguments.get(i).split("=", 2);
       if (parts[0].startsWith("-") && ServerSettings.key(parts[0]).equals("data-dir")) {

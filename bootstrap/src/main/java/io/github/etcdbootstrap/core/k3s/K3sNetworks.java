@@ -6,7 +6,6 @@ import io.github.etcdbootstrap.core.text.Shell;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -23,8 +22,8 @@ public record K3sNetworks(List<Ipv4Network> pods, List<Ipv4Network> services) {
   private static final String PODS = "cluster-cidr";
   private static final String SERVICES = "service-cidr";
 
-  /** The options that set these networks. */
-  public static final Set<String> OPTIONS = Set.of(PODS, SERVICES, "cluster-dns");
+  /** Matches the options that set these networks. */
+  private static final String OPTIONS = "--?(" + PODS + "|" + SERVICES + "|cluster-dns)(=.*)?";
 
   /**
    * Reads the networks from K3s' options. IPv6 ones are left out.
@@ -94,17 +93,12 @@ public record K3sNetworks(List<Ipv4Network> pods, List<Ipv4Network> services) {
     if (hasServers) {
       return "give this host another network, since K3s cannot change its own later";
     }
-    Stream<String> others =
-        typed.stream().filter(option -> OPTIONS.stream().noneMatch(o -> isFor(option, o)));
+    Stream<String> others = typed.stream().filter(option -> !option.matches(OPTIONS));
     String all =
         Stream.concat(others.map(SecretOptions::hide), optionsWithout(taken).stream())
             .map(Shell::quote)
             .collect(Collectors.joining(" "));
     return "give K3s other networks: --k3s-extra-args %s; or, without `up`, write these options into /etc/rancher/k3s/config.yaml on each server"
         .formatted(Shell.quote(all));
-  }
-
-  private static boolean isFor(String option, String name) {
-    return option.matches("--?" + name + "(=.*)?");
   }
 }

@@ -87,17 +87,14 @@ public record NetworkNeeds(
   }
 
   private Optional<Problem> overlap(List<Route> routes) {
-    return routes.stream()
-        .flatMap(
-            route ->
-                networks.overlap(route.network()).stream()
-                    .map(use -> "this host uses %s, which belongs to %s".formatted(route, use)))
-        .findFirst()
-        .map(
-            cause ->
-                new Problem(
-                    cause,
-                    K3sNetworks.remedy(
-                        routes.stream().map(Route::network).toList(), typed, hasServers)));
+    List<Ipv4Network> taken = routes.stream().map(Route::network).toList();
+    for (Route route : routes) {
+      Optional<String> use = networks.overlap(route.network());
+      if (use.isPresent()) {
+        String cause = "this host uses %s, which belongs to %s".formatted(route, use.get());
+        return Optional.of(new Problem(cause, K3sNetworks.remedy(taken, typed, hasServers)));
+      }
+    }
+    return Optional.empty();
   }
 }

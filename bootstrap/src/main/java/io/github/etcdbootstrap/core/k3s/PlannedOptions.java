@@ -3,7 +3,6 @@ package io.github.etcdbootstrap.core.k3s;
 import io.github.etcdbootstrap.core.text.Shell;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -33,16 +32,10 @@ public record PlannedOptions(List<String> typed, ServerSettings settings, List<K
 
   /** Returns all values of an option, beginning with the one that counts. */
   public Stream<String> values(String key) {
-    Function<List<String>, Stream<String>> among =
-        options ->
-            options.stream()
-                .map(option -> option.split("=", 2))
-                .filter(parts -> parts.length > 1 && ServerSettings.key(parts[0]).equals(key))
-                .map(parts -> parts[1]);
     return Stream.of(
-            among.apply(typed),
+            ServerOptions.values(typed, key),
             settings.of(key).stream().map(ServerSettings.Entry::value),
-            servers.stream().flatMap(server -> among.apply(server.options())))
+            servers.stream().flatMap(server -> ServerOptions.values(server.options(), key)))
         .flatMap(values -> values);
   }
 }

@@ -16,17 +16,14 @@ public record RunningK3s(String service, HostPath certificate) {
   public static Optional<RunningK3s> on(Host host) {
     Optional<HostPath> agent = Agent.find(host).map(Agent::service);
     HostPath service = agent.orElse(ServerSettings.SERVICE);
-    String name = service.value().replaceFirst(".*/", "");
+    String name = service.name();
     if (host.look(service).content().isEmpty() || !host.isRunning(name)) {
       return Optional.empty();
     }
     try {
       HostPath folder = new ServerSettings(host, service).dataDir().parent();
-      return Optional.of(
-          new RunningK3s(
-              name,
-              folder.child(
-                  agent.isPresent() ? "agent/client-kubelet.crt" : "server/tls/client-admin.crt")));
+      String file = agent.isPresent() ? "agent/client-kubelet.crt" : "server/tls/client-admin.crt";
+      return Optional.of(new RunningK3s(name, folder.child(file)));
     } catch (BadInput e) {
       // The command `k3s` names the mistake.
       return Optional.empty();

@@ -98,19 +98,16 @@ public final class SavedTokens {
    */
   public static String describe(
       String snapshot, Collection<String> encrypted, Map<String, String> tokens) {
-    return tokens.keySet().stream()
-        .filter(place -> opens(tokens.get(place), encrypted))
-        .findFirst()
-        .map(
-            place ->
-                "K3s' token is in %s: keep it with each copy".formatted(SafeText.text(place, 1000)))
-        .orElseThrow(
-            () ->
-                new HostFailure(
-                    "K3s' token for %s is neither beside it nor in the seed, and K3s cannot use the data without it"
-                        .formatted(snapshot),
-                    "save /var/lib/rancher/k3s/server/token of one of that cluster's servers as "
-                        + beside(snapshot)));
+    for (String place : tokens.keySet()) {
+      if (opens(tokens.get(place), encrypted)) {
+        return "K3s' token is in %s: keep it with each copy".formatted(SafeText.text(place, 1000));
+      }
+    }
+    throw new HostFailure(
+        "K3s' token for %s is neither beside it nor in the seed, and K3s cannot use the data without it"
+            .formatted(snapshot),
+        "save /var/lib/rancher/k3s/server/token of one of that cluster's servers as "
+            + beside(snapshot));
   }
 
   /** Does the same on a Pi, which also has the tokens of its own snapshots. */

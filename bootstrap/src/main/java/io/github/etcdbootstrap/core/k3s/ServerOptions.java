@@ -205,11 +205,14 @@ record ServerOptions(String source, List<Problem> problems) {
 
   /** Returns the first value that an option has among these, each of which has its value. */
   static Optional<String> value(List<String> joined, String name) {
+    return values(joined, name).findFirst();
+  }
+
+  static Stream<String> values(List<String> joined, String name) {
     return joined.stream()
         .map(option -> option.split("=", 2))
         .filter(option -> option.length == 2 && ServerSettings.key(option[0]).equals(name))
-        .map(option -> option[1])
-        .findFirst();
+        .map(option -> option[1]);
   }
 
   /**
