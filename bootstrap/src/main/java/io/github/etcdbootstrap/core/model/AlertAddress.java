@@ -73,11 +73,7 @@ public final class AlertAddress {
     Matcher web = WEB.matcher(address.text().strip());
     if (web.matches()) {
       String path = Optional.ofNullable(web.group("path")).orElse("");
-      AlertService.forWrongPath(web.group("host"), path)
-          .ifPresent(
-              service -> {
-                throw new BadInput(source + " " + service.cause(), service.remedy());
-              });
+      AlertService.requireRightPath(source, web.group("host"), path);
     }
     return address;
   }

@@ -1,8 +1,7 @@
 package io.github.etcdbootstrap.core.model;
 
-import java.util.Optional;
+import io.github.etcdbootstrap.core.text.BadInput;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Services that accept messages at one kind of address, and have others that are easily mistaken
@@ -72,19 +71,14 @@ enum AlertService {
     this.right = right;
   }
 
-  /** Returns the service that runs this server, if it does not accept messages at this path. */
-  static Optional<AlertService> forWrongPath(String host, String path) {
-    return Stream.of(values())
-        .filter(service -> service.host.matcher(host).matches())
-        .filter(service -> !service.path.matcher(path).matches())
-        .findFirst();
-  }
-
-  String cause() {
-    return "is not an address at which " + title + " accepts messages";
-  }
-
-  String remedy() {
-    return "give " + right;
+  /** Throws if a known service runs this server, and does not accept messages at this path. */
+  static void requireRightPath(String source, String host, String path) {
+    for (AlertService service : values()) {
+      if (service.host.matcher(host).matches() && !service.path.matcher(path).matches()) {
+        throw new BadInput(
+            source + " is not an address at which " + service.title + " accepts messages",
+            "give " + service.right);
+      }
+    }
   }
 }

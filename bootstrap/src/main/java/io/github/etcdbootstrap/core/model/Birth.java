@@ -134,10 +134,9 @@ public record Birth(
         throw unreadable(source, "its IDs do not match its token and founders");
       }
       return birth;
+    } catch (BadInput e) {
+      throw e;
     } catch (RuntimeException e) {
-      if (e instanceof BadInput badInput) {
-        throw badInput;
-      }
       throw unreadable(source, "it was changed after it was written");
     }
   }

@@ -1,6 +1,6 @@
 package io.github.etcdbootstrap.core.model;
 
-import java.time.DateTimeException;
+import io.github.etcdbootstrap.core.text.Parse;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -24,15 +24,11 @@ public final class FileNameTime {
   public static Optional<Instant> of(String name) {
     Matcher stamp = STAMP.matcher(name);
     Matcher seconds = SECONDS.matcher(name);
-    try {
-      if (stamp.matches()) {
-        return Optional.of(Instant.parse(stamp.replaceFirst("$1-$2-$3:$4:$5")));
-      }
-      return seconds.matches()
-          ? Optional.of(Instant.ofEpochSecond(Long.parseLong(seconds.group(1))))
-          : Optional.empty();
-    } catch (DateTimeException e) {
-      return Optional.empty();
+    if (stamp.matches()) {
+      return Parse.time(stamp.replaceFirst("$1-$2-$3:$4:$5"));
     }
+    return seconds.matches()
+        ? Optional.of(Instant.ofEpochSecond(Long.parseLong(seconds.group(1))))
+        : Optional.empty();
   }
 }

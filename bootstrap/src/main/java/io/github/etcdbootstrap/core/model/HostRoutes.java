@@ -1,7 +1,6 @@
 package io.github.etcdbootstrap.core.model;
 
 import io.github.etcdbootstrap.core.text.Problem;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,12 +36,8 @@ public record HostRoutes(List<Assigned> addresses, Map<IpAddress, IpAddress> sou
           && prefix < 32
           && !address.equals(other.address)
           && (other.prefix == 32 || other.secondary && device.equals(other.device))
-          && network(address) == network(other.address);
-    }
-
-    private long network(IpAddress of) {
-      return Integer.toUnsignedLong(ByteBuffer.wrap(of.inet().getAddress()).getInt())
-          >> (32 - prefix);
+          && new Ipv4Network(Ipv4Network.of(address).first(), prefix)
+              .contains(Ipv4Network.of(other.address));
     }
   }
 

@@ -46,19 +46,14 @@ public record Install(String id, String member, String disk) {
   public static Install read(String source, Content content) {
     YamlFields fields = new YamlFields(source, content.text());
     String id = word(fields, "install-id", "an ID", text -> text.matches("[0-9A-Za-z-]{1,64}"));
-    String member =
-        word(
-            fields,
-            "member",
-            "a member's name",
-            text ->
-                Parse.of(MemberName::new, text)
-                    .map(MemberName::value)
-                    .filter(text::equals)
-                    .isPresent());
+    String member = word(fields, "member", "a member's name", Install::isMemberName);
     String disk = word(fields, "disk", "a word", any -> true);
     fields.throwIfBad();
     return new Install(id, member, disk);
+  }
+
+  private static boolean isMemberName(String text) {
+    return Parse.of(MemberName::new, text).filter(name -> name.value().equals(text)).isPresent();
   }
 
   private static String word(

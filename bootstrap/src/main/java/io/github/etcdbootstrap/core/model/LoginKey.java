@@ -56,14 +56,11 @@ public record LoginKey(String options, String type, String encoded, String comme
   /** Parses a line; empty if it does not contain a key. */
   public static Optional<LoginKey> read(String line) {
     Matcher found = LINE.matcher(line);
-    return found.matches()
-        ? Optional.of(
-            new LoginKey(
-                found.group(1),
-                found.group(2),
-                found.group(3),
-                found.group(4) == null ? "" : found.group(4)))
-        : Optional.empty();
+    if (!found.matches()) {
+      return Optional.empty();
+    }
+    String comment = found.group(4) == null ? "" : found.group(4);
+    return Optional.of(new LoginKey(found.group(1), found.group(2), found.group(3), comment));
   }
 
   /** Returns the type that is stored in the key itself; empty if there is none. */
