@@ -10,6 +10,7 @@ import io.github.etcdbootstrap.member.k3s.VolumeStatus.Listed;
 import io.github.etcdbootstrap.member.k3s.VolumeStatus.Row;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -144,15 +145,10 @@ record NodeCopies(
     if (!isRecent(row.good())) {
       return Optional.of(finding(true, "no good copy of the volume %s for two days%s", about, why));
     }
+    String form = "the last copy of the volume %s is not good%s";
     return entry
         .filter(found -> !found.trouble().isEmpty())
-        .map(
-            found ->
-                finding(
-                    !found.remedy().isEmpty(),
-                    "the last copy of the volume %s is not good%s",
-                    about,
-                    why));
+        .map(found -> finding(!found.remedy().isEmpty(), form, about, why));
   }
 
   private Stream<Finding> ofStore(VolumeReport.Store store) {
@@ -166,26 +162,19 @@ record NodeCopies(
           finding(
               true, "the copies of %s on %s are damaged, and not repaired%s", name(), place, why));
     }
-    Stream<Finding> repaired =
-        store.damageFound().stream()
-            .map(
-                found ->
-                    finding(
-                        isRecent(Optional.of(found)),
-                        "copies of %s on %s were damaged, and are repaired: the disk there may be"
-                            + " failing",
-                        name(),
-                        place));
-    Stream<Finding> lacking = Stream.empty();
-    if (isLate(store)) {
-      lacking =
-          Stream.of(
-              finding(true, "%s has had no copies from %s for two days%s", place, name(), why));
-    } else if (!store.trouble().isEmpty()) {
-      lacking =
-          Stream.of(finding(false, "%s did not get all copies from %s%s", place, name(), why));
+    List<Finding> findings = new ArrayList<>();
+    if (store.damageFound().isPresent()) {
+      String form =
+          "copies of %s on %s were damaged, and are repaired: the disk there may be failing";
+      findings.add(finding(isRecent(store.damageFound()), form, name(), place));
     }
-    return Stream.concat(repaired, lacking);
+    if (isLate(store)) {
+      findings.add(
+          finding(true, "%s has had no copies from %s for two days%s", place, name(), why));
+    } else if (!store.trouble().isEmpty()) {
+      findings.add(finding(false, "%s did not get all copies from %s%s", place, name(), why));
+    }
+    return findings.stream();
   }
 
   /**

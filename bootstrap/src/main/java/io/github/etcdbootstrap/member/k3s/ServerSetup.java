@@ -118,13 +118,11 @@ public final class ServerSetup {
     BadInput.throwIfAny(Agent.on(host).stream().toList());
     List<Problem> problems = new ArrayList<>(needs.missing());
     Map<String, String> wanted = datastore(config);
-    wanted.forEach(
-        (key, value) ->
-            settings.over(K3sCommandLine.FILE, key).stream()
-                .filter(setting -> !setting.value().equals(value))
-                .forEach(
-                    setting ->
-                        problems.add(toRemove(setting, "overrides " + K3sCommandLine.FILE))));
+    for (String key : wanted.keySet()) {
+      settings.over(K3sCommandLine.FILE, key).stream()
+          .filter(setting -> !setting.value().equals(wanted.get(key)))
+          .forEach(setting -> problems.add(toRemove(setting, "overrides " + K3sCommandLine.FILE)));
+    }
     settings.of("cluster-init").stream()
         .filter(setting -> YamlFields.parseBoolean(setting.value()))
         .forEach(setting -> problems.add(toRemove(setting, "makes K3s start its own etcd")));

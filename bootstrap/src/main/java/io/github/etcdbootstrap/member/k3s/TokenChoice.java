@@ -116,13 +116,12 @@ final class TokenChoice {
 
   private void add(String text, String place, CharSequence removal) {
     Optional<Token> token = Token.of(text.strip());
-    token.ifPresent(t -> found.add(new Candidate(t, place, removal)));
-    if (token.isEmpty()) {
-      String why = place + " has no token that a K3s server accepts";
-      unusable.add(
-          new Problem(
-              why,
-              Remedy.of(removal).between("write only the token there, or ", ", then run again")));
+    if (token.isPresent()) {
+      found.add(new Candidate(token.get(), place, removal));
+    } else {
+      Remedy fix =
+          Remedy.of(removal).between("write only the token there, or ", ", then run again");
+      unusable.add(new Problem(place + " has no token that a K3s server accepts", fix));
     }
   }
 

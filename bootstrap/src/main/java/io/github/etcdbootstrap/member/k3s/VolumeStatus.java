@@ -117,18 +117,13 @@ public record VolumeStatus(List<Row> rows, List<Finding> findings, long written,
         all.add(new Listed<>(K3sNode.named(volume.value.node()), Optional.empty()));
       }
     }
-    List<NodeCopies> copies =
-        all.stream()
-            .sorted(Comparator.comparing(node -> node.value.name()))
-            .map(
-                node ->
-                    new NodeCopies(
-                        node,
-                        volumes.stream().filter(volume -> isOn(volume.value, node.value)).toList(),
-                        Optional.of(choices).filter(any -> isOn),
-                        places,
-                        now))
-            .toList();
+    all.sort(Comparator.comparing(node -> node.value.name()));
+    List<NodeCopies> copies = new ArrayList<>();
+    for (Listed<K3sNode> node : all) {
+      List<Listed<LocalVolume>> own =
+          volumes.stream().filter(volume -> isOn(volume.value, node.value)).toList();
+      copies.add(new NodeCopies(node, own, Optional.of(choices).filter(any -> isOn), places, now));
+    }
     return new VolumeStatus(
         copies.stream()
             .flatMap(NodeCopies::rows)
