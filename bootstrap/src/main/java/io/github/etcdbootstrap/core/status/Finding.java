@@ -4,6 +4,7 @@ import io.github.etcdbootstrap.core.port.MessageText;
 import io.github.etcdbootstrap.core.text.Remedy;
 import java.util.Locale;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Something that is wrong, unknown or worth knowing.
@@ -50,13 +51,7 @@ public record Finding(Severity severity, String text, Remedy remedy) {
   /** Returns the cause and the remedy, each on a line. */
   @Override
   public String toString() {
-    return severity.label()
-        + ": "
-        + text
-        + remedy
-            .text()
-            .lines()
-            .map(step -> "\n" + MessageText.toDo(step))
-            .collect(Collectors.joining());
+    Stream<String> steps = remedy.text().lines().map(step -> "\n" + MessageText.toDo(step));
+    return severity.label() + ": " + text + steps.collect(Collectors.joining());
   }
 }

@@ -51,18 +51,13 @@ public record Overview(
 
   private String judgement() {
     long others = findings.stream().filter(Finding::isProblem).count() - 1;
-    return worst()
-        .map(
-            worst ->
-                "%s: %s%s."
-                    .formatted(
-                        title(worst),
-                        worst.headline(),
-                        others == 0
-                            ? ""
-                            : " (and %d other problem%s)"
-                                .formatted(others, others == 1 ? "" : "s")))
-        .orElse("All is well: " + summary + ".");
+    Optional<Finding> worst = worst();
+    if (worst.isEmpty()) {
+      return "All is well: " + summary + ".";
+    }
+    String more =
+        others == 0 ? "" : " (and %d other problem%s)".formatted(others, others == 1 ? "" : "s");
+    return "%s: %s%s.".formatted(title(worst.get()), worst.get().headline(), more);
   }
 
   private static String title(Finding worst) {

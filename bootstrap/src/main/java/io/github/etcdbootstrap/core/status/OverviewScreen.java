@@ -89,15 +89,9 @@ public record OverviewScreen(Overview overview, boolean colors) {
                 name(pi),
                 state(pi.etcd()),
                 hasK3s() ? (state(pi.k3s()) + " " + version).strip() : ""));
-    cells.addAll(
-        pi.reading()
-            .vitals()
-            .map(this::figures)
-            .orElse(
-                List.of(
-                    pi.reading().contact() == PiReading.Contact.NOT_ASKED
-                        ? "not asked"
-                        : "unknown")));
+    String without =
+        pi.reading().contact() == PiReading.Contact.NOT_ASKED ? "not asked" : "unknown";
+    cells.addAll(pi.reading().vitals().map(this::figures).orElse(List.of(without)));
     return cells;
   }
 

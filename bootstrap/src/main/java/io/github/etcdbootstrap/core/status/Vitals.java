@@ -100,14 +100,10 @@ public record Vitals(String host, PiShell shell, List<String> lines) {
 
   /** Returns `ok`, `weak` or `unknown`; empty without a sensor. */
   public Optional<String> power() {
-    return texts("power")
-        .map(any -> "weak")
-        .findFirst()
-        .or(
-            () ->
-                texts("voltage")
-                    .map(state -> state.equals("measured") ? "ok" : "unknown")
-                    .findFirst());
+    if (has("power")) {
+      return Optional.of("weak");
+    }
+    return texts("voltage").findFirst().map(state -> state.equals("measured") ? "ok" : "unknown");
   }
 
   /** Returns the service of the K3s that is installed there. */

@@ -16,14 +16,14 @@ import java.util.stream.Stream;
  */
 record AlarmFindings(MemberStates members, List<KnownPi> pis) {
   List<Finding> all() {
-    Optional<Finding> refusal =
-        members
-            .conflict()
-            .map(conflict -> finding(conflict.reason(), conflict.remedies()))
-            .or(() -> AlarmAdvice.refusal(members.all()).map(this::alarm));
-    Optional<Finding> forbidden =
-        members.forbidden().map(problem -> finding(problem.cause(), List.of(problem.fix())));
-    return Stream.concat(refusal.stream(), forbidden.stream()).toList();
+    List<Finding> findings = new ArrayList<>();
+    members
+        .conflict()
+        .map(conflict -> finding(conflict.reason(), conflict.remedies()))
+        .or(() -> AlarmAdvice.refusal(members.all()).map(this::alarm))
+        .ifPresent(findings::add);
+    members.forbidden().ifPresent(why -> findings.add(finding(why.cause(), List.of(why.fix()))));
+    return findings;
   }
 
   /**
@@ -38,8 +38,7 @@ record AlarmFindings(MemberStates members, List<KnownPi> pis) {
     if (!isOnlyFull || !canRestart) {
       return finding(alarm.reason(), alarm.remedies());
     }
-    List<Remedy> steps =
-        new ArrayList<>(List.of(KnownPi.toTypeOn(pis).shell("", AlarmAdvice.COMPACT)));
+    List<Remedy> steps = new ArrayList<>(List.of(KnownPi.onAnyMember(pis, AlarmAdvice.COMPACT)));
     pis.stream().filter(KnownPi::isForEtcd).forEach(pi -> steps.add(pi.program("", "defrag")));
     steps.add(Remedy.of(AlarmAdvice.IF_IT_RETURNS));
     return outage(alarm.reason(), steps.stream());
@@ -60,15 +59,11 @@ record AlarmFindings(MemberStates members, List<KnownPi> pis) {
    * A step that names its Pi says so in its text. With two clusters, no Pi is as good as another.
    */
   private Remedy withWayToItsPi(Remedy step) {
-    return step.command()
-        .filter(command -> command.member().isEmpty() && members.conflict().isEmpty())
-        .map(
-            command ->
-                new Remedy(
-                    step.text()
-                        .replace(
-                            command.line(), KnownPi.toTypeOn(pis).shell("", command.line()).text()),
-                    step.command()))
-        .orElse(step);
+    Optional<Remedy.HostCommand> command = step.command();
+    if (command.isEmpty() || command.get().member().isPresent() || members.conflict().isPresent()) {
+      return step;
+    }
+    String line = command.get().line();
+    return new Remedy(step.text().replace(line, KnownPi.onAnyMember(pis, line).text()), command);
   }
 }

@@ -38,13 +38,11 @@ record BackupState(Session session, List<KnownPi> pis, OwnersCommands commands) 
   }
 
   Overview.Fact fact() {
+    List<Vitals> members = KnownPi.vitalsOf(asked()).toList();
     if (commands.isOnPi() || !schedule().isOn()) {
-      SnapshotAge own =
-          session.snapshots(
-              asked().stream().flatMap(pi -> damaged(pi.vitals().orElseThrow())).toList());
+      SnapshotAge own = session.snapshots(members.stream().flatMap(BackupState::damaged).toList());
       return fact(own.words(), own.newest());
     }
-    List<Vitals> members = asked().stream().flatMap(pi -> pi.vitals().stream()).toList();
     Optional<Vitals> newest =
         members.stream()
             .filter(pi -> pi.backupAge().isPresent())

@@ -99,13 +99,8 @@ final class ClusterFacts {
     add("volumes", text, oldest);
     Finding.Severity severity =
         volumes.isKnown() ? Finding.Severity.WARNING : Finding.Severity.UNKNOWN;
-    volumes
-        .problems()
-        .forEach(
-            problem ->
-                findings.add(
-                    new Finding(
-                        severity, problem, commands.of(volumes.isKnown() ? "volume copy" : "up"))));
+    String remedy = commands.of(volumes.isKnown() ? "volume copy" : "up");
+    volumes.problems().forEach(problem -> findings.add(new Finding(severity, problem, remedy)));
   }
 
   private void updates(List<SystemNote> notes, boolean isUpRunning) {

@@ -12,6 +12,7 @@ import io.github.etcdbootstrap.member.plan.Session;
 import io.github.etcdbootstrap.member.quorum.AlarmAdvice;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** The findings about etcd's version and the size of its databases. */
@@ -60,16 +61,11 @@ record DatabaseNotes(Session session, List<KnownPi> pis, OwnersCommands commands
     // Above this, the warning would be back soon after a defragmentation.
     long roomy = quota / 10 * 8;
     for (KnownPi pi : pis) {
-      pi.status()
-          .map(DatabaseNotes::size)
-          .filter(size -> size.isNear(quota))
-          .ifPresent(
-              size ->
-                  findings.add(
-                      Finding.Severity.WARNING,
-                      text,
-                      pi,
-                      size.inUse() < roomy ? pi.program("", "defrag") : raise));
+      Optional<DatabaseSize> size = pi.status().map(DatabaseNotes::size);
+      if (size.isPresent() && size.get().isNear(quota)) {
+        CharSequence remedy = size.get().inUse() < roomy ? pi.program("", "defrag") : raise;
+        findings.add(Finding.Severity.WARNING, text, pi, remedy);
+      }
     }
     return findings.all();
   }

@@ -10,7 +10,6 @@ import io.github.etcdbootstrap.core.status.Finding;
 import io.github.etcdbootstrap.core.status.Finding.Severity;
 import io.github.etcdbootstrap.core.status.OwnersCommands;
 import io.github.etcdbootstrap.core.status.Vitals;
-import io.github.etcdbootstrap.core.status.VitalsFindings;
 import io.github.etcdbootstrap.core.text.Enumeration;
 import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.SafeText;
@@ -49,11 +48,9 @@ record EtcdFindings(
               "etcd has no leader, so the cluster cannot work now",
               "check the network between the Pis, then: " + commands.of("up")));
     } else if (members.hasMajority() && !isExplained) {
-      where(pi -> pi.status().isPresent() && !silent.contains(pi))
-          .forEach(
-              pi ->
-                  ofMember(pi, pi.status().orElseThrow())
-                      .ifPresent(found -> findings.add(asCause(found, List.of(pi)))));
+      for (KnownPi pi : where(pi -> pi.status().isPresent() && !silent.contains(pi))) {
+        ofMember(pi).ifPresent(found -> findings.add(asCause(found, List.of(pi))));
+      }
     }
     absent().ifPresent(findings::add);
     findings.addAll(brokenLinks());
@@ -88,15 +85,11 @@ record EtcdFindings(
   }
 
   private Finding unreachable(List<KnownPi> silent) {
+    String why = silent.isEmpty() ? "" : errors(silent.get(0).status().orElseThrow());
     return new Finding(
         Severity.UNKNOWN,
         "etcd has a leader, but does not answer this machine on %s: %s"
-            .formatted(
-                Enumeration.and(KnownPi.names(silent)),
-                silent.stream()
-                    .map(pi -> errors(pi.status().orElseThrow()))
-                    .findFirst()
-                    .orElse("")),
+            .formatted(Enumeration.and(KnownPi.names(silent)), why),
         "let this machine reach port 2379 of the Pis; if it does: " + commands.of("up"));
   }
 
@@ -117,9 +110,7 @@ record EtcdFindings(
   private CharSequence repair(List<KnownPi> broken) {
     String repair = commands.repair(KnownPi.names(broken));
     for (KnownPi pi : broken) {
-      if (pi.vitals()
-          .filter(vitals -> !new VitalsFindings(vitals, commands).failedDisks().isEmpty())
-          .isPresent()) {
+      if (!pi.failedDisks(commands).isEmpty()) {
         return "once the disk of %s works: %s".formatted(pi.name(), repair);
       } else if (hangs(pi)) {
         return pi.shell("it hangs, unless it is just starting: ", "rc-service etcd restart");
@@ -154,7 +145,8 @@ record EtcdFindings(
     return SafeText.text(String.join("; ", status.errors()), 300);
   }
 
-  private Optional<Finding> ofMember(KnownPi pi, MemberStatus status) {
+  private Optional<Finding> ofMember(KnownPi pi) {
+    MemberStatus status = pi.status().orElseThrow();
     Remedy repair = Remedy.of(repair(List.of(pi)));
     if (pi.isStray()) {
       return Optional.of(
@@ -162,7 +154,7 @@ record EtcdFindings(
               isVoter(pi) ? Severity.FAILURE : Severity.WARNING,
               pi.name()
                   + " was added to etcd but never started. It is not in cluster.yml, and keeps others from joining",
-              KnownPi.toTypeOn(pis).shell("", "etcdctl member remove " + status.member().id())));
+              KnownPi.onAnyMember(pis, "etcdctl member remove " + status.member().id())));
     } else if (pi.keepsExiting(Layout.SERVICE) && !pi.hasSilentEtcd()) {
       return Optional.of(pi.exiting("etcd", Layout.SERVICE_LOG + " " + Layout.LOG));
     } else if (!status.wasAsked()) {
@@ -222,15 +214,13 @@ record EtcdFindings(
         .isPresent();
   }
 
+  private boolean runsOtherVersion(KnownPi pi) {
+    Optional<EtcdVersion> running = pi.status().flatMap(own -> EtcdVersion.read(own.version()));
+    return running.isPresent() && !running.get().equals(spec.version());
+  }
+
   private Optional<Finding> otherVersion() {
-    List<String> names =
-        KnownPi.names(
-            where(
-                pi ->
-                    pi.status()
-                        .flatMap(status -> EtcdVersion.read(status.version()))
-                        .filter(running -> !running.equals(spec.version()))
-                        .isPresent()));
+    List<String> names = KnownPi.names(where(this::runsOtherVersion));
     if (names.isEmpty()) {
       return Optional.empty();
     }

@@ -1,6 +1,9 @@
 package io.github.etcdbootstrap.member.status;
 
+import io.github.etcdbootstrap.core.k3s.ConfigFiles;
+import io.github.etcdbootstrap.core.k3s.Registries;
 import io.github.etcdbootstrap.core.k3s.UnfinishedUpgrade;
+import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.Seed;
@@ -11,25 +14,29 @@ import io.github.etcdbootstrap.core.status.Vitals;
 import io.github.etcdbootstrap.core.status.VitalsFindings;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Enumeration;
+import io.github.etcdbootstrap.core.text.Parse;
+import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.member.k3s.VolumeStatus;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Judges K3s on each Pi that has it or should have it. It takes a majority of etcd to tell.
  *
- * @param settings returns what is wrong with the settings that this program gives K3s
+ * @param check finds what is wrong with the settings that this program gives K3s
  */
 record K3sFindings(
     List<KnownPi> pis,
     ClusterRecords records,
     Impact impact,
-    Function<KnownPi, List<Finding>> settings,
+    FileCheck check,
     Seed seed,
     OwnersCommands commands) {
 
@@ -55,15 +62,14 @@ record K3sFindings(
           .filter(vitals -> vitals.k3sService().isPresent())
           .ifPresent(vitals -> judgeFiles(pi, vitals, findings));
     }
-    UnfinishedUpgrade.of(records.nodes())
-        .map(
-            upgrade ->
-                new Finding(
-                    Severity.WARNING,
-                    "an upgrade of K3s is not finished: " + upgrade.versions(),
-                    commands.of("up --k3s --k3s-version " + upgrade.version())))
-        .ifPresent(findings::add);
+    UnfinishedUpgrade.of(records.nodes()).map(this::unfinished).ifPresent(findings::add);
     return findings.all();
+  }
+
+  private Finding unfinished(UnfinishedUpgrade upgrade) {
+    String up = commands.of("up --k3s --k3s-version " + upgrade.version());
+    return new Finding(
+        Severity.WARNING, "an upgrade of K3s is not finished: " + upgrade.versions(), up);
   }
 
   private void judgeState(KnownPi pi, Findings findings) {
@@ -99,10 +105,10 @@ record K3sFindings(
    * node.
    */
   private CharSequence cure(KnownPi pi) {
-    Optional<Vitals> running =
-        pi.vitals().filter(vitals -> vitals.k3sService().isPresent() && !vitals.hasStoppedK3s());
+    Optional<String> running =
+        pi.vitals().filter(vitals -> !vitals.hasStoppedK3s()).flatMap(Vitals::k3sService);
     if (running.isPresent()) {
-      String restart = "rc-service %s restart".formatted(running.get().k3sService().orElseThrow());
+      String restart = "rc-service %s restart".formatted(running.get());
       return pi.shell("unless it is just starting: ", restart);
     }
     return pi.isForEtcd() && pi.node().isEmpty() ? commands.of("up --k3s") : commands.repairK3s();
@@ -145,7 +151,7 @@ record K3sFindings(
     Remedy remove = pi.shell("", "rc-service k3s stop; rm /etc/init.d/k3s");
     return Stream.of(
             new VitalsFindings(vitals, commands).withCommand("k3s-blocked"),
-            new OwnersK3sFiles(vitals).mistake().stream(),
+            mistakeInOwnersFiles(vitals).stream(),
             warnings(vitals, "k3s-lacks", pi.isK3sServer() ? remove.then(" && " + up) : up),
             warnings(
                 vitals,
@@ -159,9 +165,30 @@ record K3sFindings(
         .toList();
   }
 
+  /**
+   * Returns a warning if K3s cannot read one of the files that the owner may edit. It reads them
+   * when it starts.
+   */
+  static Optional<Finding> mistakeInOwnersFiles(Vitals vitals) {
+    String lines = vitals.values("k3s-config").collect(Collectors.joining("\n"));
+    Map<HostPath, Content> files = Parse.of(ConfigFiles::decode, lines).orElseGet(HashMap::new);
+    try {
+      Optional.ofNullable(files.remove(Registries.FILE)).ifPresent(Registries::requireReadable);
+      new ConfigFiles(files);
+      return Optional.empty();
+    } catch (BadInput e) {
+      Problem why = e.problems().get(0);
+      return Optional.of(
+          new Finding(
+              Severity.WARNING,
+              "K3s cannot read its settings on %s: %s".formatted(vitals.host(), why.cause()),
+              why.fix().between("in that file on " + vitals.host() + ", ", "")));
+    }
+  }
+
   private Stream<Finding> wrongSettings(KnownPi pi) {
     try {
-      return settings.apply(pi).stream();
+      return check.k3sSettings(pi, pis).stream();
     } catch (BadInput e) {
       return e.problems().stream()
           .map(why -> new Finding(Severity.UNKNOWN, why.cause(), why.fix()));

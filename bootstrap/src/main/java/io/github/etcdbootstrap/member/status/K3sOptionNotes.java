@@ -10,9 +10,9 @@ import io.github.etcdbootstrap.core.status.Finding.Severity;
 import io.github.etcdbootstrap.core.status.OwnersCommands;
 import io.github.etcdbootstrap.core.status.Vitals;
 import io.github.etcdbootstrap.core.text.Enumeration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Notes K3s' servers whose options differ or have no effect, and settings that K3s has not read
@@ -25,24 +25,21 @@ record K3sOptionNotes(List<KnownPi> pis, List<K3sNode> nodes, OwnersCommands com
    * @param address the address that the servers share
    */
   List<Finding> all(Optional<SharedAddress> address) {
-    Stream<Finding> differing =
-        DifferingOptions.of(nodes, address, this::inServices).stream()
-            .map(
-                found ->
-                    new Finding(
-                        Severity.NOTE, found.difference(), found.remedy(commands.of("up"))));
-    Stream<Finding> unread =
-        pis.stream().flatMap(pi -> pi.vitals().flatMap(vitals -> unread(pi, vitals)).stream());
+    List<Finding> notes = new ArrayList<>();
+    DifferingOptions.of(nodes, address, this::inServices)
+        .map(
+            found ->
+                new Finding(Severity.NOTE, found.difference(), found.remedy(commands.of("up"))))
+        .ifPresent(notes::add);
     List<String> listed = nodes.stream().flatMap(node -> node.options().stream()).toList();
-    Stream<Finding> idle =
-        OwnEtcdOptions.among(K3sOption.parse(listed)).stream()
-            .map(found -> new Finding(Severity.NOTE, found.cause(), found.fix()));
-    return Stream.of(differing, idle, unread).flatMap(notes -> notes).toList();
+    OwnEtcdOptions.among(K3sOption.parse(listed))
+        .ifPresent(idle -> notes.add(new Finding(Severity.NOTE, idle.cause(), idle.fix())));
+    pis.forEach(pi -> pi.vitals().flatMap(vitals -> unread(pi, vitals)).ifPresent(notes::add));
+    return notes;
   }
 
   private List<K3sOption> inServices() {
-    return pis.stream()
-        .flatMap(pi -> pi.vitals().stream())
+    return KnownPi.vitalsOf(pis)
         .flatMap(vitals -> K3sOption.parse(vitals.texts("k3s-argument").toList()).stream())
         .toList();
   }
@@ -50,7 +47,7 @@ record K3sOptionNotes(List<KnownPi> pis, List<K3sNode> nodes, OwnersCommands com
   private static Optional<Finding> unread(KnownPi pi, Vitals vitals) {
     List<String> files = vitals.texts("k3s-unread").toList();
     // A restart with a file that K3s cannot read would take it down.
-    if (files.isEmpty() || new OwnersK3sFiles(vitals).mistake().isPresent()) {
+    if (files.isEmpty() || K3sFindings.mistakeInOwnersFiles(vitals).isPresent()) {
       return Optional.empty();
     }
     String restart = "rc-service %s restart".formatted(vitals.k3sService().orElse("k3s"));

@@ -7,15 +7,18 @@ import io.github.etcdbootstrap.core.port.Cluster.MemberStatus;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.status.Finding;
 import io.github.etcdbootstrap.core.status.Overview;
+import io.github.etcdbootstrap.core.status.OwnersCommands;
 import io.github.etcdbootstrap.core.status.PiReading;
 import io.github.etcdbootstrap.core.status.PiShell;
 import io.github.etcdbootstrap.core.status.Vitals;
+import io.github.etcdbootstrap.core.status.VitalsFindings;
 import io.github.etcdbootstrap.core.text.Remedy;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * A Pi that the seed, etcd or K3s names, with what each of them and the Pi itself say.
@@ -90,8 +93,16 @@ record KnownPi(
     return member.isEmpty() && status.filter(own -> !own.member().published()).isPresent();
   }
 
+  boolean wasNotAsked() {
+    return reading.contact() == PiReading.Contact.NOT_ASKED;
+  }
+
   boolean says(String key) {
     return vitals().filter(vitals -> vitals.has(key)).isPresent();
+  }
+
+  List<Finding> failedDisks(OwnersCommands commands) {
+    return vitals().map(own -> new VitalsFindings(own, commands).failedDisks()).orElse(List.of());
   }
 
   boolean keepsExiting(String service) {
@@ -144,13 +155,19 @@ record KnownPi(
   }
 
   /**
-   * Returns the best Pi for a command of etcdctl: a working member, if possible one that was asked.
+   * Returns a command of etcdctl, typed on the best Pi: a working member, if possible one that was
+   * asked.
    */
-  static KnownPi toTypeOn(List<KnownPi> pis) {
+  static Remedy onAnyMember(List<KnownPi> pis, String line) {
     return pis.stream()
         .filter(pi -> pi.member().isPresent())
         .min(Comparator.comparing(KnownPi::hasLostEtcd).thenComparing(pi -> pi.vitals().isEmpty()))
-        .orElseThrow();
+        .orElseThrow()
+        .shell("", line);
+  }
+
+  static Stream<Vitals> vitalsOf(List<KnownPi> pis) {
+    return pis.stream().flatMap(pi -> pi.vitals().stream());
   }
 
   static List<String> names(List<KnownPi> pis) {

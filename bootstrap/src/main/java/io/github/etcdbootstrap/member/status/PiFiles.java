@@ -19,7 +19,13 @@ record PiFiles(Vitals vitals) {
   private static final int PERMISSIONS = 0777;
   private static final int OWNER_RUNS = 0100;
 
-  private record Listed(Ownership ownership, long size) {}
+  private record Listed(Ownership ownership, long size) {
+    static Listed of(Matcher parts) {
+      int mode = Integer.parseInt(parts.group(1), 8) & PERMISSIONS;
+      Ownership ownership = new Ownership(parts.group(2), parts.group(3), mode);
+      return new Listed(ownership, Long.parseLong(parts.group(4)));
+    }
+  }
 
   private Optional<Listed> listed(HostPath path) {
     return vitals
@@ -28,14 +34,7 @@ record PiFiles(Vitals vitals) {
         .map(FILE::matcher)
         .filter(Matcher::matches)
         .findFirst()
-        .map(
-            parts ->
-                new Listed(
-                    new Ownership(
-                        parts.group(2),
-                        parts.group(3),
-                        Integer.parseInt(parts.group(1), 8) & PERMISSIONS),
-                    Long.parseLong(parts.group(4))));
+        .map(Listed::of);
   }
 
   boolean isFilled(HostPath path) {

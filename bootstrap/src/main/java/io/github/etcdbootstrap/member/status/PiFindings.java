@@ -4,7 +4,6 @@ import io.github.etcdbootstrap.core.status.Finding;
 import io.github.etcdbootstrap.core.status.Finding.Severity;
 import io.github.etcdbootstrap.core.status.OverviewScreen;
 import io.github.etcdbootstrap.core.status.OwnersCommands;
-import io.github.etcdbootstrap.core.status.PiReading;
 import io.github.etcdbootstrap.core.status.Vitals;
 import io.github.etcdbootstrap.core.status.VitalsFindings;
 import io.github.etcdbootstrap.core.text.BadInput;
@@ -13,7 +12,6 @@ import io.github.etcdbootstrap.member.facts.SnapshotAge;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** Judges what each Pi says about itself, and names those that do not tell what the others do. */
 record PiFindings(List<KnownPi> pis, FileCheck check, Instant now, OwnersCommands commands) {
@@ -33,25 +31,20 @@ record PiFindings(List<KnownPi> pis, FileCheck check, Instant now, OwnersCommand
       Vitals vitals = pi.vitals().get();
       new VitalsFindings(vitals, commands).warnings().forEach(findings::add);
       // etcd and K3s are judged with their state.
-      vitals
-          .texts("exiting")
-          .map(line -> line.split(" ")[0])
-          .filter(service -> !service.matches("etcd|k3s.*"))
-          .forEach(
-              service ->
-                  findings.add(
-                      pi.exiting(
-                          service,
-                          service.equals("volume-store")
-                              ? "/var/log/volume-store.log"
-                              : "/var/log/messages")));
+      for (String service : vitals.texts("exiting").map(line -> line.split(" ")[0]).toList()) {
+        if (!service.matches("etcd|k3s.*")) {
+          String log =
+              service.equals("volume-store") ? "/var/log/volume-store.log" : "/var/log/messages";
+          findings.add(pi.exiting(service, log));
+        }
+      }
       judgeInstallation(pi, vitals, findings);
       judgeLastVerify(pi, vitals, findings);
       judgeUser(pi, vitals, findings);
     }
     judgeClocks(findings);
     pis.stream()
-        .filter(pi -> pi.reading().contact() == PiReading.Contact.NOT_ASKED && !pi.hasSilentEtcd())
+        .filter(pi -> pi.wasNotAsked() && !pi.hasSilentEtcd())
         .flatMap(pi -> pi.reading().problem().stream())
         .findFirst()
         .ifPresent(
@@ -112,7 +105,7 @@ record PiFindings(List<KnownPi> pis, FileCheck check, Instant now, OwnersCommand
   }
 
   private void judgeUser(KnownPi pi, Vitals vitals, Findings findings) {
-    if (!vitals.isByRoot() && everyVitals().anyMatch(Vitals::isByRoot)) {
+    if (!vitals.isByRoot() && KnownPi.vitalsOf(pis).anyMatch(Vitals::isByRoot)) {
       String user =
           vitals.texts("user").filter(name -> name.matches("[\\w.-]+")).findFirst().orElse("USER");
       findings.add(
@@ -121,10 +114,6 @@ record PiFindings(List<KnownPi> pis, FileCheck check, Instant now, OwnersCommand
           pi,
           vitals.shell().of("echo permit nopass %1$s >>/etc/doas.d/30-%1$s.conf".formatted(user)));
     }
-  }
-
-  private Stream<Vitals> everyVitals() {
-    return pis.stream().flatMap(pi -> pi.vitals().stream());
   }
 
   /** Returns whether the clock of a Pi differs from that of this machine. */
@@ -138,9 +127,9 @@ record PiFindings(List<KnownPi> pis, FileCheck check, Instant now, OwnersCommand
 
   private void judgeClocks(Findings findings) {
     boolean isWrongHere =
-        everyVitals().allMatch(vitals -> hasOtherTime(vitals, now))
-            && everyVitals().anyMatch(vitals -> vitals.has("synchronized"));
-    for (Vitals vitals : everyVitals().filter(one -> hasOtherTime(one, now)).toList()) {
+        KnownPi.vitalsOf(pis).allMatch(vitals -> hasOtherTime(vitals, now))
+            && KnownPi.vitalsOf(pis).anyMatch(vitals -> vitals.has("synchronized"));
+    for (Vitals vitals : KnownPi.vitalsOf(pis).filter(one -> hasOtherTime(one, now)).toList()) {
       Duration offset = offset(vitals, now);
       // The offset is rounded, since the answer has taken some seconds.
       String span = OverviewScreen.span(offset.abs().plusSeconds(30));

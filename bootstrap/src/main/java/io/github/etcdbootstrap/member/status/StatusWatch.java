@@ -125,10 +125,8 @@ public final class StatusWatch {
   private void follow(String name) {
     while (readings.containsKey(name)) {
       readers.get().probe().read(name, true, reading -> readings.replace(name, timed(reading)));
-      boolean isRejected =
-          Optional.ofNullable(readings.get(name))
-              .filter(last -> last.value.isOn() && last.value.problem().isPresent())
-              .isPresent();
+      Timed<PiReading> last = readings.get(name);
+      boolean isRejected = last != null && last.value.isOn() && last.value.problem().isPresent();
       clock.sleep(isRejected ? BETWEEN_FAILED_LOGINS : BETWEEN_CONNECTIONS);
     }
   }
@@ -148,34 +146,23 @@ public final class StatusWatch {
     }
     Map<String, PiReading> present = new HashMap<>();
     readings.forEach(
-        (name, last) ->
-            present.put(
-                name,
-                last.value.vitals().isPresent() && isOlder(last, OLDEST_VITALS)
-                    ? PiReading.SILENT
-                    : last.value));
+        (name, last) -> {
+          boolean isOld = last.value.vitals().isPresent() && isOlder(last, OLDEST_VITALS);
+          present.put(name, isOld ? PiReading.SILENT : last.value);
+        });
     MemberStates states = new MemberStates(members.value.all(), forbidden, conflict);
     try {
-      return readers
-          .get()
-          .overview(
-              new Answers(
-                  states,
-                  records.value.filter(
-                      any -> states.hasMajority() && !isOlder(records, OLDEST_ANSWER)),
-                  present,
-                  network));
+      StatusReader reader = readers.get();
+      Optional<ClusterRecords> fresh =
+          records.value.filter(any -> states.hasMajority() && !isOlder(records, OLDEST_ANSWER));
+      return reader.overview(new Answers(states, fresh, present, network));
     } catch (HostFailure | BadInput e) {
       return unknown(e.getMessage());
     }
   }
 
   private static Overview unknown(String why) {
-    return new Overview(
-        "",
-        Optional.empty(),
-        List.of(),
-        List.of(),
-        List.of(new Finding(Finding.Severity.UNKNOWN, why, "")));
+    Finding finding = new Finding(Finding.Severity.UNKNOWN, why, "");
+    return new Overview("", Optional.empty(), List.of(), List.of(), List.of(finding));
   }
 }

@@ -1,15 +1,14 @@
 package io.github.etcdbootstrap.member.status;
 
 import io.github.etcdbootstrap.core.message.SilentMembers;
+import io.github.etcdbootstrap.core.model.CertificateFiles;
 import io.github.etcdbootstrap.core.model.SharedAddress;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.status.Finding;
 import io.github.etcdbootstrap.core.status.Finding.Severity;
 import io.github.etcdbootstrap.core.status.Overview;
 import io.github.etcdbootstrap.core.status.OwnersCommands;
-import io.github.etcdbootstrap.core.status.PiReading;
 import io.github.etcdbootstrap.core.status.Vitals;
-import io.github.etcdbootstrap.core.status.VitalsFindings;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Enumeration;
 import io.github.etcdbootstrap.core.text.Problem;
@@ -26,6 +25,16 @@ import java.util.stream.Stream;
  * has a finding, or is named as not looked at.
  */
 final class Verdict {
+  /** A file that is in the seed from the start of a job until its end. */
+  private record Job(String file, String text) {}
+
+  private static final List<Job> JOBS =
+      List.of(
+          new Job(
+              "stolen/stolen.yml", "a lockout is not finished, so the stolen keys may still work"),
+          new Job(Seed.SNAPSHOTS + "/restore.yml", "a restore is not finished"),
+          new Job(Seed.NEXT + "/" + CertificateFiles.CA, "the change to a new CA is not finished"));
+
   private final Session session;
   private final Answers answers;
   private final OwnersCommands commands;
@@ -67,7 +76,7 @@ final class Verdict {
                 failedDisks(impact),
                 new EtcdFindings(session.config().spec(), answers.members(), pis, spares, commands)
                     .all(),
-                UnfinishedJobs.in(session.world().seed(), commands),
+                unfinishedJobs(),
                 k3s(impact, files),
                 certificates.findings(),
                 new PiFindings(pis, files, now, commands).all(),
@@ -84,14 +93,17 @@ final class Verdict {
   private List<Finding> failedDisks(Impact impact) {
     List<Finding> disks = new ArrayList<>();
     for (KnownPi pi : pis) {
-      pi.vitals()
-          .ifPresent(
-              vitals ->
-                  new VitalsFindings(vitals, commands)
-                      .failedDisks()
-                      .forEach(disk -> disks.add(disk.causing(impact.ofEtcd(pi)))));
+      pi.failedDisks(commands).forEach(disk -> disks.add(disk.causing(impact.ofEtcd(pi))));
     }
     return disks;
+  }
+
+  /** Names the jobs that the seed lists as begun. The next `up` continues each of them. */
+  private List<Finding> unfinishedJobs() {
+    return JOBS.stream()
+        .filter(job -> session.world().seed().read(job.file).isPresent())
+        .map(job -> new Finding(Severity.WARNING, job.text, commands.of("up")))
+        .toList();
   }
 
   private List<Finding> k3s(Impact impact, FileCheck files) {
@@ -103,20 +115,12 @@ final class Verdict {
           : List.of();
     }
     Seed seed = session.world().seed();
+    ClusterRecords records = answers.records().get();
     List<Finding> findings =
-        new ArrayList<>(
-            new K3sFindings(
-                    pis,
-                    answers.records().get(),
-                    impact,
-                    pi -> files.k3sSettings(pi, pis),
-                    seed,
-                    commands)
-                .all());
+        new ArrayList<>(new K3sFindings(pis, records, impact, files, seed, commands).all());
     try {
       Optional<SharedAddress> shared = Seed.k3sAddress(seed);
-      findings.addAll(
-          new K3sOptionNotes(pis, answers.records().get().nodes(), commands).all(shared));
+      findings.addAll(new K3sOptionNotes(pis, records.nodes(), commands).all(shared));
       shared
           .map(address -> new AddressFindings(address, pis, commands))
           .ifPresent(address -> findings.addAll(address.all(answers.network().holder())));
@@ -127,12 +131,8 @@ final class Verdict {
     return findings;
   }
 
-  private Stream<Vitals> vitals() {
-    return pis.stream().flatMap(pi -> pi.vitals().stream());
-  }
-
   private boolean isUpRunning() {
-    return vitals().anyMatch(vitals -> vitals.has("up"));
+    return KnownPi.vitalsOf(pis).anyMatch(vitals -> vitals.has("up"));
   }
 
   private Finding withoutSecondUp(Finding finding) {
@@ -146,7 +146,7 @@ final class Verdict {
   private boolean isCutOff() {
     return !commands.isOnPi()
         && !answers.members().isAnyAnswering()
-        && vitals().findAny().isEmpty();
+        && KnownPi.vitalsOf(pis).findAny().isEmpty();
   }
 
   private List<Overview.Pi> unknownRows() {
@@ -191,13 +191,9 @@ final class Verdict {
   /** Names what this machine has no way to see. What a single Pi does not tell is a finding. */
   private Optional<String> blindSpot() {
     String onPis = "disks, services, clocks and snapshots";
-    List<String> notAsked =
-        KnownPi.names(
-            pis.stream()
-                .filter(
-                    pi -> pi.reading().contact() == PiReading.Contact.NOT_ASKED && !pi.isStray())
-                .toList());
-    if (!commands.isOnPi() && notAsked.size() == pis.stream().filter(pi -> !pi.isStray()).count()) {
+    List<KnownPi> real = pis.stream().filter(pi -> !pi.isStray()).toList();
+    List<String> notAsked = KnownPi.names(real.stream().filter(KnownPi::wasNotAsked).toList());
+    if (!commands.isOnPi() && notAsked.size() == real.size()) {
       return Optional.of("Not looked at, without ssh: %s.".formatted(onPis));
     }
     List<String> unseen = new ArrayList<>();
@@ -205,7 +201,8 @@ final class Verdict {
       unseen.add(
           onPis + " of " + (commands.isOnPi() ? "the other Pis" : Enumeration.and(notAsked)));
     }
-    if (vitals().findAny().isPresent() && vitals().noneMatch(Vitals::isByRoot)) {
+    if (KnownPi.vitalsOf(pis).findAny().isPresent()
+        && KnownPi.vitalsOf(pis).noneMatch(Vitals::isByRoot)) {
       unseen.add("snapshots, keys and `verify`, which only root can see");
     }
     return unseen.isEmpty()

@@ -53,20 +53,16 @@ final class WantedFiles implements FileCheck {
     // A newer program writes other scripts, which work as well. An agent has those of the members'
     // program.
     boolean isNewer =
-        (pi.member().isPresent() ? Stream.of(pi) : pis.stream())
-            .flatMap(one -> one.vitals().stream())
+        KnownPi.vitalsOf(pi.member().isPresent() ? List.of(pi) : pis)
             .anyMatch(one -> new PiFiles(one).hasNewerProgram());
     List<NodeFile> added = isNewer ? List.of() : besidesEtcd(pi, pis);
     List<String> ofMember =
         pi.member().map(member -> ofMember(state(member), vitals, isNewer)).orElse(List.of());
-    List<String> differing =
-        Stream.concat(
-                ofMember.stream(),
-                added.stream()
-                    .filter(file -> !there.hasContent(file.path(), file.content()))
-                    .map(file -> file.path().value()))
-            .distinct()
-            .toList();
+    Stream<String> ofAdded =
+        added.stream()
+            .filter(file -> !there.hasContent(file.path(), file.content()))
+            .map(file -> file.path().value());
+    List<String> differing = Stream.concat(ofMember.stream(), ofAdded).distinct().toList();
     if (!differing.isEmpty()) {
       String more = differing.size() == 1 ? "" : " and %d more".formatted(differing.size() - 1);
       return List.of(
@@ -78,17 +74,14 @@ final class WantedFiles implements FileCheck {
                   : commands.repair(List.of(pi.name()))));
     }
     // `up` compares these files only by their content.
-    return added.stream()
-        .filter(file -> hasFixedMode(file.path()))
-        .filter(file -> !there.hasMode(file.path(), file.ownership().mode()))
-        .limit(1)
-        .map(
-            file ->
-                new Finding(
-                    Finding.Severity.WARNING,
-                    "a file on %s has the wrong mode: " + file.path(),
-                    pi.shell("", "chmod %o %s".formatted(file.ownership().mode(), file.path()))))
-        .toList();
+    for (NodeFile file : added) {
+      if (hasFixedMode(file.path()) && !there.hasMode(file.path(), file.ownership().mode())) {
+        String text = "a file on %s has the wrong mode: " + file.path();
+        String chmod = "chmod %o %s".formatted(file.ownership().mode(), file.path());
+        return List.of(new Finding(Finding.Severity.WARNING, text, pi.shell("", chmod)));
+      }
+    }
+    return List.of();
   }
 
   /** A run on the Pi writes into its seed too, as in a restore, and protects only the secrets. */
@@ -98,14 +91,12 @@ final class WantedFiles implements FileCheck {
 
   @Override
   public List<Finding> k3sSettings(KnownPi pi, List<KnownPi> pis) {
-    return pi.vitals()
-        .filter(Vitals::isByRoot)
-        .filter(vitals -> !new PiFiles(vitals).hasNewerProgram())
-        .map(
-            vitals ->
-                new WantedK3sSettings(session.world().seed(), pis, commands)
-                    .of(vitals, pi.member().map(member -> state(member).config())))
-        .orElse(List.of());
+    Optional<Vitals> vitals = pi.vitals().filter(Vitals::isByRoot);
+    if (vitals.isEmpty() || new PiFiles(vitals.get()).hasNewerProgram()) {
+      return List.of();
+    }
+    return new WantedK3sSettings(session.world().seed(), pis, commands)
+        .of(vitals.get(), pi.member().map(member -> state(member).config()));
   }
 
   /** Returns the files for K3s, and those from `up`, most of which only root can see. */
@@ -177,11 +168,9 @@ final class WantedFiles implements FileCheck {
                         .map(pem -> new NodeFile(Layout.ETC.child(name), pem, DesiredState.SECRET))
                         .stream());
     Optional<Content> alert = vitals.isByRoot() ? Seed.alert(seed) : Optional.empty();
+    HostPath kept = Layout.KEPT_SEED.child(Seed.ALERT);
     return Stream.concat(
-        certificates,
-        alert
-            .map(line -> new NodeFile(Layout.KEPT_SEED.child(Seed.ALERT), line, KeptCopy.FILE))
-            .stream());
+        certificates, alert.stream().map(line -> new NodeFile(kept, line, KeptCopy.FILE)));
   }
 
   /**

@@ -79,7 +79,7 @@ record WantedK3sSettings(Seed seed, List<KnownPi> pis, OwnersCommands commands) 
   }
 
   private Stream<String> onServers(String key) {
-    return pis.stream().flatMap(pi -> pi.vitals().stream()).flatMap(vitals -> vitals.values(key));
+    return KnownPi.vitalsOf(pis).flatMap(vitals -> vitals.values(key));
   }
 
   private static List<Token> tokens(Stream<String> texts) {
@@ -96,13 +96,11 @@ record WantedK3sSettings(Seed seed, List<KnownPi> pis, OwnersCommands commands) 
   private boolean canJoin(Vitals vitals) {
     Matcher join = JOIN.matcher(vitals.textOf(OF_AGENT));
     List<String> passwords = agentPasswords();
-    return join.matches()
-        && isServer(join.group(1), join.group(2), join.group(3))
-        && (passwords.isEmpty()
-            || Token.of(join.group(4))
-                .map(Token::password)
-                .filter(passwords::contains)
-                .isPresent());
+    if (!join.matches() || !isServer(join.group(1), join.group(2), join.group(3))) {
+      return false;
+    }
+    Optional<String> password = Token.of(join.group(4)).map(Token::password);
+    return passwords.isEmpty() || password.filter(passwords::contains).isPresent();
   }
 
   /** `up` takes the port from the kubeconfig, and the address from there or from a member. */
@@ -112,11 +110,9 @@ record WantedK3sSettings(Seed seed, List<KnownPi> pis, OwnersCommands commands) 
         pis.stream()
             .flatMap(pi -> pi.member().stream())
             .anyMatch(member -> member.address().inUrl().equals(host));
+    String end = isMember ? ":" + port : url;
     return kubeconfig.isEmpty()
-        || kubeconfig
-            .get()
-            .lines()
-            .anyMatch(line -> line.strip().endsWith(isMember ? ":" + port : url));
+        || kubeconfig.get().lines().anyMatch(line -> line.strip().endsWith(end));
   }
 
   private boolean hasRightAgentToken(Vitals vitals) {
