@@ -86,11 +86,7 @@ record ClusterKeys(VoterFinder voters) {
    * answer.
    */
   static Optional<Lineage> lineage(GrpcChannels channels, Member member) {
-    try {
-      return Optional.of(channels.ask(member, channel -> lineage(channel, member)));
-    } catch (StatusRuntimeException e) {
-      return Optional.empty();
-    }
+    return channels.tryAsk(member, channel -> lineage(channel, member));
   }
 
   private static Lineage lineage(Channel channel, Member member) {

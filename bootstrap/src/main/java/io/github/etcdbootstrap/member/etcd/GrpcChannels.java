@@ -33,6 +33,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -194,6 +195,15 @@ final class GrpcChannels implements AutoCloseable {
       }
     }
     throw failure;
+  }
+
+  /** Asks like {@link #ask(Member, Function)}; empty if that fails. */
+  <T> Optional<T> tryAsk(Member member, Function<Channel, T> call) {
+    try {
+      return Optional.of(ask(member, call));
+    } catch (StatusRuntimeException e) {
+      return Optional.empty();
+    }
   }
 
   /** Asks at exactly this URL, on a channel that is closed afterwards. */

@@ -33,7 +33,7 @@ final class MemberHashes {
 
   private static final RangeRequest NOTHING =
       RangeRequest.newBuilder()
-          .setKey(ByteString.copyFromUtf8("/etcd-bootstrap/nothing"))
+          .setKey(ByteString.copyFromUtf8(MemberCalls.NO_KEY))
           .setCountOnly(true)
           .build();
 

@@ -93,19 +93,17 @@ record MemberKeys(GrpcChannels channels, URI url) implements Keys {
     TxnRequest.Builder request = TxnRequest.newBuilder();
     for (String prefix : prefixes) {
       ByteString key = ByteString.copyFromUtf8(prefix);
+      ByteString end = end(prefix);
       request.addCompare(
           Compare.newBuilder()
               .setKey(key)
-              .setRangeEnd(ByteString.copyFromUtf8(end(prefix)))
+              .setRangeEnd(end)
               .setTarget(Compare.CompareTarget.MOD)
               .setResult(Compare.CompareResult.LESS)
               .setModRevision(revision + 1));
-      request.addSuccess(
-          RequestOp.newBuilder()
-              .setRequestDeleteRange(
-                  DeleteRangeRequest.newBuilder()
-                      .setKey(key)
-                      .setRangeEnd(ByteString.copyFromUtf8(end(prefix)))));
+      DeleteRangeRequest.Builder delete =
+          DeleteRangeRequest.newBuilder().setKey(key).setRangeEnd(end);
+      request.addSuccess(RequestOp.newBuilder().setRequestDeleteRange(delete));
     }
     return ask(keys -> keys.txn(request.build())).getSucceeded();
   }
@@ -114,13 +112,13 @@ record MemberKeys(GrpcChannels channels, URI url) implements Keys {
   static RangeRequest.Builder under(String prefix) {
     return RangeRequest.newBuilder()
         .setKey(ByteString.copyFromUtf8(prefix))
-        .setRangeEnd(ByteString.copyFromUtf8(end(prefix)));
+        .setRangeEnd(end(prefix));
   }
 
   /** The first key after all those that start with the prefix. */
-  private static String end(String prefix) {
+  private static ByteString end(String prefix) {
     int last = prefix.length() - 1;
-    return prefix.substring(0, last) + (char) (prefix.charAt(last) + 1);
+    return ByteString.copyFromUtf8(prefix.substring(0, last) + (char) (prefix.charAt(last) + 1));
   }
 
   private <T> T ask(Function<KVBlockingStub, T> call) {

@@ -1,6 +1,5 @@
 package io.github.etcdbootstrap.member.etcd;
 
-import com.google.gson.JsonObject;
 import io.github.etcdbootstrap.core.model.Birth;
 import io.github.etcdbootstrap.core.model.EtcdId;
 import io.github.etcdbootstrap.core.model.Founder;
@@ -87,11 +86,8 @@ final class PeerMeeting implements Meeting, AutoCloseable {
    * @param token the token of its birth, which is an identifier and not a secret
    */
   static String page(String name, String token, boolean met) {
-    JsonObject json = new JsonObject();
-    json.addProperty("name", name);
-    json.addProperty("token", token);
-    json.addProperty("state", met ? MET : UNSTARTED);
-    return Json.write(json) + "\n";
+    String state = met ? MET : UNSTARTED;
+    return Json.write(Json.object("name", name, "token", token, "state", state)) + "\n";
   }
 
   private Presence read(String page, Member founder) {
