@@ -5,10 +5,10 @@ import io.github.etcdbootstrap.core.model.Mark;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.port.Seed;
+import io.github.etcdbootstrap.core.text.Parse;
 import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.core.text.TimeFormat;
-import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -118,11 +118,7 @@ public final class ClockCheck {
   }
 
   private static Stream<PastEvent> note(String what, String file, String when) {
-    try {
-      return Stream.of(new PastEvent(what + " was written", Instant.parse(when), file));
-    } catch (DateTimeException e) {
-      return Stream.empty();
-    }
+    return Parse.time(when).map(time -> new PastEvent(what + " was written", time, file)).stream();
   }
 
   private static Stream<Instant> peersDates(Facts facts) {

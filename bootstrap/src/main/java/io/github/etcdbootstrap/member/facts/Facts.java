@@ -72,6 +72,10 @@ public record Facts(
     return files.getOrDefault(path, FileState.ABSENT);
   }
 
+  public boolean exists(HostPath path) {
+    return !file(path).is(FileState.Kind.ABSENT);
+  }
+
   Facts withMounts(Map<HostPath, Host.Mount> mounts) {
     return new Facts(
         identity,
@@ -182,13 +186,14 @@ public record Facts(
     return service.pids().isEmpty() && service.runlevels().isEmpty() && !data.hasWal();
   }
 
+  /** The listed members' statuses; empty if nobody was asked, or no quorum answered. */
+  public Stream<Cluster.MemberStatus> statuses() {
+    return peers.stream().flatMap(p -> p.statuses().stream());
+  }
+
   /** The size of the largest database of all members, in bytes. */
   public long databaseSize() {
-    return peers.stream()
-        .flatMap(p -> p.statuses().stream())
-        .mapToLong(Cluster.MemberStatus::dbSize)
-        .max()
-        .orElse(0);
+    return statuses().mapToLong(Cluster.MemberStatus::dbSize).max().orElse(0);
   }
 
   /**

@@ -14,6 +14,7 @@ import io.github.etcdbootstrap.core.port.Deadline;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.Lineage;
 import io.github.etcdbootstrap.core.port.World;
+import io.github.etcdbootstrap.core.text.Parse;
 import io.github.etcdbootstrap.core.text.Problem;
 import java.net.URI;
 import java.time.Duration;
@@ -126,7 +127,7 @@ record PeersObserver(
             .filter(
                 m -> m.name().equals(self.value()) || own.stream().anyMatch(o -> o.isOf(m.id())))
             .flatMap(m -> m.peerUrls().stream())
-            .flatMap(url -> host(url).stream());
+            .flatMap(url -> Parse.of(URI::create, url).map(URI::getHost).stream());
     List<Member> elsewhere =
         Stream.concat(named, listed)
             .distinct()
@@ -140,14 +141,6 @@ record PeersObserver(
         : world.cluster().pages(elsewhere).stream()
             .filter(p -> p.answer() != PeerPage.Answer.SILENT)
             .findFirst();
-  }
-
-  private static Optional<String> host(String url) {
-    try {
-      return Optional.ofNullable(URI.create(url).getHost());
-    } catch (IllegalArgumentException e) {
-      return Optional.empty();
-    }
   }
 
   private Stream<IpAddress> addresses(String host) {

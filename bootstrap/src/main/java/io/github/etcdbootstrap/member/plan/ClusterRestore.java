@@ -100,11 +100,8 @@ public final class ClusterRestore {
     refuse();
     file.ifPresent(named -> requireFit(named, world.host().databaseState(named)));
     // Restoring needs programs and accounts, which a new card does not have yet.
-    refuse(
-        new Convergence(world, () -> session.planHostOnly(file.isPresent()))
-            .run()
-            .last()
-            .refusal());
+    Convergence hostOnly = new Convergence(world, () -> session.planHostOnly(file.isPresent()));
+    refuse(hostOnly.run().last().refusal());
     if (file.isPresent()) {
       return Optional.of(snapshot(file.get()));
     }
@@ -123,10 +120,9 @@ public final class ClusterRestore {
   }
 
   private static void refuse(Optional<Refusal> refusal) {
-    refusal.ifPresent(
-        r -> {
-          throw new RefusedChange(r);
-        });
+    if (refusal.isPresent()) {
+      throw new RefusedChange(refusal.get());
+    }
   }
 
   /**

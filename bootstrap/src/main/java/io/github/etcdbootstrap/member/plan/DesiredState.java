@@ -207,7 +207,7 @@ public record DesiredState(
         facts.file(Layout.KEPT_SEED.child(ClusterSpec.FILE)).content();
     boolean outdated =
         (config.spec().snapshots().named() || MinorStep.into(config.spec().version()).isPresent())
-            && !facts.file(Layout.JAR).is(FileState.Kind.ABSENT)
+            && facts.exists(Layout.JAR)
             && !keptInventory.equals(
                 Optional.ofNullable(facts.seed().texts().get(ClusterSpec.FILE)));
     boolean fits =

@@ -136,12 +136,9 @@ public record HostChanges(
    */
   private boolean isPair(NodeFile certificate, NodeFile key) {
     List<NodeFile> both = List.of(certificate, key);
-    boolean interrupted = both.stream().anyMatch(file -> exists(Layout.nextOf(file.path())));
-    return interrupted || both.stream().allMatch(file -> exists(file.path()) && !hasContent(file));
-  }
-
-  private boolean exists(HostPath path) {
-    return !facts.file(path).is(FileState.Kind.ABSENT);
+    boolean interrupted = both.stream().anyMatch(file -> facts.exists(Layout.nextOf(file.path())));
+    return interrupted
+        || both.stream().allMatch(file -> facts.exists(file.path()) && !hasContent(file));
   }
 
   private boolean hasContent(NodeFile wanted) {
@@ -204,7 +201,7 @@ public record HostChanges(
    * later, the note tells the copy from the original.
    */
   private void addDiskNote() {
-    if (facts.data().kind() == Facts.Data.Kind.VALID && !exists(Layout.DATA_DISK)) {
+    if (facts.data().kind() == Facts.Data.Kind.VALID && !facts.exists(Layout.DATA_DISK)) {
       now.add(FileChange.NoteDisk.of(facts, "there is no note of it yet"));
     }
   }
@@ -228,8 +225,8 @@ public record HostChanges(
         desired.config().spec().snapshots().isOn() || facts.seed().texts().containsKey(Seed.ALERT);
     if (hasWork
         && desired.config().root().isEmpty()
-        && exists(Layout.SERVICES.child(Layout.CRON))
-        && !exists(Layout.CRON_LINK)) {
+        && facts.exists(Layout.SERVICES.child(Layout.CRON))
+        && !facts.exists(Layout.CRON_LINK)) {
       now.add(new ServiceChange.RunCron(Layout.CRON));
     }
   }

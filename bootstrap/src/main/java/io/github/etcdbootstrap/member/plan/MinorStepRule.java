@@ -174,7 +174,7 @@ record MinorStepRule(Facts facts, NodeConfig config, Direction direction, EtcdVe
   }
 
   private Optional<Refusal> hasAlarm() {
-    return AlarmAdvice.refusal(statuses(facts).toList())
+    return AlarmAdvice.refusal(facts.statuses().toList())
         .map(
             alarm ->
                 Refusal.stands(
@@ -186,7 +186,7 @@ record MinorStepRule(Facts facts, NodeConfig config, Direction direction, EtcdVe
 
   private Optional<Refusal> hasLearner() {
     List<MemberStatus> learners =
-        statuses(facts).filter(s -> s.member().learner()).limit(1).toList();
+        facts.statuses().filter(s -> s.member().learner()).limit(1).toList();
     return notYet(
         !learners.isEmpty(),
         names(learners) + " is still joining, and has to finish that first",
@@ -195,7 +195,7 @@ record MinorStepRule(Facts facts, NodeConfig config, Direction direction, EtcdVe
   }
 
   private Optional<Refusal> hasUnhealthyMember() {
-    List<MemberStatus> unhealthy = statuses(facts).filter(status -> !status.hasLeader()).toList();
+    List<MemberStatus> unhealthy = facts.statuses().filter(status -> !status.hasLeader()).toList();
     return notYet(
         !unhealthy.isEmpty(),
         "every member has to be healthy first, but %s %s not"
@@ -213,7 +213,8 @@ record MinorStepRule(Facts facts, NodeConfig config, Direction direction, EtcdVe
   private Optional<Refusal> hasOutdatedMember() {
     EtcdVersion floor = MinorStep.into(wanted()).orElseThrow().floor();
     List<MemberStatus> below =
-        statuses(facts)
+        facts
+            .statuses()
             .filter(s -> EtcdVersion.read(s.version()).filter(this::isTooOld).isPresent())
             .toList();
     return because(
@@ -287,13 +288,9 @@ record MinorStepRule(Facts facts, NodeConfig config, Direction direction, EtcdVe
         + " up --etcd %s".formatted(wanted());
   }
 
-  private static Stream<MemberStatus> statuses(Facts facts) {
-    return facts.peers().stream().flatMap(peers -> peers.statuses().stream());
-  }
-
   /** Returns the versions of all members that answer. */
   private static Stream<EtcdVersion> running(Facts facts) {
-    return statuses(facts).flatMap(status -> EtcdVersion.read(status.version()).stream());
+    return facts.statuses().flatMap(status -> EtcdVersion.read(status.version()).stream());
   }
 
   private static String names(List<MemberStatus> statuses) {

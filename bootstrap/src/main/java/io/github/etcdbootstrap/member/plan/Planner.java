@@ -3,7 +3,6 @@ package io.github.etcdbootstrap.member.plan;
 import io.github.etcdbootstrap.core.model.Birth;
 import io.github.etcdbootstrap.core.model.Mark;
 import io.github.etcdbootstrap.core.model.NodeConfig;
-import io.github.etcdbootstrap.core.port.FileState;
 import io.github.etcdbootstrap.core.port.HostServices.ServiceState.Status;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.Refusal;
@@ -208,8 +207,7 @@ public final class Planner {
                       VoterNote.note(own.id(), peerUrl),
                       "note on the card that member %s votes".formatted(own.id())));
             });
-    boolean replacementRemembered =
-        !facts.file(Layout.REPLACED_UNATTENDED).is(FileState.Kind.ABSENT);
+    boolean replacementRemembered = facts.exists(Layout.REPLACED_UNATTENDED);
     if (replacementRemembered && !facts.options().unattended() && facts.health().healthy()) {
       changes.add(new MemberChange.RememberUnattended(steps.holder(), Optional.empty()));
     }
@@ -288,7 +286,7 @@ public final class Planner {
     }
     warnings.addAll(Preflight.alsoElsewhere(facts, config));
     DesiredState.chrony(facts).warning().ifPresent(warnings::add);
-    if (!facts.file(Layout.APK_PROGRAM).is(FileState.Kind.ABSENT)) {
+    if (facts.exists(Layout.APK_PROGRAM)) {
       warnings.add(
           "%s belongs to another installation and is left alone; the service runs %s"
               .formatted(Layout.APK_PROGRAM, Layout.PROGRAMS.child("etcd")));

@@ -5,7 +5,6 @@ import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.model.EtcdId;
 import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.model.NodeFile;
-import io.github.etcdbootstrap.core.port.FileState;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.text.BadInput;
@@ -86,7 +85,7 @@ public final class PrivateSeed {
    * copy is already up to date.
    */
   private static boolean isWhole(Facts facts) {
-    return !facts.file(Layout.PRIVATE_SEED.child(ClusterSpec.FILE)).is(FileState.Kind.ABSENT);
+    return facts.exists(Layout.PRIVATE_SEED.child(ClusterSpec.FILE));
   }
 
   /**

@@ -2,7 +2,6 @@ package io.github.etcdbootstrap.member.plan;
 
 import io.github.etcdbootstrap.core.model.EtcdVersion;
 import io.github.etcdbootstrap.core.model.NodeConfig;
-import io.github.etcdbootstrap.core.port.FileState;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.member.facts.Facts;
@@ -68,7 +67,6 @@ final class VersionRule {
   /** Returns whether no etcd that etcd-run has started ever wrote to the data. */
   private static boolean isTakenOver(Facts facts) {
     return facts.data().hasWal()
-        && (facts.seed().birth().isEmpty()
-            || facts.file(Layout.DATA_VERSION).is(FileState.Kind.ABSENT));
+        && (facts.seed().birth().isEmpty() || !facts.exists(Layout.DATA_VERSION));
   }
 }
