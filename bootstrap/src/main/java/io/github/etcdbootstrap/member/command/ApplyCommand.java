@@ -78,13 +78,8 @@ public final class ApplyCommand extends MemberCommand implements Callable<Intege
    */
   private boolean planPasses() {
     try (MemberConsole console = new MemberConsole(options.colors())) {
-      Plan plan =
-          sessions
-              .open(
-                  request(decisions.toRunOptions(), new WaitOption()),
-                  Sessions.Purpose.LOOK,
-                  console)
-              .planWithData();
+      RunRequest request = request(decisions.toRunOptions(), new WaitOption());
+      Plan plan = sessions.open(request, Sessions.Purpose.LOOK, console).planWithData();
       plan.refusal()
           .ifPresentOrElse(console::result, () -> console.tell(Message.Kind.COMMAND, "apply"));
       return plan.refusal().isEmpty();

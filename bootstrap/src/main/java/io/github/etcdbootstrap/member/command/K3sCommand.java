@@ -66,14 +66,10 @@ public final class K3sCommand extends MemberCommand implements Callable<Integer>
 
   private int run(MemberConsole console, Session session) {
     session.plan();
-    session
-        .facts()
-        .peers()
-        .flatMap(Facts.Peers::forbidden)
-        .ifPresent(
-            problem -> {
-              throw new HostFailure(problem);
-            });
+    Optional<Problem> forbidden = session.facts().peers().flatMap(Facts.Peers::forbidden);
+    if (forbidden.isPresent()) {
+      throw new HostFailure(forbidden.get());
+    }
     Optional<String> why = session.facts().whyNotHealthy(session.config());
     if (why.isPresent()) {
       throw new HostFailure(

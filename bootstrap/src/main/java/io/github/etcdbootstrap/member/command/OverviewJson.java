@@ -31,17 +31,10 @@ final class OverviewJson {
                     .map(OverviewJson::json)
                     .toList());
     JsonObject lines = new JsonObject();
-    overview
-        .facts()
-        .forEach(
-            fact ->
-                lines.add(
-                    fact.key(),
-                    Json.object(
-                        "text",
-                        fact.text(),
-                        "time",
-                        fact.time().map(Instant::toString).orElse(null))));
+    for (Overview.Fact fact : overview.facts()) {
+      String time = fact.time().map(Instant::toString).orElse(null);
+      lines.add(fact.key(), Json.object("text", fact.text(), "time", time));
+    }
     all.add("facts", lines);
     all.entrySet().forEach(field -> json.add(field.getKey(), field.getValue()));
   }

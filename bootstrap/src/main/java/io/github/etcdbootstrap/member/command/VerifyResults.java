@@ -137,18 +137,13 @@ record VerifyResults(
 
   /** Returns the problems that `status` cannot see by itself. */
   List<LastVerify.Entry> forStatus(Optional<String> slowDisk) {
+    Optional<Refusal> lasting =
+        plan.refusal()
+            .filter(r -> !r.mayPass() && !r.dependsOnClock())
+            .filter(any -> neverStarted.isEmpty() && whyNotHealthy().isEmpty());
     Stream<String> ofProcess =
         Stream.concat(
-            plan
-                .refusal()
-                .filter(
-                    refusal ->
-                        !refusal.mayPass()
-                            && neverStarted.isEmpty()
-                            && !refusal.dependsOnClock()
-                            && whyNotHealthy().isEmpty())
-                .map(Refusal::reason)
-                .stream(),
+            lasting.map(Refusal::reason).stream(),
             served.stream().flatMap(s -> s.wrong().stream()));
     return Stream.of(
             plan.changes().stream().flatMap(change -> LastVerify.Entry.of(change).stream()),
