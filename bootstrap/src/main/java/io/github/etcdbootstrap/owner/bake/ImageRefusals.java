@@ -23,12 +23,10 @@ import java.util.stream.Stream;
 record ImageRefusals(Host image, Facts facts, NodeConfig config, boolean isNamed) {
   /** Returns the first reason why nothing may be baked; empty if there is none. */
   Optional<Refusal> first() {
-    return missingMount()
-        .or(this::usedCard)
-        .or(this::keysOfOthers)
-        .or(this::nameOfOther)
-        .or(this::wrongAddress)
-        .or(this::lostBirth);
+    Optional<Refusal> ofAnyCard = missingMount().or(this::usedCard).or(this::keysOfOthers);
+    return isNamed
+        ? ofAnyCard.or(this::nameOfOther).or(this::wrongAddress).or(this::lostBirth)
+        : ofAnyCard;
   }
 
   private Optional<Refusal> missingMount() {
@@ -99,7 +97,7 @@ record ImageRefusals(Host image, Facts facts, NodeConfig config, boolean isNamed
   private Optional<Refusal> nameOfOther() {
     String hostname = facts.identity().hostname();
     return config.others().stream()
-        .filter(other -> isNamed && other.name().matchesHostname(hostname))
+        .filter(other -> other.name().matchesHostname(hostname))
         .filter(other -> !self().matchesHostname(hostname))
         .findFirst()
         .map(
@@ -113,9 +111,6 @@ record ImageRefusals(Host image, Facts facts, NodeConfig config, boolean isNamed
 
   /** Refuses a card that has another member's address, or cannot get that of its own member. */
   private Optional<Refusal> wrongAddress() {
-    if (!isNamed) {
-      return Optional.empty();
-    }
     ImageAddresses addresses = new ImageAddresses(image);
     for (ImageAddresses.Fixed fixed : addresses.fixed()) {
       for (Member other : config.others()) {
@@ -142,7 +137,7 @@ record ImageRefusals(Host image, Facts facts, NodeConfig config, boolean isNamed
   /** Refuses to create a birth where a cluster may already exist. */
   private Optional<Refusal> lostBirth() {
     Facts.SeedFacts seed = facts.seed();
-    if (!isNamed || seed.birth().isPresent()) {
+    if (seed.birth().isPresent()) {
       return Optional.empty();
     }
     if (seed.unreadableBirth().isPresent()) {

@@ -197,18 +197,15 @@ public record ImageSession(
   }
 
   private static Member member(ClusterSpec spec, String name) {
-    return spec.members().stream()
-        .filter(m -> m.name().matchesHostname(name))
-        .findFirst()
-        .orElseThrow(
-            () ->
-                new BadInput(
-                    "--name %s is not a member in %s"
-                        .formatted(SafeText.text(name), ClusterSpec.FILE),
-                    "name one of its members: "
-                        + spec.members().stream()
-                            .map(m -> m.name().value())
-                            .collect(Collectors.joining(", "))));
+    for (Member member : spec.members()) {
+      if (member.name().matchesHostname(name)) {
+        return member;
+      }
+    }
+    throw new BadInput(
+        "--name %s is not a member in %s".formatted(SafeText.text(name), ClusterSpec.FILE),
+        "name one of its members: "
+            + spec.members().stream().map(m -> m.name().value()).collect(Collectors.joining(", ")));
   }
 
   private static World world(ImageHost host, Seed seed, boolean named, Report report) {
