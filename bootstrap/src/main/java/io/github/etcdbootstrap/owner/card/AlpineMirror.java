@@ -10,6 +10,7 @@ import io.github.etcdbootstrap.core.release.ReleaseDownload;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.NetworkErrors;
+import io.github.etcdbootstrap.core.text.Parse;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.core.text.Yaml;
 import io.github.etcdbootstrap.core.text.YamlFields;
@@ -18,7 +19,6 @@ import io.github.etcdbootstrap.owner.files.FetchedTarball;
 import io.github.etcdbootstrap.owner.files.UserCache;
 import java.io.IOException;
 import java.net.URI;
-import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -64,20 +64,14 @@ public final class AlpineMirror {
 
   private static String checked(String url) {
     String base = url.strip().replaceFirst("(?i)^https:", "https:").replaceFirst("/+$", "");
-    BadInput wrong =
-        new BadInput(
-            "--mirror %s is not an https URL".formatted(SafeText.uri(url)),
-            "name one such as https://"
-                + OFFICIAL
-                + ": over http, anybody in between could change Alpine and its checksum");
-    try {
-      if (base.startsWith("https://") && new URI(base).getHost() != null) {
-        return base;
-      }
-      throw wrong;
-    } catch (URISyntaxException e) {
-      throw wrong;
+    if (!base.startsWith("https://") || Parse.of(URI::create, base).map(URI::getHost).isEmpty()) {
+      throw new BadInput(
+          "--mirror %s is not an https URL".formatted(SafeText.uri(url)),
+          "name one such as https://"
+              + OFFICIAL
+              + ": over http, anybody in between could change Alpine and its checksum");
     }
+    return base;
   }
 
   /** An entry of the index. */

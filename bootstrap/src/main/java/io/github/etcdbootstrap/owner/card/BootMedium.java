@@ -161,15 +161,11 @@ public record BootMedium(Path folder, String release) implements MountedCard {
    * ignores them.
    */
   private List<Path> named() {
-    try {
-      return HostFolders.names(folder).stream()
-          .filter(name -> name.toLowerCase(Locale.ROOT).contains(OVERLAY))
-          .map(folder::resolve)
-          .filter(file -> !Files.isDirectory(file))
-          .toList();
-    } catch (IOException e) {
-      throw FileErrors.of("reading", folder, e);
-    }
+    return FileErrors.reading(folder, folder, HostFolders::names).stream()
+        .filter(name -> name.toLowerCase(Locale.ROOT).contains(OVERLAY))
+        .map(folder::resolve)
+        .filter(file -> !Files.isDirectory(file))
+        .toList();
   }
 
   private static boolean isBeside(Path file) {

@@ -66,7 +66,10 @@ public record CardNetwork(
    */
   public static Optional<CardSettings.Card> earlier(Member host, List<CardSettings.Card> cards) {
     List<CardSettings.Card> near =
-        cards.stream().filter(card -> of(card).subnet().contains(host.address())).toList();
+        cards.stream()
+            .filter(
+                card -> new Subnet(card.host().address(), card.prefix()).contains(host.address()))
+            .toList();
     return near.stream()
         .filter(card -> card.host().name().equals(host.name()))
         .findFirst()
@@ -86,11 +89,6 @@ public record CardNetwork(
     boolean usual = nameServers.equals(gateway.stream().toList());
     return new CardSettings.Card(
         host, cable, prefix, gateway, usual ? List.of() : nameServers, keys);
-  }
-
-  private static CardNetwork of(CardSettings.Card card) {
-    return new CardNetwork(
-        card.cable(), card.host().address(), card.prefix(), card.gateway(), card.nameServers());
   }
 
   private Subnet subnet() {

@@ -157,15 +157,13 @@ public record LoginKeys(List<LoginKey> keys, List<Problem> leftOut) {
               file + " is a private key without its .pub file",
               "write that: ssh-keygen -y -f %s >%s".formatted(word, Shell.quote(file + PUBLIC))));
     }
-    return found.keys().stream()
-        .findFirst()
-        .map(
-            key ->
-                new Problem(
-                    "there is only the public key %s, without its private key beside it"
-                        .formatted(file),
-                    "if ssh can log in with it, as through a password manager, add: --key "
-                        + word));
+    if (found.keys().isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new Problem(
+            "there is only the public key %s, without its private key beside it".formatted(file),
+            "if ssh can log in with it, as through a password manager, add: --key " + word));
   }
 
   /** Returns the public keys in a folder that have their private key beside them. */
