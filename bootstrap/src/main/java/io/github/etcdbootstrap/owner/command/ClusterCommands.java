@@ -145,7 +145,7 @@ public final class ClusterCommands {
         JobCommand.REPAIRS
       },
       footer = "etcd-bootstrap cluster lock-out x-k3s-m-3")
-  static final class LockOut extends JobCommand {
+  static final class LockOut extends JobCommand.Asking {
     @Parameters(
         index = "0",
         arity = "0..1",
@@ -159,8 +159,6 @@ public final class ClusterCommands {
         description = "A host that the seed does not list yet.")
     private List<String> hosts = List.of();
 
-    @Mixin private final YesOption yes = answer;
-    @Mixin private final PlanAndWait run = planAndWait;
     @Mixin private final AuthorityOptions ca = authority;
 
     @Override

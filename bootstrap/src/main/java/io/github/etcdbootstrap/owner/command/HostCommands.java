@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** The command `host`, with a class for each of its jobs. */
@@ -55,6 +54,12 @@ public final class HostCommands {
     return SystemRequest.of(work, host);
   }
 
+  /** The base of the jobs for which a host has to be named. */
+  abstract static class OfOneHost extends JobCommand.Asking {
+    @Parameters(paramLabel = "HOST", description = "The name or address of a member or agent.")
+    String host;
+  }
+
   @Command(
       name = "update",
       description = {
@@ -63,15 +68,12 @@ public final class HostCommands {
         JobCommand.REPAIRS
       },
       footer = "etcd-bootstrap host update 3.23")
-  static final class Update extends JobCommand {
+  static final class Update extends JobCommand.Asking {
     @Parameters(
         arity = "0..1",
         paramLabel = "RELEASE",
         description = "Go to this release of Alpine, such as 3.23.")
     private String release = "";
-
-    @Mixin private final YesOption yes = answer;
-    @Mixin private final PlanAndWait run = planAndWait;
 
     @Override
     Job job() {
@@ -87,15 +89,12 @@ public final class HostCommands {
         JobCommand.REPAIRS
       },
       footer = "etcd-bootstrap host reboot x-k3s-m-2")
-  static final class Reboot extends JobCommand {
+  static final class Reboot extends JobCommand.Asking {
     @Parameters(
         arity = "0..1",
         paramLabel = "HOST",
         description = "The name or address of a member or agent.")
     private String host = "";
-
-    @Mixin private final YesOption yes = answer;
-    @Mixin private final PlanAndWait run = planAndWait;
 
     @Override
     Job job() {
@@ -111,13 +110,7 @@ public final class HostCommands {
         JobCommand.REPAIRS
       },
       footer = "etcd-bootstrap host shutdown x-k3s-m-2")
-  static final class Shutdown extends JobCommand {
-    @Parameters(paramLabel = "HOST", description = "The name or address of a member or agent.")
-    private String host;
-
-    @Mixin private final YesOption yes = answer;
-    @Mixin private final PlanAndWait run = planAndWait;
-
+  static final class Shutdown extends OfOneHost {
     @Override
     Job job() {
       return ofOne(Work.OFF, host);
@@ -132,13 +125,7 @@ public final class HostCommands {
         JobCommand.REPAIRS
       },
       footer = "etcd-bootstrap host replace-card x-k3s-m-3")
-  static final class ReplaceCard extends JobCommand {
-    @Parameters(paramLabel = "HOST", description = "The name or address of a member or agent.")
-    private String host;
-
-    @Mixin private final YesOption yes = answer;
-    @Mixin private final PlanAndWait run = planAndWait;
-
+  static final class ReplaceCard extends OfOneHost {
     @Override
     Job job() {
       return ofOne(Work.REPLACE, host);
@@ -153,13 +140,7 @@ public final class HostCommands {
         JobCommand.REPAIRS
       },
       footer = "etcd-bootstrap host remove x-k3s-m-3")
-  static final class Remove extends JobCommand {
-    @Parameters(paramLabel = "HOST", description = "The name or address of a member or agent.")
-    private String host;
-
-    @Mixin private final YesOption yes = answer;
-    @Mixin private final PlanAndWait run = planAndWait;
-
+  static final class Remove extends OfOneHost {
     @Override
     Job job() {
       return new RemovalJob(host);

@@ -11,6 +11,7 @@ import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The base of the commands for a job that is done once. */
@@ -68,6 +69,15 @@ public abstract class JobCommand extends FleetCommand {
             name ->
                 isRepeated && name.equals("--yes")
                     || SuggestedCommand.SHARED_OPTIONS.contains(name)));
+  }
+
+  /**
+   * The base of the jobs that ask first, and whose help begins with `--yes`, `--plan`, `--wait`.
+   */
+  abstract static class Asking extends JobCommand {
+    @Mixin private final YesOption yes = answer;
+
+    @Mixin private final PlanAndWait run = planAndWait;
   }
 
   /** The option of the jobs whose question may be answered in advance. */
