@@ -74,7 +74,7 @@ public final class CertsCommand extends MemberCommand {
       if (json) {
         console.json(table.json());
       } else {
-        console.result(options.verbose ? table.wide() : table.text());
+        console.result(table.text(options.verbose));
       }
       return table.isGood() ? ExitCode.OK : ExitCode.FAILED;
     }
@@ -214,9 +214,6 @@ public final class CertsCommand extends MemberCommand {
    */
   private record CertificateReport(List<CertificateList.Row> rows, Duration within, Instant now) {
     private static final List<String> HEAD =
-        List.of("FILE", "FOR", "EXPIRES", "DAYS LEFT", "STATE");
-
-    private static final List<String> WIDE_HEAD =
         List.of("FILE", "FOR", "EXPIRES", "DAYS LEFT", "STATE", "ISSUER", "USAGES", "COVERS");
 
     boolean isGood() {
@@ -227,26 +224,18 @@ public final class CertsCommand extends MemberCommand {
       return row.isGoodFor(within, now);
     }
 
-    String text() {
-      return text(HEAD);
-    }
-
-    /** Includes who issued each certificate, what it may be used for, and whom it covers. */
-    String wide() {
-      return text(WIDE_HEAD);
-    }
-
-    private String text(List<String> head) {
-      return rows.stream()
-          .flatMap(row -> row.problems().stream())
-          .distinct()
-          .map(bad -> "bad: " + bad.cause() + "\n" + MessageText.toDo(bad.remedy()) + "\n")
-          .collect(
-              Collectors.joining(
-                  "",
-                  Table.of(
-                      head, rows.stream().map(row -> cells(row).subList(0, head.size())).toList()),
-                  ""));
+    /**
+     * @param isWide true to include who issued each certificate, what it may be used for, and whom
+     *     it covers
+     */
+    String text(boolean isWide) {
+      List<String> head = isWide ? HEAD : HEAD.subList(0, HEAD.indexOf("ISSUER"));
+      return Table.of(head, rows.stream().map(row -> cells(row).subList(0, head.size())).toList())
+          + rows.stream()
+              .flatMap(row -> row.problems().stream())
+              .distinct()
+              .map(bad -> "bad: " + bad.cause() + "\n" + MessageText.toDo(bad.remedy()) + "\n")
+              .collect(Collectors.joining());
     }
 
     private List<String> cells(CertificateList.Row row) {

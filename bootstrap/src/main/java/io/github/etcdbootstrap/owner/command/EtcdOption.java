@@ -37,19 +37,14 @@ final class EtcdOption {
   private static EtcdVersion read(String typed) {
     PinnedReleases pinned = PinnedReleases.load();
     Matcher parts = TYPED.matcher(typed.strip());
+    if (!parts.matches()) {
+      throw unclear(typed, pinned);
+    }
     Optional<EtcdVersion> read =
-        Optional.of(parts)
-            .filter(Matcher::matches)
-            .flatMap(
-                found ->
-                    found.group(2) == null
-                        ? newest(pinned, found.group(1)).filter(pinned::knows)
-                        : EtcdVersion.read(found.group(1) + found.group(2)));
+        parts.group(2) == null
+            ? EtcdVersion.read(parts.group(1) + ".0").map(pinned::newestOf).filter(pinned::knows)
+            : EtcdVersion.read(parts.group(1) + parts.group(2));
     return read.filter(MinorStep::isKnown).orElseThrow(() -> unclear(typed, pinned));
-  }
-
-  private static Optional<EtcdVersion> newest(PinnedReleases pinned, String series) {
-    return EtcdVersion.read(series + ".0").map(pinned::newestOf);
   }
 
   private static BadInput unclear(String typed, PinnedReleases pinned) {

@@ -1,6 +1,7 @@
 package io.github.etcdbootstrap.owner.command;
 
 import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.core.text.Parse;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.owner.up.host.Job;
 import io.github.etcdbootstrap.owner.up.host.Job.VolumeCopyJob;
@@ -8,7 +9,6 @@ import io.github.etcdbootstrap.owner.up.host.Job.VolumeListJob;
 import io.github.etcdbootstrap.owner.up.host.Job.VolumeRestoreJob;
 import java.time.Duration;
 import java.time.LocalDate;
-import java.time.format.DateTimeParseException;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -26,13 +26,12 @@ import picocli.CommandLine.Parameters;
     })
 public final class VolumeCommands {
   static Job restore(String claim, Optional<String> from) {
-    try {
-      return new VolumeRestoreJob(claim, from.map(LocalDate::parse));
-    } catch (DateTimeParseException e) {
+    Optional<LocalDate> day = from.flatMap(Parse::day);
+    if (from.isPresent() && day.isEmpty()) {
       throw new BadInput(
-          "--from %s is not a date".formatted(SafeText.text(from.orElseThrow())),
-          "write it as 2026-01-31");
+          "--from %s is not a date".formatted(SafeText.text(from.get())), "write it as 2026-01-31");
     }
+    return new VolumeRestoreJob(claim, day);
   }
 
   @Command(
