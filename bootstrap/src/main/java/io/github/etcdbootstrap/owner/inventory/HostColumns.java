@@ -2,11 +2,13 @@ package io.github.etcdbootstrap.owner.inventory;
 
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.SafeText;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.ToIntFunction;
+import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -23,46 +25,33 @@ record HostColumns(int name, int address) {
     List<Integer> others = columns(table).filter(column -> column != address).boxed().toList();
     List<Integer> likely = others.stream().filter(column -> areNames(table, column)).toList();
     int beside = address == 0 ? 1 : address - 1;
+    Optional<Integer> neighbour =
+        Optional.of(beside).filter(column -> table.header().isEmpty() && others.contains(column));
     Optional<Integer> name =
         best(table, HostWords::nameRank, others.stream().filter(c -> hasName(table, c)).toList())
             .or(() -> best(table, HostWords::remarkRank, likely))
-            .or(
-                () ->
-                    likely.stream().filter(c -> c == beside && table.header().isEmpty()).findAny())
+            .or(() -> neighbour.filter(likely::contains))
             .or(() -> likely.stream().filter(any -> likely.size() == 1 && isPlain(table)).findAny())
             // Names that are listed twice are reported later.
-            .or(
-                () ->
-                    others.stream()
-                        .filter(
-                            c -> c == beside && table.header().isEmpty() && hasNamesOnly(table, c))
-                        .findAny());
-    return new HostColumns(
-        name.orElseThrow(
-            () ->
-                new BadInput(
-                    source + " has no column that is known to have host names",
-                    "call that column `hostname`, or write it like this: " + table.example())),
-        address);
+            .or(() -> neighbour.filter(column -> hasNamesOnly(table, column)));
+    if (name.isEmpty()) {
+      throw new BadInput(
+          source + " has no column that is known to have host names",
+          "call that column `hostname`, or write it like this: " + table.example());
+    }
+    return new HostColumns(name.get(), address);
   }
 
   /** Returns the column with the hosts' own addresses, and not those of a router or a network. */
   private static int address(HostTable table) {
+    ToLongFunction<Integer> addresses =
+        column -> cells(table, column).filter(HostColumns::isAddress).count();
     List<Integer> possible =
-        columns(table)
-            .filter(column -> cells(table, column).anyMatch(HostColumns::isAddress))
-            .boxed()
-            .toList();
+        columns(table).boxed().filter(column -> addresses.applyAsLong(column) > 0).toList();
+    Comparator<Integer> fullest =
+        Comparator.comparingLong(addresses).thenComparing(Comparator.reverseOrder());
     return best(table, HostWords::addressRank, possible)
-        .orElseGet(
-            () ->
-                possible.stream()
-                    .max(
-                        Comparator.comparingLong(
-                                (Integer column) ->
-                                    cells(table, column).filter(HostColumns::isAddress).count())
-                            .thenComparing(Comparator.reverseOrder()))
-                    .orElseThrow());
+        .orElseGet(() -> Collections.max(possible, fullest));
   }
 
   /** Returns a line that says which columns were taken; none if the table does not name them. */

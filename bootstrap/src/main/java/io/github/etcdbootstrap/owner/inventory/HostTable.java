@@ -51,6 +51,11 @@ record HostTable(Optional<Row> header, List<Row> rows, String example) {
    */
   record Fields(int line, Map<String, String> values) {}
 
+  /** Returns the names of the columns; none if the file has no header, or it cannot be read. */
+  List<String> columnNames() {
+    return header.map(Row::cells).orElse(List.of());
+  }
+
   /** Returns a table with a column for each name of a value. */
   static HostTable of(List<Fields> hosts, String example) {
     Set<String> names = new LinkedHashSet<>();

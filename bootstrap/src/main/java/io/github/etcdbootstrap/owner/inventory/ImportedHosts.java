@@ -123,12 +123,7 @@ public final class ImportedHosts {
   private void add(HostTable table, Row row, HostColumns columns) {
     String name = row.cell(columns.name()).replaceFirst("\\.$", "");
     Optional<String> address = HostWords.address(row.cell(columns.address())).map(Object::toString);
-    int width =
-        table
-            .header()
-            .map(header -> header.cells().size())
-            .filter(any -> any > 0)
-            .orElse(Integer.MAX_VALUE);
+    int width = table.columnNames().isEmpty() ? Integer.MAX_VALUE : table.columnNames().size();
     if (isWorker(table, row)) {
       notes.add("%s:%d: %s is an agent, and left out".formatted(source, row.line(), name));
     } else if (row.cells().size() > width && Math.max(columns.name(), columns.address()) > 1) {
@@ -160,12 +155,9 @@ public final class ImportedHosts {
   }
 
   private static boolean isWorker(HostTable table, Row row) {
-    return table.header().stream()
-        .flatMap(
-            header ->
-                IntStream.range(0, header.cells().size())
-                    .boxed()
-                    .filter(column -> header.cell(column).matches("(?i)roles?")))
+    List<String> names = table.columnNames();
+    return IntStream.range(0, names.size())
+        .filter(column -> names.get(column).matches("(?i)roles?"))
         .anyMatch(column -> row.cell(column).matches(WORKERS));
   }
 }

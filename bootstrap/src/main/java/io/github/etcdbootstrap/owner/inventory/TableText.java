@@ -76,17 +76,17 @@ final class TableText {
 
   /** Returns the row that names columns of names and addresses; what is above it are titles. */
   private static int lastKnownHeader(List<Row> rows) {
-    int firstHost =
-        IntStream.range(0, rows.size())
-            .filter(i -> rows.get(i).hasAddress())
-            .findFirst()
-            .orElse(rows.size());
-    return IntStream.range(0, firstHost)
+    return IntStream.range(0, firstHost(rows))
         .filter(i -> rows.get(i).cells().stream().anyMatch(cell -> HostWords.nameRank(cell) >= 0))
         .filter(
             i -> rows.get(i).cells().stream().anyMatch(cell -> HostWords.addressRank(cell) >= 0))
         .reduce((above, below) -> below)
         .orElse(-1);
+  }
+
+  /** Returns the index of the first row with an address, or the number of rows if none has one. */
+  private static int firstHost(List<Row> rows) {
+    return (int) rows.stream().takeWhile(row -> !row.hasAddress()).count();
   }
 
   private static Row unreadable(Row header) {
@@ -119,10 +119,7 @@ final class TableText {
 
   /** Returns whether the first host is below a row with as many cells. */
   private static boolean hasHeader(List<Row> rows) {
-    int first = 0;
-    while (first < rows.size() && !rows.get(first).hasAddress()) {
-      first++;
-    }
+    int first = firstHost(rows);
     return first > 0
         && first < rows.size()
         && rows.get(first - 1).cells().size() > 1
@@ -139,7 +136,7 @@ final class TableText {
             .filter(i -> RULER.matcher(lines.get(i)).matches())
             .findFirst()
             .orElse(0);
-    int header = ruler > 0 ? ruler - 1 : firstRow(lines);
+    int header = ruler > 0 ? ruler - 1 : rowIndexes(lines, 0).findFirst().orElse(0);
     List<Integer> starts =
         (ruler > 0 ? WORD : ALIGNED)
             .matcher(lines.isEmpty() ? "" : lines.get(Math.max(ruler, header)))
@@ -147,19 +144,14 @@ final class TableText {
             .map(MatchResult::start)
             .toList();
     List<Row> rows =
-        IntStream.range(header, lines.size())
-            .filter(i -> !NO_ROW.matcher(lines.get(i).strip()).matches())
-            .mapToObj(i -> new Row(i + 1, cut(lines.get(i), starts)))
-            .toList();
+        rowIndexes(lines, header).mapToObj(i -> new Row(i + 1, cut(lines.get(i), starts))).toList();
     boolean fits = rows.stream().noneMatch(row -> row.cells().isEmpty());
     return fits && hasHeader(rows) ? rows : List.of();
   }
 
-  private static int firstRow(List<String> lines) {
-    return IntStream.range(0, lines.size())
-        .filter(i -> !NO_ROW.matcher(lines.get(i).strip()).matches())
-        .findFirst()
-        .orElse(0);
+  private static IntStream rowIndexes(List<String> lines, int from) {
+    return IntStream.range(from, lines.size())
+        .filter(i -> !NO_ROW.matcher(lines.get(i).strip()).matches());
   }
 
   /** Returns the cells of a line; none if one of them reaches into the next column. */
@@ -178,8 +170,7 @@ final class TableText {
 
   private static List<Row> spaced(String text) {
     List<String> lines = text.lines().toList();
-    return IntStream.range(0, lines.size())
-        .filter(i -> !NO_ROW.matcher(lines.get(i).strip()).matches())
+    return rowIndexes(lines, 0)
         .mapToObj(
             i ->
                 new Row(

@@ -4,6 +4,7 @@ import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Yaml;
 import io.github.etcdbootstrap.core.text.YamlReader;
 import io.github.etcdbootstrap.owner.inventory.HostTable.Fields;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -46,11 +47,8 @@ final class YamlInventory {
 
   /** Returns whether this is a `cluster.yml`, or a file with such a name that has no hosts. */
   boolean isClusterFile() {
-    boolean hasItsKeys =
-        top.filter(Yaml.Mapping.class::isInstance)
-            .map(any -> ((Yaml.Mapping) any).entries().keySet())
-            .filter(keys -> keys.contains("members") || keys.contains("cluster"))
-            .isPresent();
+    Map<String, Yaml> entries = top.map(YamlInventory::entries).orElse(Map.of());
+    boolean hasItsKeys = entries.containsKey("members") || entries.containsKey("cluster");
     return hasItsKeys || name.matches(".*\\.ya?ml(\\.txt)?") && hosts().isEmpty();
   }
 
@@ -62,12 +60,11 @@ final class YamlInventory {
   }
 
   private static Optional<HostTable> ansible(Yaml top) {
-    if (!(top instanceof Yaml.Mapping groups)
-        || groups.entries().values().stream().noneMatch(YamlInventory::isGroup)) {
+    if (entries(top).values().stream().noneMatch(YamlInventory::isGroup)) {
       return Optional.empty();
     }
     AnsibleGroups found = new AnsibleGroups();
-    groups.entries().forEach((name, group) -> addGroup(found, name, group));
+    entries(top).forEach((name, group) -> addGroup(found, name, group));
     return Optional.of(found.toTable("node-1: {ansible_host: 192.168.7.11}"));
   }
 
@@ -75,12 +72,14 @@ final class YamlInventory {
     return GROUP.stream().anyMatch(key -> !entries(node, key).isEmpty());
   }
 
+  /** Returns the entries of a mapping; none for any other node. */
+  private static Map<String, Yaml> entries(Yaml node) {
+    return node instanceof Yaml.Mapping mapping ? mapping.entries() : Map.of();
+  }
+
   /** Returns the entries of a mapping below this key; none if there is no such mapping. */
   private static Map<String, Yaml> entries(Yaml node, String key) {
-    return node instanceof Yaml.Mapping mapping
-            && mapping.entries().get(key) instanceof Yaml.Mapping inner
-        ? inner.entries()
-        : Map.of();
+    return entries(node).get(key) instanceof Yaml.Mapping inner ? inner.entries() : Map.of();
   }
 
   private static void addGroup(AnsibleGroups found, String name, Yaml group) {
@@ -109,36 +108,28 @@ final class YamlInventory {
       }
     }
     Stream<Yaml> below =
-        node instanceof Yaml.Mapping mapping
-            ? mapping.entries().values().stream()
-            : node instanceof Yaml.Sequence sequence ? sequence.items().stream() : Stream.of();
+        node instanceof Yaml.Sequence sequence
+            ? sequence.items().stream()
+            : entries(node).values().stream();
     return below.flatMap(inner -> list(inner).stream()).findFirst();
   }
 
   /** Returns the hosts of a document that has nothing but names with their addresses. */
   private static Optional<HostTable> addresses(Yaml top) {
-    if (!(top instanceof Yaml.Mapping names)
-        || names.entries().entrySet().stream().anyMatch(YamlInventory::isOther)) {
+    if (!(top instanceof Yaml.Mapping names)) {
       return Optional.empty();
     }
-    List<Fields> hosts =
-        names.entries().entrySet().stream()
-            .map(
-                host ->
-                    new Fields(
-                        host.getValue().line(),
-                        Map.of(
-                            "hostname",
-                            host.getKey(),
-                            "address",
-                            value(host.getValue()).orElseThrow())))
-            .toList();
+    List<Fields> hosts = new ArrayList<>();
+    for (Map.Entry<String, Yaml> entry : names.entries().entrySet()) {
+      String address = value(entry.getValue()).orElse("");
+      if (HostWords.address(address).isEmpty() || HostWords.addressRank(entry.getKey()) >= 0) {
+        return Optional.empty();
+      }
+      hosts.add(
+          new Fields(
+              entry.getValue().line(), Map.of("hostname", entry.getKey(), "address", address)));
+    }
     return Optional.of(HostTable.of(hosts, "node-1: 192.168.7.11"));
-  }
-
-  private static boolean isOther(Map.Entry<String, Yaml> entry) {
-    return value(entry.getValue()).flatMap(HostWords::address).isEmpty()
-        || HostWords.addressRank(entry.getKey()) >= 0;
   }
 
   /**
@@ -147,12 +138,8 @@ final class YamlInventory {
    */
   private static Map<String, String> flat(Yaml node) {
     Map<String, String> values = new LinkedHashMap<>();
-    if (node instanceof Yaml.Mapping mapping) {
-      mapping
-          .entries()
-          .forEach((key, value) -> value(value).ifPresent(text -> values.put(key, text)));
-      mapping.entries().values().forEach(below -> flat(below).forEach(values::putIfAbsent));
-    }
+    entries(node).forEach((key, value) -> value(value).ifPresent(text -> values.put(key, text)));
+    entries(node).values().forEach(below -> flat(below).forEach(values::putIfAbsent));
     return values;
   }
 
