@@ -144,7 +144,7 @@ public record CaRotation(OwnersFolder seed, OwnersFolder authority) {
   public void advance() {
     Content own = waiting().read(CA).orElseThrow();
     FolderLock lock = seed.lock();
-    try {
+    try (lock) {
       switch (stateOf(own)) {
         case WAITING ->
             trust(
@@ -153,8 +153,6 @@ public record CaRotation(OwnersFolder seed, OwnersFolder authority) {
         case IN_USE -> trust(own);
         case ONLY_TRUSTED -> finish(own);
       }
-    } finally {
-      lock.close();
     }
   }
 
@@ -173,7 +171,7 @@ public record CaRotation(OwnersFolder seed, OwnersFolder authority) {
    */
   private void finish(Content own) {
     if (authority.read(CA).filter(own::equals).isEmpty()) {
-      archiveOld();
+      authority.read(CA).ifPresent(this::archive);
       keyFolder()
           .read(keyOf(CA))
           .ifPresentOrElse(
@@ -188,17 +186,12 @@ public record CaRotation(OwnersFolder seed, OwnersFolder authority) {
   }
 
   /** Keeps the old CA under another name: the owner may have issued other certificates with it. */
-  private void archiveOld() {
+  private void archive(Content old) {
+    String name = "ca-%s.pem".formatted(old.sum().hex().substring(0, 8));
     authority
-        .read(CA)
-        .ifPresent(
-            old -> {
-              String name = "ca-%s.pem".formatted(old.sum().hex().substring(0, 8));
-              authority
-                  .read(keyOf(CA))
-                  .ifPresent(k -> authority.add(keyOf(name), k, Folder.Access.OWNER_ALONE));
-              authority.add(name, old, Folder.Access.ALL);
-            });
+        .read(keyOf(CA))
+        .ifPresent(k -> authority.add(keyOf(name), k, Folder.Access.OWNER_ALONE));
+    authority.add(name, old, Folder.Access.ALL);
   }
 
   private static void removeFiles(OwnersFolder folder) {

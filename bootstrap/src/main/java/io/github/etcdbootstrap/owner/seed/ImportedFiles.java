@@ -9,6 +9,8 @@ import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Problem;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -45,26 +47,18 @@ record ImportedFiles(OwnersFolder folder, OwnersFolder authority) {
    * the other's certificates.
    */
   private void refuseSecondAuthority(ClusterSpec spec) {
-    if (folder
-        .read(CertificateFiles.CA)
-        .or(() -> authority.read(CertificateFiles.CA))
-        .isPresent()) {
+    if (folder.read(CertificateFiles.CA).isPresent()
+        || authority.read(CertificateFiles.CA).isPresent()) {
       return;
     }
-    BadInput.throwIfAny(
-        Stream.of(folder, authority)
-            .flatMap(
-                place ->
-                    Stream.concat(
-                        authorities(place),
-                        PackedFile.in(place).stream()
-                            .filter(
-                                file ->
-                                    !isMemberCertificate(
-                                        spec, file.stem().toLowerCase(Locale.ROOT)))
-                            .map(file -> file.unconvertedAuthority(folder, authority))))
-            .distinct()
-            .toList());
+    Set<Problem> problems = new LinkedHashSet<>();
+    for (OwnersFolder place : List.of(folder, authority)) {
+      authorities(place).forEach(problems::add);
+      PackedFile.in(place).stream()
+          .filter(file -> !isMemberCertificate(spec, file.stem().toLowerCase(Locale.ROOT)))
+          .forEach(file -> problems.add(file.unconvertedAuthority(folder, authority)));
+    }
+    BadInput.throwIfAny(problems);
   }
 
   private static boolean isMemberCertificate(ClusterSpec spec, String stem) {

@@ -116,7 +116,7 @@ public record SeedMaker(
     }
     boolean mayRun = folder.names().stream().anyMatch(name -> name.endsWith(".pem"));
     FolderLock lock = folder.lock();
-    try {
+    try (lock) {
       complete(spec, members(spec, isFor));
       if (existing.isEmpty()) {
         birth.create(spec);
@@ -127,8 +127,6 @@ public record SeedMaker(
       } else {
         birth.warnAboutLaterMembers(spec);
       }
-    } finally {
-      lock.close();
     }
     return spec;
   }
@@ -143,10 +141,8 @@ public record SeedMaker(
     requireApart();
     importedFiles().requireGood(spec);
     FolderLock lock = folder.lock();
-    try {
+    try (lock) {
       complete(spec, members(spec, isNew));
-    } finally {
-      lock.close();
     }
   }
 
@@ -189,12 +185,10 @@ public record SeedMaker(
   public boolean renew(boolean newKeys) {
     ClusterSpec spec = existingSpec();
     FolderLock lock = folder.lock();
-    try {
+    try (lock) {
       boolean isAuthorityRenewed = issuance().renew(spec, profiles(spec, spec.members()), newKeys);
       requireGood(spec, spec.members());
       return isAuthorityRenewed;
-    } finally {
-      lock.close();
     }
   }
 
@@ -213,7 +207,7 @@ public record SeedMaker(
     }
     ClusterSpec spec = existingSpec();
     FolderLock lock = folder.lock();
-    try {
+    try (lock) {
       Set<String> shared = new LinkedHashSet<>(Set.of(CertificateFiles.CLIENT));
       spec.members().stream()
           .filter(other -> !other.equals(member))
@@ -225,8 +219,6 @@ public record SeedMaker(
               .filter(profile -> folder.read(profile.file()).isPresent())
               .toList();
       issuance().replaceKeys(spec, own);
-    } finally {
-      lock.close();
     }
   }
 
@@ -244,7 +236,7 @@ public record SeedMaker(
   public void makeNext() {
     ClusterSpec spec = existingSpec();
     FolderLock lock = folder.lock();
-    try {
+    try (lock) {
       CaRotation next = next();
       SeedMaker maker =
           new SeedMaker(next.waiting(), next.keyFolder(), passphrase, length, clock, log);
@@ -253,8 +245,6 @@ public record SeedMaker(
       next.nameAsInSeed(spec);
       maker.issuance().complete(spec, profiles(spec, spec.members()));
       maker.requireGood(spec, spec.members());
-    } finally {
-      lock.close();
     }
   }
 
