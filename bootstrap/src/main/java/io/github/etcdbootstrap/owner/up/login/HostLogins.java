@@ -31,8 +31,21 @@ record HostLogins(ReachedHost host, List<LoginKey> keys) {
             .toList());
   }
 
-  boolean letsIn(LoginKey key) {
+  /** Returns true if one of these is the same key, whatever its options and comment. */
+  static boolean isAmong(LoginKey key, Collection<LoginKey> keys) {
     return keys.stream().anyMatch(other -> other.key().equals(key.key()));
+  }
+
+  boolean letsIn(LoginKey key) {
+    return isAmong(key, keys);
+  }
+
+  /** Names those of these keys that it lets in. */
+  String namesOf(Collection<LoginKey> some) {
+    return some.stream()
+        .filter(this::letsIn)
+        .map(LoginKey::toString)
+        .collect(Collectors.joining(", "));
   }
 
   /** Returns the fingerprint of the key with which this machine usually logs in. */
@@ -68,23 +81,21 @@ record HostLogins(ReachedHost host, List<LoginKey> keys) {
 
   /** Lets in another key wherever one of these gets in. */
   void add(LoginKey key, Collection<LoginKey> beside) {
-    keys.stream()
-        .filter(own -> beside.stream().anyMatch(other -> other.key().equals(own.key())))
-        .map(LoginKey::encoded)
-        .distinct()
-        .forEach(encoded -> change(List.of("add", encoded), key.line()));
+    spellings(beside).forEach(encoded -> change(List.of("add", encoded), key.line()));
   }
 
   /** Removes these keys, and ends all ssh connections but that of this run. */
   void remove(Collection<LoginKey> stolen) {
-    // The same key can be written in several ways, such as without the signs at its end.
-    String encoded =
-        keys.stream()
-            .filter(own -> stolen.stream().anyMatch(other -> other.key().equals(own.key())))
-            .map(LoginKey::encoded)
-            .distinct()
-            .collect(Collectors.joining("\n"));
-    change(List.of("remove"), encoded);
+    change(List.of("remove"), String.join("\n", spellings(stolen)));
+  }
+
+  /** The same key can be written in several ways, such as without the signs at its end. */
+  private List<String> spellings(Collection<LoginKey> some) {
+    return keys.stream()
+        .filter(own -> isAmong(own, some))
+        .map(LoginKey::encoded)
+        .distinct()
+        .toList();
   }
 
   private void change(List<String> step, String input) {

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Shows the owner all keys that can log in to the hosts, and asks which were stolen. */
@@ -71,8 +70,6 @@ record KeyPrompt(List<HostLogins> hosts) {
   private String places(LoginKey key) {
     List<String> names =
         hosts.stream().filter(host -> host.letsIn(key)).map(host -> host.host().name()).toList();
-    return names.size() == hosts.size() && names.size() > 1
-        ? "all Pis"
-        : names.stream().collect(Collectors.joining(", "));
+    return names.size() == hosts.size() && names.size() > 1 ? "all Pis" : String.join(", ", names);
   }
 }

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Another key for this machine, where only stolen ones let it in: one that the owner has, or a new
@@ -73,12 +74,9 @@ record SpareKey(ReachedHost host, List<LoginKey> stolen) {
   /** Reads the public key beside a private one; empty if it is missing, unusable or stolen. */
   private Optional<LoginKey> read(Path file) {
     return Files.exists(file) && Files.exists(withPub(file))
-        ? OwnersFile.at(withPub(file))
-            .text()
-            .lines()
-            .flatMap(line -> LoginKey.read(line.strip()).stream())
+        ? keysIn(OwnersFile.at(withPub(file)))
             .filter(key -> key.problem("").isEmpty())
-            .filter(key -> stolen.stream().noneMatch(other -> other.key().equals(key.key())))
+            .filter(key -> !HostLogins.isAmong(key, stolen))
             .findFirst()
         : Optional.empty();
   }
@@ -86,10 +84,7 @@ record SpareKey(ReachedHost host, List<LoginKey> stolen) {
   private LoginKey readNamed(String named) {
     String file = named.replaceFirst("^~/", System.getProperty("user.home") + "/");
     LoginKey key =
-        OwnersFile.at("the new key", file)
-            .text()
-            .lines()
-            .flatMap(line -> LoginKey.read(line.strip()).stream())
+        keysIn(OwnersFile.at("the new key", file))
             .findFirst()
             .orElseThrow(
                 () ->
@@ -97,10 +92,14 @@ record SpareKey(ReachedHost host, List<LoginKey> stolen) {
                         named + " has no public ssh key",
                         "name a file such as ~/.ssh/id_ed25519.pub"));
     key.problem(named).ifPresent(problem -> BadInput.throwIfAny(List.of(problem)));
-    if (stolen.stream().anyMatch(other -> other.key().equals(key.key()))) {
+    if (HostLogins.isAmong(key, stolen)) {
       throw new BadInput(named + " is a stolen key", "name another one, or let `up` generate one");
     }
     return key;
+  }
+
+  private static Stream<LoginKey> keysIn(OwnersFile file) {
+    return file.text().lines().flatMap(line -> LoginKey.read(line.strip()).stream());
   }
 
   private LoginKey make(Path file) {

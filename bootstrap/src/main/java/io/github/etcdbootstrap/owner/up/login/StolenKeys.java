@@ -10,7 +10,6 @@ import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.ssh.HostTasks;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -55,12 +54,7 @@ public record StolenKeys(Folder seed, Progress view, boolean terminal) {
   /** Names the keys that {@link #removeFrom} would take off this host; empty if there are none. */
   public Optional<String> plan(ReachedHost host) {
     List<LoginKey> stolen = all();
-    HostLogins logins = stolen.isEmpty() ? new HostLogins(host, List.of()) : HostLogins.of(host);
-    String names =
-        stolen.stream()
-            .filter(logins::letsIn)
-            .map(LoginKey::toString)
-            .collect(Collectors.joining(", "));
+    String names = stolen.isEmpty() ? "" : HostLogins.of(host).namesOf(stolen);
     return Optional.of("remove the stolen ssh key " + names).filter(any -> !names.isEmpty());
   }
 
@@ -71,7 +65,8 @@ public record StolenKeys(Folder seed, Progress view, boolean terminal) {
   }
 
   private boolean remove(List<LoginKey> stolen, List<HostLogins> hosts) {
-    List<HostLogins> open = hosts.stream().filter(host -> letIn(host, stolen)).toList();
+    List<HostLogins> open =
+        hosts.stream().filter(host -> stolen.stream().anyMatch(host::letsIn)).toList();
     if (open.isEmpty()) {
       add(stolen);
       return true;
@@ -81,17 +76,11 @@ public record StolenKeys(Folder seed, Progress view, boolean terminal) {
       return false;
     }
     add(stolen);
-    HostTasks.map(
+    HostTasks.forEach(
         open,
         host -> {
           host.remove(stolen);
-          String names =
-              stolen.stream()
-                  .filter(host::letsIn)
-                  .map(LoginKey::toString)
-                  .collect(Collectors.joining(", "));
-          view.say(host.host().label() + " no longer accepts the ssh key " + names);
-          return host;
+          view.say(host.host().label() + " no longer accepts the ssh key " + host.namesOf(stolen));
         });
     return true;
   }
@@ -99,28 +88,20 @@ public record StolenKeys(Folder seed, Progress view, boolean terminal) {
   /** Names the prepared cards that no host has used yet and that would let in a stolen key. */
   private void namePreparedCards(List<LoginKey> stolen) {
     List<String> fingerprints = stolen.stream().map(LoginKey::fingerprint).toList();
-    new PreparedCards(seed)
-        .unused().stream()
-            .filter(card -> !stolen.isEmpty() && card.mayLetIn(fingerprints))
-            .forEach(
-                card ->
-                    view.say(
-                        new Problem(
-                            "the card that was prepared for %s may accept a stolen ssh key"
-                                .formatted(card.host().name()),
-                            "prepare it again: etcd-bootstrap card " + card.host().name())));
-  }
-
-  private static boolean letIn(HostLogins host, Collection<LoginKey> stolen) {
-    return stolen.stream().anyMatch(host::letsIn);
+    for (PreparedCards.Card card : new PreparedCards(seed).unused()) {
+      if (!stolen.isEmpty() && card.mayLetIn(fingerprints)) {
+        view.say(
+            new Problem(
+                "the card that was prepared for %s may accept a stolen ssh key"
+                    .formatted(card.host().name()),
+                "prepare it again: etcd-bootstrap card " + card.host().name()));
+      }
+    }
   }
 
   private void add(List<LoginKey> stolen) {
     List<LoginKey> before = all();
-    List<LoginKey> more =
-        stolen.stream()
-            .filter(key -> before.stream().noneMatch(other -> other.key().equals(key.key())))
-            .toList();
+    List<LoginKey> more = stolen.stream().filter(key -> !HostLogins.isAmong(key, before)).toList();
     if (!more.isEmpty()) {
       String lines =
           Stream.concat(before.stream(), more.stream())
