@@ -23,12 +23,9 @@ record BootRestorer(TargetCard card, SettingsCopy copy) {
       config.ifPresent(file -> putUserConfig(BootSettings.safe(file), placed));
       putWords(words, placed);
     } else {
-      config.ifPresent(
-          file ->
-              card.note(
-                  BootSettings.USER_CONFIG,
-                  TargetCard.Fate.FAILED,
-                  ANOTHER_PI + ". It had: " + String.join("; ", BootSettings.settings(file))));
+      config
+          .map(file -> ANOTHER_PI + ". It had: " + String.join("; ", BootSettings.settings(file)))
+          .ifPresent(why -> card.note(BootSettings.USER_CONFIG, TargetCard.Fate.FAILED, why));
       words.forEach(
           word -> card.note(BootSettings.nameOfWord(word), TargetCard.Fate.FAILED, ANOTHER_PI));
     }
@@ -37,8 +34,7 @@ record BootRestorer(TargetCard card, SettingsCopy copy) {
 
   private void putUserConfig(Content file, List<String> placed) {
     String path = card.survey().userConfig();
-    Optional<Content> present = read(path);
-    if (present
+    if (read(path)
         .filter(own -> !own.equals(file) && !BootSettings.settings(own).isEmpty())
         .isPresent()) {
       card.note(BootSettings.USER_CONFIG, TargetCard.Fate.OWN);
@@ -83,9 +79,8 @@ record BootRestorer(TargetCard card, SettingsCopy copy) {
   }
 
   private Optional<Content> read(String path) {
-    RemoteFileReader files = card.look(List.of(path));
-    files.read(List.of(path));
-    return files.tree().content(files.tree().real(path));
+    FileTree tree = card.read(List.of(path)).tree();
+    return tree.content(tree.real(path));
   }
 
   private void write(String path, Content file, List<String> names, List<String> placed) {

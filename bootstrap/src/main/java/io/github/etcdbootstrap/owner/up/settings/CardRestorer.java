@@ -22,17 +22,15 @@ final class CardRestorer {
   private final List<String> unused = new ArrayList<>();
 
   /**
-   * @param pending at a second try, the names of what has failed
+   * @param pending at a second try, the names of what has failed; empty at the first
    */
-  CardRestorer(
-      ReachedHost host, CardSurvey survey, SettingsCopy copy, Optional<Set<String>> pending) {
+  CardRestorer(ReachedHost host, CardSurvey survey, SettingsCopy copy, Set<String> pending) {
     this.host = host;
     this.copy = copy;
     this.leftOut = LeftOut.of(copy);
     Predicate<String> isDue =
-        name ->
-            !leftOut.containsKey(name) && pending.map(names -> names.contains(name)).orElse(true);
-    this.card = new TargetCard(host, survey, isDue, pending.isPresent());
+        name -> !leftOut.containsKey(name) && (pending.isEmpty() || pending.contains(name));
+    this.card = new TargetCard(host, survey, isDue, !pending.isEmpty());
   }
 
   /** Names what a new card would get, unless it has its own. */
@@ -145,14 +143,10 @@ final class CardRestorer {
       lines.addAll(copy.lines(SettingsCopy.NOT_KEPT));
       lines.addAll(SettingsText.lines(leftOut));
       lines.removeIf(line -> FileCollector.isNoLoss(line) || line.endsWith(ServiceRules.REMOVED));
-      card.survey()
-          .values("repository")
-          .forEach(
-              own ->
-                  lines.removeIf(
-                      line ->
-                          line.startsWith(
-                              SettingsCopy.nameOf(SettingsCopy.REPOSITORIES, own) + ": ")));
+      for (String own : card.survey().values("repository")) {
+        String name = SettingsCopy.nameOf(SettingsCopy.REPOSITORIES, own);
+        lines.removeIf(line -> line.startsWith(name + ": "));
+      }
     }
     return List.copyOf(lines);
   }

@@ -237,14 +237,14 @@ final class CopyMaker {
 
   private void addUnkeptLines() {
     List<String> repositories = card.values("repository");
-    repositories.stream()
-        .filter(line -> !ServiceRules.ownersRepositories(repositories).contains(line))
-        .filter(line -> !ServiceRules.isDefaultRepository(line))
-        .forEach(
-            line ->
-                unkept.put(
-                    SettingsCopy.nameOf(SettingsCopy.REPOSITORIES, line),
-                    "a new card keeps its own mirror and release of Alpine"));
+    List<String> own = ServiceRules.ownersRepositories(repositories);
+    for (String line : repositories) {
+      if (!own.contains(line) && !ServiceRules.isDefaultRepository(line)) {
+        unkept.put(
+            SettingsCopy.nameOf(SettingsCopy.REPOSITORIES, line),
+            "a new card keeps its own mirror and release of Alpine");
+      }
+    }
     BootSettings.ownersConfigLines(card)
         .forEach(line -> unkept.put(line + " in config.txt", "move it to usercfg.txt"));
   }

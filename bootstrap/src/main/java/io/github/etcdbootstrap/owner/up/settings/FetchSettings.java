@@ -11,7 +11,6 @@ import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.core.text.RandomBytes;
 import io.github.etcdbootstrap.owner.seed.SettingsFolder;
-import io.github.etcdbootstrap.owner.up.host.HostFiles;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.host.Summary;
 import io.github.etcdbootstrap.owner.up.ssh.HostTasks;
@@ -77,8 +76,8 @@ public record FetchSettings(UpContext context) implements FleetStep {
                         || fleet.usable(HostRole.AGENT).contains(host)
                         || host.report().value("settings-id").isPresent())
             .toList();
-    Set<ReachedHost> unknown = new HashSet<>();
-    List<Found> found = read(hosts, warns ? context.view()::say : said -> {}, unknown::add);
+    Set<ReachedHost> unknown = Collections.synchronizedSet(new HashSet<>());
+    List<Found> found = read(hosts, warns ? context.view()::say : said -> {}, unknown);
     if (warns) {
       nameAbsentPaths(found, fleet);
     }
@@ -117,9 +116,13 @@ public record FetchSettings(UpContext context) implements FleetStep {
     }
   }
 
-  /** Reads all hosts at once, except new cards that have yet to get their settings. */
+  /**
+   * Reads all hosts at once, except new cards that have yet to get their settings.
+   *
+   * @param unknown gets the hosts that cannot be read, from several threads
+   */
   private List<Found> read(
-      List<ReachedHost> hosts, Consumer<String> warnings, Consumer<ReachedHost> ifUnknown) {
+      List<ReachedHost> hosts, Consumer<String> warnings, Set<ReachedHost> unknown) {
     List<ReachedHost> installed =
         hosts.stream()
             .filter(host -> !host.report().isInMemory() && host.identity().root())
@@ -131,7 +134,6 @@ public record FetchSettings(UpContext context) implements FleetStep {
       e.problems().forEach(problem -> warn("no settings were fetched", problem));
       return List.of();
     }
-    Set<ReachedHost> unknown = Collections.synchronizedSet(new HashSet<>());
     List<Optional<Found>> found =
         HostTasks.map(
             installed,
@@ -144,7 +146,6 @@ public record FetchSettings(UpContext context) implements FleetStep {
                 return Optional.empty();
               }
             });
-    installed.stream().filter(unknown::contains).forEach(ifUnknown);
     return found.stream().flatMap(Optional::stream).toList();
   }
 
@@ -206,17 +207,12 @@ public record FetchSettings(UpContext context) implements FleetStep {
           SettingsFolder.copies(seed, Optional.empty())
               .anyMatch(
                   parts -> new SettingsCopy(parts).exactLines(SettingsCopy.LISTED).contains(path));
-      context
-          .view()
-          .say(
-              wasThere
-                  ? ListedPaths.warning(
-                      seed,
-                      path,
-                      "no Pi has it any more",
-                      "put it back on its Pi, or delete that line")
-                  : ListedPaths.warning(
-                      seed, path, "no Pi has it", "correct that line, or delete it"));
+      String reason = wasThere ? "no Pi has it any more" : "no Pi has it";
+      String remedy =
+          wasThere
+              ? "put it back on its Pi, or delete that line"
+              : "correct that line, or delete it";
+      context.view().say(ListedPaths.warning(seed, path, reason, remedy));
     }
   }
 
@@ -239,14 +235,10 @@ public record FetchSettings(UpContext context) implements FleetStep {
               "another machine has set up its new card, which may lack your settings",
               "compare it with the copy of its old card in " + folder.oldCardPlace()));
     } else if (isOtherCard) {
+      String what = known.isPresent() ? "the settings of its old card" : "its earlier settings";
       context
           .view()
-          .say(
-              "%s: %s are kept in %s"
-                  .formatted(
-                      host.label(),
-                      known.isPresent() ? "the settings of its old card" : "its earlier settings",
-                      folder.oldCardPlace()));
+          .say("%s: %s are kept in %s".formatted(host.label(), what, folder.oldCardPlace()));
     }
     nameUnkept(found);
     return copy;
@@ -286,10 +278,7 @@ public record FetchSettings(UpContext context) implements FleetStep {
   }
 
   static void giveId(ReachedHost host, String id) {
-    host.receive(
-        new HostFiles(
-            List.of(new NodeFile(CARD_ID, Content.of(id + "\n"), Ownership.root(0644))),
-            List.of()));
+    host.receive(List.of(new NodeFile(CARD_ID, Content.of(id + "\n"), Ownership.root(0644))));
   }
 
   private SettingsFolder folder(ReachedHost host) {

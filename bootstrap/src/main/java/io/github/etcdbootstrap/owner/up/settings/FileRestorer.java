@@ -120,10 +120,7 @@ final class FileRestorer {
       card.note(name, TargetCard.Fate.PENDING, FileCollector.UNREADABLE);
     } else if (missing.isPresent()) {
       boolean mayCome = isAnythingPending(missing.get());
-      card.note(
-          name,
-          mayCome ? TargetCard.Fate.PENDING : TargetCard.Fate.FAILED,
-          "it needs " + missing.get() + ", which is not back");
+      card.noteMissing(name, mayCome, "it needs " + missing.get() + ", which is not back");
     } else if (node.isFolder()) {
       restoreFolder(name, here);
     } else if (node.isLink()) {
@@ -289,11 +286,9 @@ final class FileRestorer {
     } else if (outcome.exit() == TargetCard.NO_SUCH) {
       written.add(node.path());
       now.put(node.forRootAlone());
-      card.note(
+      card.noteMissing(
           name,
-          card.isWaitingFor(copy, SettingsCopy.PACKAGES)
-              ? TargetCard.Fate.PENDING
-              : TargetCard.Fate.FAILED,
+          card.isWaitingFor(copy, SettingsCopy.PACKAGES),
           "only root can read it, since it cannot be given to " + node.owner());
     } else {
       card.note(name, TargetCard.Fate.PENDING, outcome.reason());

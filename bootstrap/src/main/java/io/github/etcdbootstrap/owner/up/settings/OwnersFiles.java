@@ -80,12 +80,10 @@ final class OwnersFiles {
   }
 
   private List<String> usual() {
-    return Stream.of(
-            USUAL.stream(),
-            paths.needed().stream(),
-            mounts.stream().flatMap(line -> line.namedFiles().stream()))
-        .flatMap(some -> some)
-        .toList();
+    List<String> usual = new ArrayList<>(USUAL);
+    usual.addAll(paths.needed());
+    mounts.forEach(line -> usual.addAll(line.namedFiles()));
+    return usual;
   }
 
   /** Returns the mount points, and the folders that are bound to some of them. */

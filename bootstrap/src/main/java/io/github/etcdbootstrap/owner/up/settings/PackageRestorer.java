@@ -46,10 +46,9 @@ record PackageRestorer(TargetCard card, SettingsCopy copy) {
       Commands.Outcome added = card.run("add_package", line);
       if (added.succeeded()) {
         card.note(name, TargetCard.Fate.BACK);
-      } else if (added.exit() == TargetCard.NO_SUCH && !lacksRepository) {
-        card.note(name, TargetCard.Fate.FAILED, added.reason());
       } else {
-        card.note(name, TargetCard.Fate.PENDING, added.reason());
+        card.noteMissing(
+            name, added.exit() != TargetCard.NO_SUCH || lacksRepository, added.reason());
       }
     }
   }

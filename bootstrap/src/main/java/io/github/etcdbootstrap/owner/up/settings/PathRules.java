@@ -1,5 +1,6 @@
 package io.github.etcdbootstrap.owner.up.settings;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -155,18 +156,14 @@ record PathRules(Map<String, String> aliases) {
 
   /** Returns the paths that {@link #of} needs to be described. */
   static List<String> anchors(CardSurvey card) {
-    Stream<String> lockouts =
-        card.differences().stream()
-            .filter(
-                path ->
-                    PLAIN
-                        .never(path)
-                        .filter(Set.of(Never.LOGINS, Never.NETWORK)::contains)
-                        .isPresent());
-    return Stream.of(
-            ANCHORS.stream(), ANCHORS_IN_K3S.stream().map(card.k3sData()::concat), lockouts)
-        .flatMap(paths -> paths)
-        .toList();
+    List<String> anchors = new ArrayList<>(ANCHORS);
+    ANCHORS_IN_K3S.forEach(below -> anchors.add(card.k3sData() + below));
+    for (String path : card.differences()) {
+      if (PLAIN.never(path).filter(Set.of(Never.LOGINS, Never.NETWORK)::contains).isPresent()) {
+        anchors.add(path);
+      }
+    }
+    return anchors;
   }
 
   /** Returns the rules for a card, with its links and bind mounts. */

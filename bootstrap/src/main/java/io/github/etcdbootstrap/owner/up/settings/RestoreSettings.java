@@ -76,19 +76,11 @@ public record RestoreSettings(UpContext context, HostRole role) implements Fleet
       try {
         Optional<OldCard> old = oldCard(host);
         if (old.isPresent() && (!pending(host).isEmpty() || isAllowed(host))) {
-          bootFiles =
-              restore(
-                  host,
-                  old.get(),
-                  isAgents -> token(before.hosts(), isAgents, role == HostRole.AGENT));
+          bootFiles = restore(host, old.get(), isAgents -> token(before.hosts(), isAgents));
         }
       } catch (HostFailure e) {
-        context
-            .view()
-            .say(
-                new Problem(
-                    "your settings have not all come back: " + e.problem().cause(),
-                    e.problem().remedy()));
+        String cause = "your settings have not all come back: " + e.problem().cause();
+        context.view().say(new Problem(cause, e.problem().remedy()));
         exit = ExitCode.FAILED;
       }
       try {
@@ -128,11 +120,10 @@ public record RestoreSettings(UpContext context, HostRole role) implements Fleet
     return new SettingsFolder(context.seed().folder(), host.name());
   }
 
-  private Optional<String> token(
-      List<ReachedHost> members, boolean isAgentToken, boolean isOnAgent) {
+  private Optional<String> token(List<ReachedHost> members, boolean isAgentToken) {
     Optional<String> ofServers =
         context.seed().folder().read(Seed.K3S_TOKEN).map(file -> file.text().strip());
-    if (!isAgentToken && !isOnAgent) {
+    if (!isAgentToken && role != HostRole.AGENT) {
       return ofServers;
     }
     return AgentToken.ofAny(members)
@@ -181,12 +172,7 @@ public record RestoreSettings(UpContext context, HostRole role) implements Fleet
     Set<String> pending = pending(host);
     String settings =
         pending.isEmpty() ? "your settings of " + folder(host).day() : "more of your settings";
-    CardRestorer card =
-        new CardRestorer(
-            host,
-            old.newCard(),
-            old.copy(),
-            pending.isEmpty() ? Optional.empty() : Optional.of(pending));
+    CardRestorer card = new CardRestorer(host, old.newCard(), old.copy(), pending);
     card.run(tokens, HostsLines.of(context.seed(), host));
     noteTurn(host, card.pending());
     view.idle(host.destination(), "");
@@ -271,17 +257,15 @@ public record RestoreSettings(UpContext context, HostRole role) implements Fleet
     for (Deadline end = Deadline.in(context.clock(), START_TIMEOUT);
         !end.isOver();
         context.clock().sleep(PAUSE)) {
-      for (ReachedHost again :
+      Optional<ReachedHost> again =
           HostSurvey.poll(context.ssh(), List.of(host.destination()), context.terminal())
               .awaited()
-              .stream()
-              .toList()) {
-        if (!again.report().value("boot").equals(host.report().value("boot"))) {
-          HostSurvey.lockAgain(again);
-          context.view().idle(host.destination(), "restarted");
-          list("%s: it has booted with these, which are back:".formatted(host.label()), bootFiles);
-          return again;
-        }
+              .filter(now -> !now.report().value("boot").equals(host.report().value("boot")));
+      if (again.isPresent()) {
+        HostSurvey.lockAgain(again.get());
+        context.view().idle(host.destination(), "restarted");
+        list("%s: it has booted with these, which are back:".formatted(host.label()), bootFiles);
+        return again.get();
       }
     }
     throw new HostFailure(

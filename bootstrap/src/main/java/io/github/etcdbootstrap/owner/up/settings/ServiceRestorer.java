@@ -39,10 +39,7 @@ record ServiceRestorer(TargetCard card, SettingsCopy copy, MountRestorer mounts)
       card.note(name, TargetCard.Fate.PENDING, "it needs " + pending.get());
     } else if (!tree.has(ServiceDependencies.SCRIPTS + service)) {
       boolean mayCome = card.isWaitingFor(copy, SettingsCopy.PACKAGES);
-      card.note(
-          name,
-          mayCome ? TargetCard.Fate.PENDING : TargetCard.Fate.FAILED,
-          "no package has brought it");
+      card.noteMissing(name, mayCome, "no package has brought it");
     } else {
       start(name, link);
     }
@@ -59,10 +56,7 @@ record ServiceRestorer(TargetCard card, SettingsCopy copy, MountRestorer mounts)
     if (started.succeeded()) {
       card.note(name, TargetCard.Fate.BACK);
     } else {
-      card.note(
-          name,
-          mayWorkLater ? TargetCard.Fate.PENDING : TargetCard.Fate.FAILED,
-          "it does not start: " + started.reason());
+      card.noteMissing(name, mayWorkLater, "it does not start: " + started.reason());
     }
   }
 
@@ -78,8 +72,7 @@ record ServiceRestorer(TargetCard card, SettingsCopy copy, MountRestorer mounts)
       if (scripts.isEmpty()) {
         return tree;
       }
-      RemoteFileReader files = card.look(scripts);
-      files.read(scripts);
+      RemoteFileReader files = card.read(scripts);
       scripts.stream()
           .flatMap(path -> files.tree().nodesOnWay(path).stream())
           .forEach(node -> tree.copy(node, files.tree()));

@@ -127,11 +127,10 @@ final class SettingsText {
 
   private static <K> Map<K, List<String>> grouped(Collection<String> lines, Function<Line, K> key) {
     Map<K, List<String>> names = new LinkedHashMap<>();
-    lines.stream()
-        .map(Line::of)
-        .forEach(
-            line ->
-                names.computeIfAbsent(key.apply(line), any -> new ArrayList<>()).add(line.name()));
+    for (String text : lines) {
+      Line line = Line.of(text);
+      names.computeIfAbsent(key.apply(line), any -> new ArrayList<>()).add(line.name());
+    }
     return names;
   }
 

@@ -76,6 +76,11 @@ final class TargetCard {
     reasons.put(name, reason);
   }
 
+  /** Notes a setting that is not back: as pending if it may still come, and otherwise as failed. */
+  void noteMissing(String name, boolean mayCome, String reason) {
+    note(name, mayCome ? Fate.PENDING : Fate.FAILED, reason);
+  }
+
   /** Forgets a setting that is not worth a word. */
   void forget(String name) {
     fates.remove(name);
@@ -102,6 +107,13 @@ final class TargetCard {
   RemoteFileReader look(Collection<String> paths) {
     RemoteFileReader files = new RemoteFileReader(host);
     files.stat(paths);
+    return files;
+  }
+
+  /** Returns these paths as they are now, with the contents of the files. */
+  RemoteFileReader read(Collection<String> paths) {
+    RemoteFileReader files = look(paths);
+    files.read(paths);
     return files;
   }
 
@@ -133,8 +145,7 @@ final class TargetCard {
    * @throws HostFailure if that fails
    */
   void edit(String path, boolean isSecret, UnaryOperator<List<String>> change) {
-    RemoteFileReader files = look(List.of(path));
-    files.read(List.of(path));
+    RemoteFileReader files = read(List.of(path));
     FileTree tree = files.tree();
     if (!files.unreadable().isEmpty() || tree.end(path).isPresent() && tree.text(path).isEmpty()) {
       throw new HostFailure(
