@@ -17,6 +17,7 @@ import io.github.etcdbootstrap.owner.up.step.FleetStep;
 import io.github.etcdbootstrap.owner.up.step.HostChange;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -64,20 +65,15 @@ public record EnableVolumeBackups(UpContext context, boolean isForStores) implem
               .map(host -> new HostChange(host, SET_UP, () -> install(host, needed))));
     }
     K3sNodes nodes = fleet.nodes();
-    Changes changes =
-        Changes.together(
-            hosts.stream()
-                .flatMap(
-                    host ->
-                        nodes
-                            .node(host)
-                            .flatMap(
-                                node ->
-                                    onNode(
-                                        host,
-                                        node,
-                                        files.get().ofNode(node, K3sNode.storage(nodes.all()))))
-                            .stream()));
+    List<HostChange> needed = new ArrayList<>();
+    for (ReachedHost host : hosts) {
+      nodes
+          .node(host)
+          .flatMap(
+              node -> onNode(host, node, files.get().ofNode(node, K3sNode.storage(nodes.all()))))
+          .ifPresent(needed::add);
+    }
+    Changes changes = Changes.together(needed.stream());
     boolean arePasswordsKnown =
         hosts.stream()
             .flatMap(host -> nodes.node(host).stream())

@@ -67,25 +67,19 @@ public record LastCopy(ReachedHost host) {
         "%s: these volumes have no good last copy, so what was written to them since their last good one is lost with the card:\n  %s"
             .formatted(host.label(), String.join("\n  ", lines)));
     if (!view.ask("To switch it off all the same, type %s:".formatted(LOSE)).strip().equals(LOSE)) {
-      throw failure(String.join("; ", lines));
+      throw new HostFailure(
+          host.problem(
+              "it was not switched off, since its volumes have no good last copy: "
+                  + String.join("; ", lines),
+              "fix that, then run the same command again. On a terminal it asks whether to continue without it"));
     }
-    failed
-        .keySet()
-        .forEach(
-            volume ->
-                view.summary()
-                    .lost(
-                        "what was written to %s since its last good copy".formatted(name(volume))));
+    for (LocalVolume volume : failed.keySet()) {
+      view.summary()
+          .lost("what was written to %s since its last good copy".formatted(name(volume)));
+    }
   }
 
   private static String name(LocalVolume volume) {
     return SafeText.text(volume.claim().isEmpty() ? volume.folder() : volume.claim(), 200);
-  }
-
-  private HostFailure failure(String why) {
-    return new HostFailure(
-        host.problem(
-            "it was not switched off, since its volumes have no good last copy: " + why,
-            "fix that, then run the same command again. On a terminal it asks whether to continue without it"));
   }
 }

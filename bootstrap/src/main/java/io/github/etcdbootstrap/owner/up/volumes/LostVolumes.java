@@ -86,14 +86,14 @@ public record LostVolumes(
     if (!failed.isEmpty()) {
       askToBeginEmpty(host, failed);
     }
-    folders.create(Stream.concat(withoutCopy.stream(), failed.keySet().stream()).toList());
+    List<LocalVolume> empty =
+        Stream.concat(withoutCopy.stream(), failed.keySet().stream()).toList();
+    folders.create(empty);
     tellOfEmpty(host, withoutCopy, copies);
-    Stream.concat(withoutCopy.stream(), failed.keySet().stream())
-        .forEach(
-            volume ->
-                view.summary()
-                    .lost(
-                        "all files of the volume %s on %s".formatted(volume.claim(), host.name())));
+    for (LocalVolume volume : empty) {
+      view.summary()
+          .lost("all files of the volume %s on %s".formatted(volume.claim(), host.name()));
+    }
     keys().replaceIfLost(node.name());
   }
 
@@ -147,7 +147,7 @@ public record LostVolumes(
    * Brings the programs that restore copies. A card that has settings and a password keeps them.
    */
   private void install(ReachedHost host, K3sNode node) {
-    VolumeSettings settings = VolumeSettings.in(seed.folder()).orElse(VolumeSettings.DEFAULT);
+    VolumeSettings settings = VolumeSettings.orDefault(seed.folder());
     List<NodeFile> files =
         new ArrayList<>(
             new VolumeFiles(seed.folder(), settings, members)

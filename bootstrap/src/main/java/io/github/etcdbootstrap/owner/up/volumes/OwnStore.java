@@ -132,10 +132,6 @@ public final class OwnStore {
     }
   }
 
-  private Stream<String> paths() {
-    return paths(FILES);
-  }
-
   private Stream<String> paths(Set<String> variables) {
     return text.variables().entrySet().stream()
         .filter(variable -> variables.contains(variable.getKey()))
@@ -159,7 +155,7 @@ public final class OwnStore {
   /** An absolute path may be a file that the owner has put on the Pis by hand. */
   private void requireFiles() {
     BadInput.throwIfAny(
-        paths()
+        paths(FILES)
             .filter(path -> !path.startsWith("/") && inSeed(path).isEmpty())
             .map(this::missing)
             .toList());
@@ -187,7 +183,7 @@ public final class OwnStore {
   /** Returns restic's environment and the files that it names. ssh rejects a key with CRLF. */
   private List<NodeFile> files() {
     List<NodeFile> files = new ArrayList<>(List.of(secret(ON_HOST, environment())));
-    for (String name : paths().flatMap(path -> inSeed(path).stream()).distinct().toList()) {
+    for (String name : paths(FILES).flatMap(path -> inSeed(path).stream()).distinct().toList()) {
       String content = SavedText.secret(seed.nameOf(name), seed.read(name).orElseThrow().bytes());
       files.add(secret(onHost(name), content.strip() + "\n"));
     }
@@ -225,7 +221,7 @@ public final class OwnStore {
     return Stream.of(
             text.ignored().stream()
                 .map("%s is ignored: each Pi has its own repository and password"::formatted),
-            paths()
+            paths(FILES)
                 .filter(path -> inSeed(path).isEmpty())
                 .map(SafeText::text)
                 .map("a new card will lack %s. Copy that file into the seed"::formatted),

@@ -7,6 +7,7 @@ import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.Job.VolumeRestoreJob;
 import io.github.etcdbootstrap.owner.up.host.K3sNodes;
 import io.github.etcdbootstrap.owner.up.host.K3sService;
+import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.seed.AgentList;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
@@ -77,6 +78,7 @@ public record RestoreMissingVolumes(UpContext context) implements UnplannedStep 
 
   /** Returns the agents that answer, and names the others. */
   private List<ReachedHost> agents(HostSurvey survey, List<LocalVolume> listed) {
+    Progress view = context.view();
     Map<String, Destination> agents = new AgentList(context.seed().folder()).all();
     for (HostSurvey.Missing off : survey.missing()) {
       List<String> claims =
@@ -84,23 +86,16 @@ public record RestoreMissingVolumes(UpContext context) implements UnplannedStep 
               .filter(volume -> off.destination().equals(agents.get(volume.node())))
               .map(LocalVolume::claim)
               .toList();
+      String host = off.destination().label();
       if (claims.isEmpty()) {
-        context
-            .view()
-            .say(
-                "warning: %s does not answer; it may have volumes that K3s no longer knows"
-                    .formatted(off.destination().label()));
+        view.say(
+            "warning: %s does not answer; it may have volumes that K3s no longer knows"
+                .formatted(host));
       } else {
-        context
-            .view()
-            .say(
-                "warning: %s does not answer, so its volumes were not checked: %s. If one was deleted since the snapshot: %s"
-                    .formatted(
-                        off.destination().label(),
-                        String.join(", ", claims),
-                        context
-                            .next()
-                            .of(new VolumeRestoreJob("NAMESPACE/CLAIM", Optional.empty()))));
+        VolumeRestoreJob restore = new VolumeRestoreJob("NAMESPACE/CLAIM", Optional.empty());
+        view.say(
+            "warning: %s does not answer, so its volumes were not checked: %s. If one was deleted since the snapshot: %s"
+                .formatted(host, String.join(", ", claims), context.next().of(restore)));
       }
     }
     return survey.hosts();

@@ -26,13 +26,11 @@ public record RestoreVolume(UpContext context, Optional<VolumeRestoreJob> wanted
     implements FleetStep {
   @Override
   public Changes changes(Fleet fleet) {
-    return wanted
-        .map(
-            job ->
-                Changes.of(
-                    List.of("restore the volume " + job.claim()),
-                    now -> Changes.found(restore(now))))
-        .orElse(Changes.NONE);
+    if (wanted.isEmpty()) {
+      return Changes.NONE;
+    }
+    return Changes.of(
+        List.of("restore the volume " + wanted.get().claim()), now -> Changes.found(restore(now)));
   }
 
   private Fleet restore(Fleet fleet) {

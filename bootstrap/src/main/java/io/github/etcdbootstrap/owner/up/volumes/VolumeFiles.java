@@ -1,6 +1,7 @@
 package io.github.etcdbootstrap.owner.up.volumes;
 
 import io.github.etcdbootstrap.core.k3s.K3sNode;
+import io.github.etcdbootstrap.core.k3s.VolumeChoices;
 import io.github.etcdbootstrap.core.model.CertificateFiles;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.HostPath;
@@ -13,7 +14,6 @@ import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -76,21 +76,16 @@ public record VolumeFiles(OwnersFolder seed, VolumeSettings settings, List<Membe
     List<NodeFile> files = new ArrayList<>(VolumeScript.K3S_VOLUMES.files());
     files.add(
         new NodeFile(FOLDER.child("ca.pem"), seed.read(CertificateFiles.CA).orElseThrow(), SECRET));
-    String text =
-        Stream.of(
-                Stream.of(
-                    "name " + node.name(),
-                    "storage " + storage,
-                    "hour " + (1 + place(node) % HOURS)),
-                stores(node).limit(stores).map(member -> "store " + member.address()),
-                settings.choices().large().stream().map(claim -> "large " + claim),
-                settings.choices().also().stream().map(claim -> "also " + claim),
-                settings.choices().pauses().entrySet().stream()
-                    .map(pause -> "pause " + pause.getKey() + " " + pause.getValue()))
-            .flatMap(lines -> lines)
-            .map(line -> line + "\n")
-            .collect(Collectors.joining());
-    files.add(new NodeFile(SETTINGS, Content.of(text), SECRET));
+    List<String> lines = new ArrayList<>();
+    lines.add("name " + node.name());
+    lines.add("storage " + storage);
+    lines.add("hour " + (1 + place(node) % HOURS));
+    stores(node).limit(stores).forEach(member -> lines.add("store " + member.address()));
+    VolumeChoices choices = settings.choices();
+    choices.large().forEach(claim -> lines.add("large " + claim));
+    choices.also().forEach(claim -> lines.add("also " + claim));
+    choices.pauses().forEach((claim, seconds) -> lines.add("pause " + claim + " " + seconds));
+    files.add(new NodeFile(SETTINGS, Content.of(String.join("\n", lines) + "\n"), SECRET));
     files.addAll(OwnStore.filesIn(seed));
     return files;
   }
@@ -122,10 +117,10 @@ public record VolumeFiles(OwnersFolder seed, VolumeSettings settings, List<Membe
     List<NodeFile> files = new ArrayList<>(VolumeScript.VOLUME_STORE.files());
     VolumeKeys keys = new VolumeKeys(seed);
     files.add(new NodeFile(STORE.child("logins"), keys.logins(), SECRET));
-    Stream.of(keys.obsolete())
-        .filter(repositories -> !repositories.text().isEmpty())
-        .map(repositories -> new NodeFile(STORE.child("obsolete"), repositories, SECRET))
-        .forEach(files::add);
+    Content obsolete = keys.obsolete();
+    if (!obsolete.text().isEmpty()) {
+      files.add(new NodeFile(STORE.child("obsolete"), obsolete, SECRET));
+    }
     return files;
   }
 

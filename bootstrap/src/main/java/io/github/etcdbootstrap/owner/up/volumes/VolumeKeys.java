@@ -122,20 +122,13 @@ record VolumeKeys(OwnersFolder seed) {
 
   /** Returns the repositories with stolen passwords that nobody needs any more, each in a line. */
   Content obsolete() {
-    return Content.of(
-        nodes()
-            .filter(node -> of(node + COPIED).isPresent())
-            .flatMap(
-                node ->
-                    of(node + STOLEN).stream()
-                        .flatMap(String::lines)
-                        .map(
-                            password ->
-                                "%s/%s\n"
-                                    .formatted(
-                                        node,
-                                        Content.of(password).sum().hex().substring(0, DIGITS))))
-            .collect(Collectors.joining()));
+    StringBuilder lines = new StringBuilder();
+    for (String node : nodes().filter(name -> of(name + COPIED).isPresent()).toList()) {
+      for (String password : of(node + STOLEN).orElse("").lines().toList()) {
+        lines.append(node + "/" + Content.of(password).sum().hex().substring(0, DIGITS) + "\n");
+      }
+    }
+    return Content.of(lines.toString());
   }
 
   /** Replaces the password of a Pi that was stolen, once its volumes are on another card. */
