@@ -13,6 +13,7 @@ import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.host.StepFailure;
 import io.github.etcdbootstrap.owner.up.login.StolenKeys;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
+import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import io.github.etcdbootstrap.owner.up.step.Changes;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.FleetStep;
@@ -54,19 +55,15 @@ public record LockOutThief(UpContext context, Optional<LockoutJob> reported, boo
       return lockOut(fleet, running.get(), "continue to lock out " + running.get().words(), true);
     }
     Report report = read(fleet.survey());
-    StepFailure.refuseIfAny(
-        refusal(report, fleet.survey(), fleet.survey(HostRole.AGENT).hosts()).stream());
+    Optional<Refusal> refusal = refusal(report, fleet);
+    refuseNextAuthority(report.member.isPresent());
+    StepFailure.refuseIfAny(refusal.stream());
     Theft theft = theft(report);
     LockoutPrompt prompt = new LockoutPrompt(theft, report.left.hosts());
-    Fleet left =
-        fleet
-            .with(report.left)
-            .with(
-                HostRole.AGENT,
-                fleet
-                    .survey(HostRole.AGENT)
-                    .only(
-                        to -> report.agent.filter(stolen -> stolen.login().equals(to)).isEmpty()));
+    Optional<Destination> stolenAgent = report.agent.map(StolenAgent::login);
+    HostSurvey agents =
+        fleet.survey(HostRole.AGENT).only(to -> !stolenAgent.equals(Optional.of(to)));
+    Fleet left = fleet.with(report.left).with(HostRole.AGENT, agents);
     return lockOut(left, theft, prompt.description(), false)
         .onlyIf(() -> report(prompt, report, left))
         .expecting(left);
@@ -139,19 +136,12 @@ public record LockOutThief(UpContext context, Optional<LockoutJob> reported, boo
     return new Report(member, agent, member.map(m -> m.without(survey)).orElse(survey));
   }
 
-  /**
-   * Returns why nobody can be locked out now.
-   *
-   * @throws BadInput if there is a new authority that may be stolen too
-   */
-  private Optional<Refusal> refusal(Report report, HostSurvey survey, List<ReachedHost> agents) {
-    Optional<Refusal> refusal =
-        report
-            .member
-            .flatMap(member -> member.refusal(survey))
-            .or(() -> report.agent.flatMap(host -> host.refusal(agents)));
-    refuseNextAuthority(report.member.isPresent());
-    return refusal;
+  /** Returns why nobody can be locked out now. */
+  private static Optional<Refusal> refusal(Report report, Fleet fleet) {
+    return report
+        .member
+        .flatMap(member -> member.refusal(fleet.survey()))
+        .or(() -> report.agent.flatMap(host -> host.refusal(fleet.survey(HostRole.AGENT).hosts())));
   }
 
   private Theft theft(Report report) {
@@ -183,6 +173,8 @@ public record LockOutThief(UpContext context, Optional<LockoutJob> reported, boo
   /**
    * Refuses to use certificates that were made before the theft of a laptop and have not been used
    * yet.
+   *
+   * @throws BadInput if there is a new authority that may be stolen too
    */
   private void refuseNextAuthority(boolean isMember) {
     UpSeed seed = context.seed();

@@ -45,17 +45,14 @@ public final class Lockout {
   public static void requireOne(UpSeed seed, String stolen, List<Destination> others) {
     List<Member> members = seed.spec().map(ClusterSpec::members).orElse(List.of());
     AgentList agents = new AgentList(seed.folder());
-    others.stream()
-        .filter(other -> other.user().isEmpty())
-        .filter(o -> members.stream().anyMatch(o::leadsTo) || agents.find(o).isPresent())
-        .findFirst()
-        .ifPresent(
-            other -> {
-              throw new BadInput(
-                  "a lockout takes one Pi at a time",
-                  "run it for %s first, and then for %s"
-                      .formatted(SafeText.text(stolen), other.host()));
-            });
+    for (Destination other : others) {
+      if (other.user().isEmpty()
+          && (members.stream().anyMatch(other::leadsTo) || agents.find(other).isPresent())) {
+        throw new BadInput(
+            "a lockout takes one Pi at a time",
+            "run it for %s first, and then for %s".formatted(SafeText.text(stolen), other.host()));
+      }
+    }
   }
 
   /** Returns true from the owner's confirmation until the old keys are useless. */
@@ -80,13 +77,11 @@ public final class Lockout {
           .changes(fleet)
           .onlyIf(
               () -> {
-                running
-                    .filter(
-                        theft ->
-                            theft.isK3sHere()
-                                && ReplaceK3sKeys.keysOf(fleet.usable().get(0))
-                                    .equals(theft.k3sKeys()))
-                    .ifPresent(theft -> theft.withK3sKeys(Theft.CHANGING_KEYS, seed.folder()));
+                Theft theft = running.get();
+                if (theft.isK3sHere()
+                    && ReplaceK3sKeys.keysOf(fleet.usable().get(0)).equals(theft.k3sKeys())) {
+                  theft.withK3sKeys(Theft.CHANGING_KEYS, seed.folder());
+                }
                 return true;
               });
     };

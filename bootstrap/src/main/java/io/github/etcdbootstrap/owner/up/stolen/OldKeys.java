@@ -9,7 +9,6 @@ import io.github.etcdbootstrap.core.model.Ownership;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.seed.SeedCertificates;
 import io.github.etcdbootstrap.core.text.BadInput;
-import io.github.etcdbootstrap.owner.up.host.HostFiles;
 import io.github.etcdbootstrap.owner.up.host.HostResult;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
@@ -59,7 +58,7 @@ public record OldKeys(OwnersFolder folder, ClusterSpec spec, Progress view) {
   public ReachedHost bestOf(List<ReachedHost> hosts) {
     return hosts.stream()
         .filter(host -> !keysFor(host).isEmpty())
-        .max(Comparator.comparing(host -> keysFor(host).missing().size()))
+        .max(Comparator.comparing(host -> keysFor(host).size()))
         .orElseThrow(
             () ->
                 new BadInput(
@@ -71,20 +70,18 @@ public record OldKeys(OwnersFolder folder, ClusterSpec spec, Progress view) {
    * Returns the old keys for a host. Each host has its own, because a member only accepts a
    * certificate with the address that the connection comes from.
    */
-  private HostFiles keysFor(ReachedHost host) {
+  private List<NodeFile> keysFor(ReachedHost host) {
     CertificateFiles files =
         SeedCertificates.toCreate(folder.asSeed(), spec, Inventory.memberOf(spec, host).name());
-    return new HostFiles(
-        files.withKeys().stream()
-            .distinct()
-            .flatMap(name -> Stream.of(name, CertificateFiles.keyOf(name)))
-            .flatMap(
-                name ->
-                    folder.read(name).stream()
-                        .map(
-                            content ->
-                                new NodeFile(THERE.child(name), content, Ownership.root(0600))))
-            .toList(),
-        List.of());
+    return files.withKeys().stream()
+        .distinct()
+        .flatMap(name -> Stream.of(name, CertificateFiles.keyOf(name)))
+        .flatMap(
+            name ->
+                folder
+                    .read(name)
+                    .map(content -> new NodeFile(THERE.child(name), content, Ownership.root(0600)))
+                    .stream())
+        .toList();
   }
 }

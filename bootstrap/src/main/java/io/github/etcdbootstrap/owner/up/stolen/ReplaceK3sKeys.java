@@ -12,7 +12,6 @@ import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.owner.up.gate.K3sAction;
 import io.github.etcdbootstrap.owner.up.gate.K3sGate;
-import io.github.etcdbootstrap.owner.up.host.HostFiles;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.k3s.AgentToken;
 import io.github.etcdbootstrap.owner.up.k3s.KeyRotation;
@@ -22,6 +21,7 @@ import io.github.etcdbootstrap.owner.up.step.Changes;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.FleetStep;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -47,12 +47,8 @@ public record ReplaceK3sKeys(UpContext context) implements FleetStep {
 
   /** Returns the SHA-256 of the authority that a K3s server uses; empty if the host is none. */
   static String authorityOf(ReachedHost host) {
-    String text = host.read(HostPath.of(dataDir(host) + "/server/" + K3sAuthorities.CLIENTS));
+    String text = host.read(HostPath.of(host.k3sDataDir() + "/server/" + K3sAuthorities.CLIENTS));
     return text.isEmpty() ? "" : Content.of(text).sum().hex();
-  }
-
-  private static String dataDir(ReachedHost host) {
-    return host.k3sDataDir().value();
   }
 
   /** Returns all tokens with which servers and agents can join now. */
@@ -99,7 +95,7 @@ public record ReplaceK3sKeys(UpContext context) implements FleetStep {
                 .thenRun(() -> requireNewKeys(theft, servers))
                 .thenRun(() -> deleteJoinTokens(servers.get(0)))
                 .thenRun(() -> restartPods(theft, servers.get(0)));
-    return keys.thenRun(() -> theft.withK3sDone(seed));
+    return keys.thenRun(() -> theft.noteK3sDone(seed));
   }
 
   private Changes replaceToken(Theft theft, List<ReachedHost> servers) {
@@ -159,17 +155,14 @@ public record ReplaceK3sKeys(UpContext context) implements FleetStep {
         .anyMatch(old -> accepted.stream().anyMatch(line -> line.startsWith(old + ",")));
   }
 
-  private HostFiles newAuthorities() {
-    return new HostFiles(
-        K3sAuthorities.generate(context.clock().now()).entrySet().stream()
-            .map(
-                file ->
-                    new NodeFile(
-                        HostPath.of(NEW + "/" + file.getKey()),
-                        file.getValue(),
-                        Ownership.root(0600)))
-            .toList(),
-        List.of());
+  private List<NodeFile> newAuthorities() {
+    List<NodeFile> files = new ArrayList<>();
+    K3sAuthorities.generate(context.clock().now())
+        .forEach(
+            (name, content) ->
+                files.add(
+                    new NodeFile(HostPath.of(NEW + "/" + name), content, Ownership.root(0600))));
+    return files;
   }
 
   /**

@@ -13,7 +13,6 @@ import io.github.etcdbootstrap.core.text.YamlString;
 import io.github.etcdbootstrap.owner.seed.SettingsFolder;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * A theft that the owner has reported. It is saved in the seed, together with the old certificates
@@ -83,9 +82,11 @@ record Theft(
   void report(OwnersFolder seed, List<String> k3sTokens) {
     OwnersFolder folder = folder(seed);
     folder.make(Folder.Access.OWNER_ALONE);
-    certificates(seed)
-        .forEach(
-            name -> folder.replace(name, seed.read(name).orElseThrow(), Folder.Access.OWNER_ALONE));
+    for (String name : seed.names()) {
+      if (name.endsWith(".pem") && !name.startsWith(".")) {
+        folder.replace(name, seed.read(name).orElseThrow(), Folder.Access.OWNER_ALONE);
+      }
+    }
     folder.replace(
         K3S_TOKENS, Content.of(String.join("\n", k3sTokens) + "\n"), Folder.Access.OWNER_ALONE);
     host().ifPresent(name -> new SettingsFolder(seed, name).markStolen());
@@ -105,10 +106,6 @@ record Theft(
         .flatMap(tokens -> tokens.text().lines())
         .filter(token -> !token.isBlank())
         .toList();
-  }
-
-  private static Stream<String> certificates(OwnersFolder folder) {
-    return folder.names().stream().filter(name -> name.endsWith(".pem") && !name.startsWith("."));
   }
 
   private void write(OwnersFolder seed) {
@@ -138,10 +135,8 @@ record Theft(
   }
 
   /** Notes that K3s has new keys. */
-  Theft withK3sDone(OwnersFolder seed) {
-    Theft done = new Theft(isSshDone, member, node, k3sKeys, k3sAuthority, true);
-    done.write(seed);
-    return done;
+  void noteK3sDone(OwnersFolder seed) {
+    new Theft(isSshDone, member, node, k3sKeys, k3sAuthority, true).write(seed);
   }
 
   static void close(OwnersFolder seed) {
