@@ -168,19 +168,16 @@ public record AdoptSpareCards(UpContext context, Optional<String> named, Optiona
     if (found.adopted.isEmpty() && found.others.isEmpty()) {
       context.requireAnyAnswer(fleet.survey());
     }
-    wanted
-        .filter(found.silent::contains)
-        .ifPresent(
-            member -> {
-              if (found.others.isEmpty()) {
-                throw new BadInput(
-                    "no Pi with a spare card answers that could replace " + member.name(),
-                    hasNoCards()
-                        ? NO_CARDS
-                        : "put one in, switch the Pi on, and run the same command a minute later");
-              }
-              found.adopt(found.others.remove(0), member);
-            });
+    if (wanted.filter(found.silent::contains).isPresent()) {
+      if (found.others.isEmpty()) {
+        throw new BadInput(
+            "no Pi with a spare card answers that could replace " + wanted.get().name(),
+            hasNoCards()
+                ? NO_CARDS
+                : "put one in, switch the Pi on, and run the same command a minute later");
+      }
+      found.adopt(found.others.remove(0), wanted.get());
+    }
     return found;
   }
 

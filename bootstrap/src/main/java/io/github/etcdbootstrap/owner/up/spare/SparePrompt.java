@@ -28,7 +28,8 @@ record SparePrompt(
    * @param terminal true if somebody can be asked
    */
   Optional<Member> ask(SparePi pi, List<Member> silent, Progress view, boolean terminal) {
-    String names = names(silent, " or ");
+    String names =
+        silent.stream().map(member -> member.name().value()).collect(Collectors.joining(" or "));
     view.say(
         (silent.stream().allMatch(known::isKnown)
                 ? "%s is not in the Pi of %s."
@@ -48,12 +49,6 @@ record SparePrompt(
       view.say("%s stays a spare card.".formatted(pi));
     }
     return named;
-  }
-
-  private static String names(List<Member> members, String between) {
-    return members.stream()
-        .map(member -> member.name().value())
-        .collect(Collectors.joining(between));
   }
 
   private String state(Member member) {
