@@ -4,6 +4,7 @@ import io.github.etcdbootstrap.core.k3s.K3sNode;
 import io.github.etcdbootstrap.core.k3s.LocalVolume;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.text.ProtoMessage;
+import io.github.etcdbootstrap.owner.up.ssh.HostQuery;
 import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import io.github.etcdbootstrap.owner.up.ssh.NoAnswer;
 import java.util.Comparator;
@@ -41,14 +42,9 @@ public final class EtcdContents {
   private synchronized String answer() {
     for (int i = 0; answer.isEmpty() && i < members.size(); i++) {
       try {
-        answer =
-            Optional.of(
-                members
-                    .get(i)
-                    .question("the data in etcd", HostScript.STORED.call())
-                    .withRemedy(
-                        "check that a quorum of members is on, then run the same command again")
-                    .answer());
+        HostQuery query = members.get(i).question("the data in etcd", HostScript.STORED.call());
+        String remedy = "check that a quorum of members is on, then run the same command again";
+        answer = Optional.of(query.withRemedy(remedy).answer());
       } catch (HostFailure e) {
         if (i == members.size() - 1) {
           throw e;

@@ -1,7 +1,7 @@
 package io.github.etcdbootstrap.owner.up.host;
 
 import io.github.etcdbootstrap.core.model.IpAddress;
-import java.math.BigInteger;
+import io.github.etcdbootstrap.core.model.Ipv4Network;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
@@ -28,31 +28,25 @@ public record HostAddress(IpAddress address, String networkInterface, int prefix
 
   /** Returns true if another machine can have this address in the same IPv4 network. */
   public boolean hasInNetwork(IpAddress other) {
-    return address.isV4()
-        && other.isV4()
-        && network(other).equals(network(address))
-        && !other.equals(address)
-        && !isEdge(other);
+    if (!address.isV4() || !other.isV4() || other.equals(address) || prefix > 32) {
+      return false;
+    }
+    // The first address of a network is its name, and the last one reaches all of its machines.
+    long offset = Integer.toUnsignedLong(number(other) - first());
+    return offset > 0 && offset < (1L << 32 - prefix) - 1;
   }
 
   /** Returns the addresses that other machines in the same IPv4 network can have. */
   public List<IpAddress> others() {
-    int first = ByteBuffer.wrap(address.inet().getAddress()).getInt() & -1 << 32 - prefix;
+    int first = first();
     return IntStream.range(1, (1 << 32 - prefix) - 1)
         .mapToObj(number -> IpAddress.ofV4(first + number))
         .filter(other -> !other.equals(address))
         .toList();
   }
 
-  private BigInteger network(IpAddress any) {
-    return number(any).shiftRight(32 - prefix);
-  }
-
-  /** The first address of a network is its name, and the last one reaches all of its machines. */
-  private boolean isEdge(IpAddress other) {
-    BigInteger hosts = BigInteger.ONE.shiftLeft(32 - prefix).subtract(BigInteger.ONE);
-    BigInteger number = number(other).and(hosts);
-    return number.signum() == 0 || number.equals(hosts);
+  private int first() {
+    return new Ipv4Network(number(address), prefix).first();
   }
 
   @Override
@@ -60,7 +54,7 @@ public record HostAddress(IpAddress address, String networkInterface, int prefix
     return address + "/" + prefix;
   }
 
-  private static BigInteger number(IpAddress any) {
-    return new BigInteger(1, any.inet().getAddress());
+  private static int number(IpAddress any) {
+    return ByteBuffer.wrap(any.inet().getAddress()).getInt();
   }
 }

@@ -156,12 +156,8 @@ public record HostFiles(List<NodeFile> missing, List<String> obsolete) {
 
   /** Earlier births stay on the host, and so do files that its owner put there. */
   private static boolean isRemovable(String name) {
-    return name.equals(Seed.TEMPLATE)
-        || name.equals(Seed.ALERT)
-        || name.equals(Seed.K3S_ADDRESS)
-        || name.equals(Seed.REGISTRIES)
-        || name.equals(Seed.VOLUMES)
-        || name.equals(Seed.VOLUME_STORE)
+    return SeedRevision.SETTINGS.contains(name)
+        || name.equals(Seed.TEMPLATE)
         || SeedRevision.LISTS.contains(name)
         || name.equals(Birth.FILE)
         || name.endsWith(".pem")
@@ -169,11 +165,8 @@ public record HostFiles(List<NodeFile> missing, List<String> obsolete) {
   }
 
   /** The releases among the missing files. Once they are installed, they only take up space. */
-  public List<String> tarballs() {
-    return missing.stream()
-        .map(file -> file.path().value())
-        .filter(file -> file.endsWith(TARBALL))
-        .toList();
+  public List<HostPath> tarballs() {
+    return missing.stream().map(NodeFile::path).filter(p -> p.value().endsWith(TARBALL)).toList();
   }
 
   public boolean isEmpty() {

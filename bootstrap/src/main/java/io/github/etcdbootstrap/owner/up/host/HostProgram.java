@@ -30,7 +30,7 @@ public record HostProgram(ReachedHost host) {
    *     doing as a line of the standard error
    */
   public HostResult run(OutputListener listener, String... command) {
-    return run(List.of(command), CommandInput.OPEN, message -> pass(message, listener));
+    return run(List.of(command), CommandInput.OPEN, listener, () -> {});
   }
 
   /**
@@ -39,30 +39,23 @@ public record HostProgram(ReachedHost host) {
   public PlannedApply planFirst(OutputListener listener, List<String> apply) {
     List<String> line = Stream.concat(apply.stream(), Stream.of("--plan-first")).toList();
     return new PlannedApply(
-        (input, passed) -> {
-          Consumer<Message> receiver =
-              message -> {
-                pass(message, listener);
-                if (message.kind() == Message.Kind.COMMAND) {
-                  passed.run();
-                }
-              };
-          return HostResult.of(host, () -> run(line, input, receiver));
-        });
+        (input, passed) -> HostResult.of(host, () -> run(line, input, listener, passed)));
   }
 
-  private HostResult run(List<String> command, CommandInput input, Consumer<Message> receiver) {
-    Consumer<String> lines = line -> read(line).forEach(receiver);
+  private HostResult run(
+      List<String> command, CommandInput input, OutputListener listener, Runnable passed) {
+    Consumer<String> lines = line -> read(line).forEach(said -> pass(said, listener, passed));
     return result(host.run(call(command, input).withListener(new OutputListener(lines, lines))));
   }
 
-  private static void pass(Message message, OutputListener listener) {
+  private static void pass(Message message, OutputListener listener, Runnable passed) {
     Stream<String> lines = message.text().lines().filter(line -> !line.isBlank());
     switch (message.kind()) {
       case RESULT -> lines.forEach(line -> listener.out().accept(line.strip()));
       case PROGRESS, WARNING -> lines.forEach(line -> listener.err().accept(line.strip()));
+      case COMMAND -> passed.run();
       // These are shown at the end.
-      case PROBLEM, ADVICE, COMMAND, OTHER -> {}
+      case PROBLEM, ADVICE, OTHER -> {}
     }
   }
 

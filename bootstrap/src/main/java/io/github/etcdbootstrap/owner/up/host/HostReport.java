@@ -108,7 +108,7 @@ public final class HostReport {
     return value("name").orElse("");
   }
 
-  private List<IpAddress> addresses() {
+  public List<IpAddress> addresses() {
     return ownAddresses().stream().map(HostAddress::address).toList();
   }
 

@@ -31,16 +31,6 @@ public record HostResult(
     }
   }
 
-  /** Does some work that ends with an exception if it fails. */
-  public static HostResult after(ReachedHost host, Runnable work) {
-    return of(
-        host,
-        () -> {
-          work.run();
-          return of(host, ExitCode.OK);
-        });
-  }
-
   public static HostResult failed(ReachedHost host, Problem why) {
     return new HostResult(host, ExitCode.FAILED, List.of(), Optional.of(why));
   }

@@ -1,6 +1,5 @@
 package io.github.etcdbootstrap.owner.up.host;
 
-import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.host.OutputListener;
 import io.github.etcdbootstrap.core.message.LiveLines;
 import io.github.etcdbootstrap.core.message.SilentMembers;
@@ -21,6 +20,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -42,6 +42,14 @@ public record HostSurvey(List<ReachedHost> hosts, List<Missing> missing) {
 
   private static final Duration LONGEST_ELECTION = Duration.ofSeconds(20);
   private static final Duration PAUSE = Duration.ofSeconds(2);
+
+  /** The steps to show for the lines with which the script `lock` says that it has to wait. */
+  private static final Map<String, String> WAITS =
+      Map.of(
+          "busy",
+          "waiting for another `up` to finish there",
+          "updating",
+          "waiting for an interrupted update to finish");
 
   /**
    * A host that was not reached.
@@ -66,8 +74,11 @@ public record HostSurvey(List<ReachedHost> hosts, List<Missing> missing) {
     }
   }
 
-  private record Attempt(
-      Destination to, Optional<ReachedHost> host, Optional<Missing> missing, boolean asks) {}
+  private record Attempt(Destination to, HostSurvey found, boolean asks) {}
+
+  private static HostSurvey ofMissing(Missing host) {
+    return new HostSurvey(List.of(), List.of(host));
+  }
 
   /**
    * Connects to these hosts.
@@ -82,9 +93,8 @@ public record HostSurvey(List<ReachedHost> hosts, List<Missing> missing) {
         (to, mayAsk) -> {
           progress.detail(to, "connecting");
           Attempt attempt = attempt(ssh, to, mayAsk);
-          attempt.host.ifPresentOrElse(
-              host -> progress.idle(host.destination(), "reached"),
-              () -> progress.idle(to, "not reached"));
+          attempt.found.hosts.forEach(host -> progress.idle(host.destination(), "reached"));
+          attempt.found.missing.forEach(host -> progress.idle(to, "not reached"));
           return attempt;
         });
   }
@@ -113,8 +123,7 @@ public record HostSurvey(List<ReachedHost> hosts, List<Missing> missing) {
       List<Destination> destinations,
       boolean terminal,
       BiFunction<Destination, Boolean, Attempt> connect) {
-    List<ReachedHost> hosts = new ArrayList<>();
-    List<Missing> missing = new ArrayList<>();
+    HostSurvey survey = NONE;
     for (Attempt first : HostTasks.map(destinations, to -> connect.apply(to, false))) {
       Attempt last = first;
       if (first.asks && terminal) {
@@ -123,25 +132,23 @@ public record HostSurvey(List<ReachedHost> hosts, List<Missing> missing) {
           last = LiveLines.whileAsking(() -> connect.apply(first.to, true));
         }
       }
-      last.host.ifPresent(hosts::add);
-      last.missing.ifPresent(missing::add);
+      survey = survey.plus(last.found);
     }
-    return new HostSurvey(hosts, missing);
+    return survey;
   }
 
   private static Attempt attempt(RemoteHosts ssh, Destination to, boolean mayAsk) {
     try {
       RemoteHost remote = ssh.connect(to, mayAsk);
       ReachedHost host = ReachedHost.of(to, remote);
-      return new Attempt(to, Optional.of(host), Optional.empty(), remote.needsPassword());
-    } catch (HostFailure e) {
-      boolean asks = e instanceof SshException notReached && notReached.mayNeedTerminal();
-      boolean mayBeStarting = e instanceof SshException notReached && notReached.mayBeStarting();
-      boolean isSilent = e instanceof SshException notReached && notReached.isSilent();
-      boolean isRejected = e instanceof SshException notReached && notReached.isRejected();
+      return new Attempt(to, new HostSurvey(List.of(host), List.of()), remote.needsPassword());
+    } catch (SshException e) {
+      boolean isUnreachable = e.mayBeStarting() || e.isSilent();
       Missing missing =
-          new Missing(to, e.problem(), mayBeStarting, mayBeStarting || isSilent, isRejected);
-      return new Attempt(to, Optional.empty(), Optional.of(missing), asks);
+          new Missing(to, e.problem(), e.mayBeStarting(), isUnreachable, e.isRejected());
+      return new Attempt(to, ofMissing(missing), e.mayNeedTerminal());
+    } catch (HostFailure e) {
+      return new Attempt(to, ofMissing(new Missing(to, e.problem())), false);
     }
   }
 
@@ -203,22 +210,15 @@ public record HostSurvey(List<ReachedHost> hosts, List<Missing> missing) {
 
   /** Does the same with some of the hosts. */
   public HostSurvey again(Predicate<ReachedHost> which) {
-    List<ReachedHost> there = new ArrayList<>();
-    List<Missing> gone = new ArrayList<>(missing);
-    for (Attempt attempt : HostTasks.map(hosts, host -> again(host, which.test(host)))) {
-      attempt.host.ifPresent(there::add);
-      attempt.missing.ifPresent(gone::add);
-    }
-    return new HostSurvey(there, gone);
+    return HostTasks.map(hosts, host -> again(host, which.test(host))).stream()
+        .reduce(new HostSurvey(List.of(), missing), HostSurvey::plus);
   }
 
-  private static Attempt again(ReachedHost host, boolean isAsked) {
+  private static HostSurvey again(ReachedHost host, boolean isAsked) {
     try {
-      return new Attempt(
-          host.destination(), Optional.of(isAsked ? host.again() : host), Optional.empty(), false);
+      return new HostSurvey(List.of(isAsked ? host.again() : host), List.of());
     } catch (HostFailure e) {
-      Missing missing = new Missing(host.destination(), e.problem());
-      return new Attempt(host.destination(), Optional.empty(), Optional.of(missing), false);
+      return ofMissing(new Missing(host.destination(), e.problem()));
     }
   }
 
@@ -273,24 +273,15 @@ public record HostSurvey(List<ReachedHost> hosts, List<Missing> missing) {
   /** Locks a host, and returns true if it had to wait for another machine, or for an update. */
   private static boolean lock(ReachedHost host, Progress progress) {
     AtomicBoolean waited = new AtomicBoolean();
-    CompletableFuture<Void> locked = new CompletableFuture<>();
-    Consumer<String> onLine =
+    hold(
+        host,
         line -> {
-          if (line.equals("busy")) {
+          if (WAITS.containsKey(line)) {
             waited.set(true);
-            progress.step(
-                host.destination(), "waiting for another `up` to finish there", LONGEST_LOCK);
-          } else if (line.equals("updating")) {
-            waited.set(true);
-            progress.step(
-                host.destination(), "waiting for an interrupted update to finish", LONGEST_LOCK);
-          } else if (line.equals("locked")) {
-            locked.complete(null);
+            progress.step(host.destination(), WAITS.get(line), LONGEST_LOCK);
           }
-        };
-    // A host that cannot be locked is reported by the next step there.
-    hold(host, onLine).whenComplete((outcome, failure) -> locked.complete(null));
-    locked.join();
+          return line.equals("locked");
+        });
     progress.idle(host.destination(), "reached");
     return waited.get();
   }
@@ -300,18 +291,23 @@ public record HostSurvey(List<ReachedHost> hosts, List<Missing> missing) {
    * waits for the other hosts of this run, so this run must not wait for it.
    */
   public static void lockAgain(ReachedHost host) {
-    CompletableFuture<Void> answered = new CompletableFuture<>();
-    hold(host, line -> answered.complete(null))
-        .whenComplete((outcome, failure) -> answered.complete(null));
-    answered.join();
+    hold(host, line -> true);
   }
 
-  /** Lets a host run the script `lock` until this program ends. */
-  private static CompletableFuture<Commands.Outcome> hold(
-      ReachedHost host, Consumer<String> onLine) {
+  /** Lets a host run the script `lock` until this program ends, and waits for its answer. */
+  private static void hold(ReachedHost host, Predicate<String> isAnswer) {
+    CompletableFuture<Void> answered = new CompletableFuture<>();
+    Consumer<String> onLine =
+        line -> {
+          if (isAnswer.test(line)) {
+            answered.complete(null);
+          }
+        };
     OutputListener listener = new OutputListener(onLine, line -> {});
     HostCall lock =
         HostScript.LOCK.call().within(LONGEST_LOCK).withHeartbeat().withListener(listener);
-    return HostTasks.start(() -> host.run(lock));
+    // A host that cannot be locked is reported by the next step there.
+    HostTasks.start(() -> host.run(lock)).whenComplete((outcome, e) -> answered.complete(null));
+    answered.join();
   }
 }

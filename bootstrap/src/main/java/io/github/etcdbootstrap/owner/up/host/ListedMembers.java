@@ -71,8 +71,7 @@ public record ListedMembers(List<ListedMember> all) {
         .anyMatch(
             listed ->
                 listed.name().equals(host.name())
-                    || host.identity().addresses().stream()
-                        .anyMatch(own -> isAt(listed, own.address())));
+                    || host.report().addresses().stream().anyMatch(own -> isAt(listed, own)));
   }
 
   public static boolean isSame(ListedMember listed, Member member) {
@@ -99,8 +98,7 @@ public record ListedMembers(List<ListedMember> all) {
 
   private static boolean isOn(Member member, ReachedHost host) {
     return member.name().matchesHostname(host.name())
-        || host.identity().addresses().stream()
-            .anyMatch(own -> own.address().equals(member.address()));
+        || host.report().addresses().contains(member.address());
   }
 
   private static Optional<Member> member(ListedMember listed) {

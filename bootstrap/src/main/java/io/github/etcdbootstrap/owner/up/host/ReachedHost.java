@@ -133,7 +133,7 @@ public record ReachedHost(Destination destination, RemoteHost remote, HostReport
    */
   public Optional<IpAddress> address() {
     return IpAddress.read(destination.host())
-        .filter(typed -> identity().addresses().stream().anyMatch(a -> a.address().equals(typed)))
+        .filter(report.addresses()::contains)
         .or(report::address);
   }
 
@@ -336,7 +336,7 @@ public record ReachedHost(Destination destination, RemoteHost remote, HostReport
 
   /** Removes copied releases after they were installed. */
   public void removeTarballs(HostFiles files) {
-    files.tarballs().stream().map(HostPath::of).forEach(this::delete);
+    files.tarballs().forEach(this::delete);
   }
 
   /** Returns this program on the host. */

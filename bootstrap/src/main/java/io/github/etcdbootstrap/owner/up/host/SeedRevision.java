@@ -46,6 +46,10 @@ public record SeedRevision(long number, Sha256 checksum) {
   /** Those of these files in which each line stands alone, so that two changes can be combined. */
   public static final List<String> LISTS = List.of(Seed.AGENTS, Seed.STOLEN_SSH_KEYS);
 
+  /** Those of these files that have a setting which a seed may lack. */
+  public static final List<String> SETTINGS =
+      List.of(Seed.ALERT, Seed.K3S_ADDRESS, Seed.REGISTRIES, Seed.VOLUMES, Seed.VOLUME_STORE);
+
   public static final SeedRevision NONE = new SeedRevision(0, Sha256.of(new byte[0]));
 
   public static Optional<SeedRevision> read(Content content) {

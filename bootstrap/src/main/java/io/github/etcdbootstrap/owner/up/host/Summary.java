@@ -48,7 +48,9 @@ public final class Summary {
 
   /** Returns a line for each need that waits for a restart, with its hosts. */
   public synchronized List<String> deferred() {
-    return withHosts(deferred);
+    return deferred.entrySet().stream()
+        .map(entry -> entry.getKey() + " on " + String.join(", ", entry.getValue()))
+        .toList();
   }
 
   /**
@@ -90,12 +92,6 @@ public final class Summary {
           lines.addAll(Table.filled("", work, Terminal.USUAL.columns() - 2));
         });
     return lines;
-  }
-
-  private static List<String> withHosts(Map<String, Set<String>> hosts) {
-    return hosts.entrySet().stream()
-        .map(entry -> entry.getKey() + " on " + String.join(", ", entry.getValue()))
-        .toList();
   }
 
   /** Returns a title with indented lines; empty if there are none. */

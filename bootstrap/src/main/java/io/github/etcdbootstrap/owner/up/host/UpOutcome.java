@@ -126,12 +126,8 @@ public record UpOutcome(
     for (HostResult end : results) {
       boolean hasFailed = !end.succeeded() && end.exit() != ExitCode.CHANGES_PENDING;
       if (hasFailed && !end.problem().isEmpty()) {
-        HostResult shown =
-            new HostResult(
-                end.host(),
-                end.exit(),
-                end.messages().stream().map(said -> forOwner(end.host(), said)).toList(),
-                end.failure());
+        Stream<Message> messages = end.messages().stream().map(said -> forOwner(end.host(), said));
+        HostResult shown = HostResult.of(end.host(), end.exit(), messages.toArray(Message[]::new));
         lines.add(end.host().label() + ": " + shown.problem());
         String advice = shown.text(Message.Kind.ADVICE).stripTrailing();
         if (!hasAdvice && !advice.isEmpty()) {
