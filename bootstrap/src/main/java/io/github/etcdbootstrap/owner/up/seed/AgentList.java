@@ -41,16 +41,11 @@ public record AgentList(Folder seed) {
     Optional<Content> file = seed.read(FILE);
     if (file.isPresent()) {
       YamlFields fields = new YamlFields(FILE, YamlReader.readMapping(FILE, file.get().bytes()));
-      fields
-          .mapping()
-          .entries()
-          .keySet()
-          .forEach(
-              name ->
-                  fields
-                      .string(name)
-                      .ifPresent(
-                          login -> agents.put(name, Destination.of(login).withKnownName(name))));
+      for (String name : fields.mapping().entries().keySet()) {
+        fields
+            .string(name)
+            .ifPresent(to -> agents.put(name, Destination.of(to).withKnownName(name)));
+      }
       fields.throwIfBad();
     }
     return agents;
@@ -86,8 +81,8 @@ public record AgentList(Folder seed) {
     return find(
         (name, login) ->
             isName(name, host.name())
-                || host.identity().addresses().stream()
-                    .anyMatch(own -> own.address().value().equals(login.host())));
+                || host.report().addresses().stream()
+                    .anyMatch(own -> own.value().equals(login.host())));
   }
 
   private Optional<Destination> find(BiPredicate<String, Destination> isIt) {
@@ -99,11 +94,7 @@ public record AgentList(Folder seed) {
 
   /** Returns the name of an agent whose login is in the list. */
   public String nameOf(Destination login) {
-    return all().entrySet().stream()
-        .filter(agent -> agent.getValue().equals(login))
-        .map(Map.Entry::getKey)
-        .findFirst()
-        .orElseThrow();
+    return find((name, other) -> other.equals(login)).flatMap(Destination::knownAs).orElseThrow();
   }
 
   private static boolean isName(String name, String hostname) {

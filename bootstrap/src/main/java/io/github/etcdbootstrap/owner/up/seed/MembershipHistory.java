@@ -130,11 +130,8 @@ public record MembershipHistory(Seed seed) {
 
   /** Returns whether a card has a mark that the seed lacks, as after an interrupted run. */
   boolean lacksMarkOf(ReachedHost host) {
-    return host.report().marks().entrySet().stream()
-        .anyMatch(
-            file ->
-                Mark.read(file.getKey(), file.getValue()).isPresent()
-                    && seed.read(Seed.MARKS + "/" + file.getKey()).isEmpty());
+    return host.report().marks().keySet().stream()
+        .anyMatch(name -> seed.read(Seed.MARKS + "/" + name).isEmpty());
   }
 
   /** Adds the marks and the earlier births among the files of a host. */
@@ -155,14 +152,13 @@ public record MembershipHistory(Seed seed) {
    */
   public void collect(List<ReachedHost> hosts, String when) {
     hosts.forEach(host -> add(host.report().marks()));
-    birth()
-        .filter(any -> hasBegun())
-        .ifPresent(
-            birth ->
-                hosts.stream()
-                    .filter(host -> !hasBirth(host, birth))
-                    .flatMap(host -> founder(birth, host).stream())
-                    .forEach(founder -> mayHaveRun(birth, founder, when)));
+    if (hasBegun()) {
+      Birth birth = birth().orElseThrow();
+      hosts.stream()
+          .filter(host -> !hasBirth(host, birth))
+          .flatMap(host -> founder(birth, host).stream())
+          .forEach(founder -> mayHaveRun(birth, founder, when));
+    }
   }
 
   /**

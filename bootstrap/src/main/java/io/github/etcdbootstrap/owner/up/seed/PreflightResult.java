@@ -21,7 +21,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /**
  * The result of checking all hosts before anything is changed.
@@ -147,16 +146,15 @@ public record PreflightResult(
 
   private static PreflightResult ofKnown(
       HostSurvey survey, UpSeed seed, ClusterSpec spec, boolean hasRun, InputProblems wrongs) {
-    List<ReachedHost> joining =
-        survey.hosts().stream().filter(host -> Inventory.isNew(spec, host)).toList();
+    List<ReachedHost> joining = new ArrayList<>();
     Map<ReachedHost, Member> members = new LinkedHashMap<>();
-    survey.hosts().stream()
-        .filter(host -> !joining.contains(host))
-        .forEach(
-            host ->
-                wrongs
-                    .collect(() -> Inventory.memberOf(spec, host))
-                    .ifPresent(self -> members.put(host, self)));
+    for (ReachedHost host : survey.hosts()) {
+      if (Inventory.isNew(spec, host)) {
+        joining.add(host);
+      } else {
+        wrongs.collect(() -> Inventory.memberOf(spec, host)).ifPresent(m -> members.put(host, m));
+      }
+    }
     if (hasRun) {
       exchanged(members, seed).ifPresent(wrongs::add);
       wrongs.collect(() -> Inventory.newMembers(joining));
@@ -186,19 +184,18 @@ public record PreflightResult(
     while (moved.values().removeIf(member -> !moved.containsKey(member.address()))) {
       // A member that can move to a free address frees its own for the next one.
     }
-    return moved.values().stream()
-        .findFirst()
-        .map(
-            first ->
-                new Problem(
-                    "%s have swapped addresses, and etcd does not allow two members at one address"
-                        .formatted(
-                            moved.values().stream()
-                                .map(member -> member.name().value())
-                                .collect(Collectors.joining(" and "))),
-                    "give %s a third address, on the host and in %s, and run this command; then"
-                            .formatted(first.name(), seed.inventoryFile())
-                        + " change it to %s and run it again".formatted(first.address())));
+    if (moved.isEmpty()) {
+      return Optional.empty();
+    }
+    Member first = moved.values().iterator().next();
+    List<String> names = moved.values().stream().map(member -> member.name().value()).toList();
+    return Optional.of(
+        new Problem(
+            "%s have swapped addresses, and etcd does not allow two members at one address"
+                .formatted(String.join(" and ", names)),
+            "give %s a third address, on the host and in %s, and run this command; then"
+                    .formatted(first.name(), seed.inventoryFile())
+                + " change it to %s and run it again".formatted(first.address())));
   }
 
   private static Problem joinsNothing(ReachedHost host, UpSeed seed) {

@@ -52,7 +52,7 @@ record SeedCopy(String place, SeedRevision revision, Map<String, Content> files)
                     theirs.members().stream().filter(member::clashesWith).allMatch(member::equals))
         && Stream.of(Seed.TEMPLATE, CertificateFiles.CA)
             .allMatch(name -> Objects.equals(files.get(name), other.files.get(name)))
-        && Stream.of(Seed.ALERT, Seed.K3S_ADDRESS, Seed.REGISTRIES, Seed.VOLUMES, Seed.VOLUME_STORE)
+        && SeedRevision.SETTINGS.stream()
             .filter(files::containsKey)
             .allMatch(name -> files.get(name).equals(other.files.get(name)));
   }

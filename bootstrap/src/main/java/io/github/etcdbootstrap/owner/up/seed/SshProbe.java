@@ -14,6 +14,7 @@ import io.github.etcdbootstrap.core.status.Vitals;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
+import io.github.etcdbootstrap.owner.up.ssh.HostCall;
 import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import io.github.etcdbootstrap.owner.up.ssh.RemoteHost;
 import io.github.etcdbootstrap.owner.up.ssh.Ssh;
@@ -109,19 +110,11 @@ public final class SshProbe implements PiProbe {
   private void runScript(RemoteHost host, String name, String mode, Consumer<PiReading> receiver) {
     PiShell shell = PiShell.over(host.rootCommand());
     receiver.accept(PiReading.PENDING);
-    Commands.Outcome ended =
-        host.run(
-            HostScript.STATUS
-                .call(name, mode)
-                .within(LONGEST)
-                .withInput(Program.script(Vitals.SCRIPT))
-                .withListener(
-                    new OutputListener(
-                        Vitals.listener(
-                            name,
-                            shell,
-                            vitals -> receiver.accept(PiReading.of(withoutOwnLock(vitals)))),
-                        line -> {})));
+    Consumer<String> onLine =
+        Vitals.listener(name, shell, found -> receiver.accept(PiReading.of(withoutOwnLock(found))));
+    HostCall call =
+        HostScript.STATUS.call(name, mode).within(LONGEST).withInput(Program.script(Vitals.SCRIPT));
+    Commands.Outcome ended = host.run(call.withListener(new OutputListener(onLine, line -> {})));
     if (!ended.succeeded()) {
       receiver.accept(PiReading.failed(shell, SafeText.text(ended.reason())));
     }

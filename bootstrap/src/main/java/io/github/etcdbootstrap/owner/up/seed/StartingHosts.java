@@ -43,12 +43,9 @@ public record StartingHosts(UpSeed seed, Duration patience, Clock clock, Progres
       show(survey, end);
     }
     if (end.isOver()) {
-      survey
-          .missing()
-          .forEach(
-              host ->
-                  view.finish(
-                      host.destination(), "no answer within " + WaitTime.minutes(patience)));
+      for (HostSurvey.Missing host : survey.missing()) {
+        view.finish(host.destination(), "no answer within " + WaitTime.minutes(patience));
+      }
     }
     // The reports of the other hosts are outdated by now, above all their clocks.
     return survey.again();
