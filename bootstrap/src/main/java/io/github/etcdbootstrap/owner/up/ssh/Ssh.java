@@ -1,8 +1,6 @@
 package io.github.etcdbootstrap.owner.up.ssh;
 
-import io.github.etcdbootstrap.core.host.CommandInput;
 import io.github.etcdbootstrap.core.host.Commands;
-import io.github.etcdbootstrap.core.host.OutputListener;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.seed.IdentityFiles;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
@@ -116,9 +114,7 @@ public final class Ssh implements RemoteHosts, AutoCloseable {
           "install the OpenSSH client (Debian: openssh-client; Windows: run this in WSL)");
     }
     // The path of a socket may have about 100 bytes, and ssh adds 17 to it.
-    Commands.Outcome made =
-        commands.run(
-            SHORT, CommandInput.NONE, OutputListener.NONE, "mktemp", "-d", "/tmp/up.XXXXXX");
+    Commands.Outcome made = commands.run(SHORT, "mktemp", "-d", "/tmp/up.XXXXXX");
     if (!made.succeeded()) {
       throw new HostFailure(
           "no folder could be created in /tmp: " + made.reason(), "free some space there");
@@ -241,19 +237,14 @@ public final class Ssh implements RemoteHosts, AutoCloseable {
 
   @Override
   public void close() {
-    HostTasks.map(
-        connections,
-        connection -> {
-          connection.close();
-          return connection;
-        });
+    HostTasks.forEach(connections, SshConnection::close);
     agent.close();
     removeFolder();
   }
 
   private void removeFolder() {
     if (hasFolder.getAndSet(false)) {
-      commands.run(SHORT, CommandInput.NONE, OutputListener.NONE, "rm", "-rf", folder);
+      commands.run(SHORT, "rm", "-rf", folder);
     }
   }
 }

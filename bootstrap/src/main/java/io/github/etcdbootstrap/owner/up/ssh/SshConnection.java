@@ -15,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The connection to a host. The first session keeps it open, and all commands share it. */
 final class SshConnection implements RemoteHost {
@@ -132,10 +133,9 @@ final class SshConnection implements RemoteHost {
 
   /** Lets doas or sudo on the host ask for the password on this terminal. */
   private void askForPassword(String folder) {
-    List<String> arguments = new ArrayList<>(List.of("-c", ON_TERMINAL, terminal, "ssh"));
-    arguments.addAll(besides("-tt", HostScript.ASK.line(List.of(folder))));
-    if (run(PASSWORD_TIMEOUT, CommandInput.OPEN, OutputListener.NONE, "sh", arguments)
-        .succeeded()) {
+    List<String> words = new ArrayList<>(List.of("sh", "-c", ON_TERMINAL, terminal));
+    words.addAll(besides("-tt", HostScript.ASK.line(List.of(folder))));
+    if (run(PASSWORD_TIMEOUT, CommandInput.OPEN, OutputListener.NONE, words).succeeded()) {
       becomeRoot = "sh " + folder + "/as";
     }
   }
@@ -171,15 +171,9 @@ final class SshConnection implements RemoteHost {
   public Commands.Outcome run(HostCall call) {
     List<String> words = new ArrayList<>();
     call.file().ifPresent(file -> words.addAll(List.of("sh", "-c", Frame.INTO, file)));
-    words.add("ssh");
     words.addAll(besides("-T", asRoot(Frame.line(call))));
     Commands.Outcome framed =
-        run(
-            call.timeout(),
-            call.input(),
-            Frame.inside(call.listener()),
-            words.get(0),
-            words.subList(1, words.size()));
+        run(call.timeout(), call.input(), Frame.inside(call.listener()), words);
     String reason = framed.err().isEmpty() ? "the answer is incomplete" : framed.err();
     return Frame.open(call, framed)
         .orElse(new Commands.Outcome(call.script().toString(), INCOMPLETE, "", reason));
@@ -187,18 +181,18 @@ final class SshConnection implements RemoteHost {
 
   @Override
   public Optional<String> newLogin(Optional<String> identity) {
-    List<String> arguments = new ArrayList<>(List.of("-oLogLevel=DEBUG2"));
+    List<String> words = new ArrayList<>(List.of("ssh", "-oLogLevel=DEBUG2"));
     identity.ifPresent(
         file ->
-            arguments.addAll(
+            words.addAll(
                 List.of("-oIdentityAgent=none", "-oIdentitiesOnly=yes", "-oIdentityFile=" + file)));
-    arguments.addAll(options);
-    arguments.addAll(
+    words.addAll(options);
+    words.addAll(
         List.of(
             "-T", "-S", "none", "-oControlMaster=no", "-oBatchMode=" + (mayAsk ? "no" : "yes")));
-    arguments.addAll(List.of(to.login(), "true"));
+    words.addAll(List.of(to.login(), "true"));
     Supplier<String> login =
-        () -> run(PASSWORD_TIMEOUT, CommandInput.NONE, OutputListener.NONE, "ssh", arguments).err();
+        () -> run(PASSWORD_TIMEOUT, CommandInput.NONE, OutputListener.NONE, words).err();
     String said = mayAsk ? LiveLines.whileAsking(login) : login.get();
     Optional<String> key =
         ACCEPTED_KEY
@@ -215,27 +209,23 @@ final class SshConnection implements RemoteHost {
   }
 
   /**
-   * Returns the arguments for another session over this connection.
+   * Returns the command for another session over this connection.
    *
    * @param terminal the option that requests a terminal on the host (-tt), or none (-T)
    */
   private List<String> besides(String terminal, String line) {
-    List<String> arguments = new ArrayList<>(options);
-    arguments.addAll(List.of(terminal, "-S", socket, "-oControlMaster=no", "-oBatchMode=yes"));
-    arguments.addAll(List.of(to.login(), line));
-    return arguments;
+    List<String> session =
+        List.of(terminal, "-S", socket, "-oControlMaster=no", "-oBatchMode=yes", to.login(), line);
+    return Stream.of(List.of("ssh"), options, session).flatMap(List::stream).toList();
   }
 
   private Commands.Outcome run(
-      Duration limit,
-      CommandInput input,
-      OutputListener listener,
-      String program,
-      List<String> arguments) {
+      Duration limit, CommandInput input, OutputListener listener, List<String> words) {
+    String[] arguments = words.stream().skip(1).toArray(String[]::new);
     onCommand.accept(to, limit);
     Commands.Outcome outcome;
     try {
-      outcome = commands.run(limit, input, listener, program, arguments.toArray(String[]::new));
+      outcome = commands.run(limit, input, listener, words.get(0), arguments);
     } catch (HostFailure e) {
       throw new HostFailure(
           to.label() + " did not answer within " + limit.toSeconds() + " s",

@@ -5,6 +5,7 @@ import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.core.text.Shell;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -134,16 +135,12 @@ public final class SshException extends HostFailure {
     }
     Matcher failedLogin = LOGIN_FAILED.matcher(errors);
     if (failedLogin.find()) {
+      String before = errors.substring(0, errors.lastIndexOf('\n', failedLogin.start()) + 1);
+      String methods = Optional.ofNullable(failedLogin.group(1)).orElse("password");
       return new SshException(
           to,
-          ": the login as this user was rejected"
-              + quoted(
-                  messages(errors.substring(0, errors.lastIndexOf('\n', failedLogin.start()) + 1))),
-          SshReasons.remedy(errors)
-              .orElseGet(
-                  () ->
-                      loginRemedy(
-                          to, Optional.ofNullable(failedLogin.group(1)).orElse("password"))),
+          ": the login as this user was rejected" + quoted(messages(before)),
+          SshReasons.remedy(errors).orElse(loginRemedy(to, methods)),
           true,
           Reach.ofFailedLogin(failedLogin.group(), outcome.err()));
     } else if (errors.contains(TOO_MANY_KEYS)) {
@@ -156,14 +153,11 @@ public final class SshException extends HostFailure {
     }
     List<String> messages = messages(errors);
     String cause = cause(messages);
-    List<String> others =
-        messages.stream()
-            .filter(
-                line ->
-                    !line.equals(cause)
-                        && !(errors.contains(VIA_JUMP_HOST)
-                            && AFTER_JUMP_HOST_FAILURE.matcher(line).matches()))
-            .toList();
+    List<String> others = new ArrayList<>(messages);
+    others.removeIf(cause::equals);
+    if (errors.contains(VIA_JUMP_HOST)) {
+      others.removeIf(AFTER_JUMP_HOST_FAILURE.asMatchPredicate());
+    }
     return new SshException(
         to,
         " cannot be reached: " + cause.replaceFirst("^ssh: ", "") + quoted(others),
