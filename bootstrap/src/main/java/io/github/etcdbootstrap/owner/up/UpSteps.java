@@ -295,33 +295,22 @@ record UpSteps(
   Optional<Stage> alone() {
     FleetStep look = new LookAtHosts(context, /* adoptsSpareCards= */ false);
     FleetStep agents = new FindAgents(context, List.of(), any -> true);
-    return options
-        .job(Job.DestroyJob.class)
-        .map(
-            job ->
-                Stage.essential(
-                    look,
-                    new LockHosts(context, MEMBER),
-                    new TakeNewerSeed(seed().sync(), view()),
-                    agents,
-                    new RemoveCluster(context)))
-        .or(() -> shutdown().map(Stage::essential))
-        .or(
-            () ->
-                options
-                    .job(Job.VolumeListJob.class)
-                    .map(
-                        job ->
-                            Stage.essential(
-                                look, agents, new ListVolumeCopies(context, job.claim()))))
-        .or(
-            () ->
-                options
-                    .job(Job.VolumeCopyJob.class)
-                    .map(
-                        job ->
-                            Stage.essential(
-                                look, agents, new BackUpVolumes(context, job.claim()))));
+    if (options.job(Job.DestroyJob.class).isPresent()) {
+      return Optional.of(
+          Stage.essential(
+              look,
+              new LockHosts(context, MEMBER),
+              new TakeNewerSeed(seed().sync(), view()),
+              agents,
+              new RemoveCluster(context)));
+    }
+    Optional<FleetStep> list =
+        options.job(Job.VolumeListJob.class).map(job -> new ListVolumeCopies(context, job.claim()));
+    Optional<FleetStep> copy =
+        options.job(Job.VolumeCopyJob.class).map(job -> new BackUpVolumes(context, job.claim()));
+    return shutdown()
+        .map(Stage::essential)
+        .or(() -> list.or(() -> copy).map(step -> Stage.essential(look, agents, step)));
   }
 
   Optional<ShutDownCluster> shutdown() {

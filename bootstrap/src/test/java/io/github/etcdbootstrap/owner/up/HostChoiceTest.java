@@ -69,7 +69,7 @@ class HostChoiceTest {
     UpSeed seed = new UpSeed(OwnersFolder.at(folder.toString()), null, "", Optional.empty());
     List<Destination> hosts = Stream.of(named).map(Destination::of).toList();
     TypedCommand line = new TypedCommand(List.of(), hosts, Duration.ZERO, new SuggestedCommand(""));
-    return HostSearch.surveyAll(seed, line, this::look);
+    return new HostSearch(seed, line, null, null, false, null).surveyAll(this::look);
   }
 
   @Test

@@ -5,6 +5,7 @@ import io.github.etcdbootstrap.core.port.Folder;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
+import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import io.github.etcdbootstrap.owner.up.ssh.HostTasks;
 import java.time.Duration;
@@ -29,14 +30,7 @@ public record ClusterReport(Folder seed, Supplier<String> overview, String headi
   public String of(HostSurvey survey) {
     Stream<String> missing =
         survey.missing().stream().map(host -> part(host.destination().login(), host.problem()));
-    Stream<String> reached =
-        HostTasks.map(
-            survey.hosts(),
-            host ->
-                part(
-                    host.name() + " (" + host.login() + ")",
-                    () -> host.run(HostScript.REPORT.call().within(LIMIT))))
-            .stream();
+    Stream<String> reached = HostTasks.map(survey.hosts(), this::part).stream();
     return Stream.concat(missing, reached).collect(Collectors.joining("", beginning(), ""));
   }
 
@@ -49,6 +43,11 @@ public record ClusterReport(Folder seed, Supplier<String> overview, String headi
 
   private String beginning() {
     return PublicText.of(seed).of(overview.get()) + "\n" + heading;
+  }
+
+  private String part(ReachedHost host) {
+    String title = host.name() + " (" + host.login() + ")";
+    return part(title, () -> host.run(HostScript.REPORT.call().within(LIMIT)));
   }
 
   private String part(String host, Supplier<Commands.Outcome> script) {

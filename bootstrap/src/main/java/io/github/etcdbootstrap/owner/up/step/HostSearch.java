@@ -33,7 +33,7 @@ public record HostSearch(
 
   /** Connects to the named hosts and to all members, and waits for those that are starting. */
   public HostSurvey look() {
-    HostSurvey first = surveyAll(seed, line, this::look);
+    HostSurvey first = surveyAll(this::look);
     return new StartingHosts(seed, line.timeout(), clock, view)
         .await(first, this::lookAgain)
         .distinct(seed.spec().isPresent());
@@ -56,10 +56,14 @@ public record HostSearch(
             before ->
                 new HostSurvey(before.hosts(), List.of())
                     .plus(
-                        HostSurvey.poll(
-                            ssh,
-                            before.missing().stream().map(HostSurvey.Missing::destination).toList(),
-                            terminal)));
+                        poll(
+                            before.missing().stream()
+                                .map(HostSurvey.Missing::destination)
+                                .toList())));
+  }
+
+  private HostSurvey poll(List<Destination> hosts) {
+    return HostSurvey.poll(ssh, hosts, terminal);
   }
 
   /** Tries again to connect to the hosts that did not answer before. */
@@ -71,28 +75,21 @@ public record HostSearch(
             .toList();
     List<HostSurvey.Missing> others =
         before.missing().stream().filter(host -> !host.mayBeStarting()).toList();
-    Function<List<Destination>, HostSurvey> looking =
-        hosts -> HostSurvey.poll(ssh, hosts, terminal);
-    HostSurvey named = looking.apply(starting.stream().filter(line.hosts()::contains).toList());
-    return surveyOthers(seed, line, new HostSurvey(before.hosts(), others).plus(named), looking);
+    HostSurvey named = poll(starting.stream().filter(line.hosts()::contains).toList());
+    return surveyOthers(new HostSurvey(before.hosts(), others).plus(named), this::poll);
   }
 
   /**
    * Connects to the named hosts, and then to all other members, since every member has to learn of
    * changes. The hosts may know members that are missing in the seed on this machine.
    */
-  public static HostSurvey surveyAll(
-      UpSeed seed, TypedCommand line, Function<List<Destination>, HostSurvey> looking) {
-    HostSurvey named =
-        line.hosts().isEmpty() ? new HostSurvey(List.of(), List.of()) : looking.apply(line.hosts());
-    return surveyOthers(seed, line, named, looking);
+  public HostSurvey surveyAll(Function<List<Destination>, HostSurvey> looking) {
+    HostSurvey named = line.hosts().isEmpty() ? HostSurvey.NONE : looking.apply(line.hosts());
+    return surveyOthers(named, looking);
   }
 
-  private static HostSurvey surveyOthers(
-      UpSeed seed,
-      TypedCommand line,
-      HostSurvey first,
-      Function<List<Destination>, HostSurvey> looking) {
+  private HostSurvey surveyOthers(
+      HostSurvey first, Function<List<Destination>, HostSurvey> looking) {
     List<ReachedHost> hosts = new ArrayList<>(first.hosts());
     List<HostSurvey.Missing> missing = new ArrayList<>(first.missing());
     Set<Destination> visited = new HashSet<>();
@@ -100,7 +97,7 @@ public record HostSearch(
     missing.forEach(host -> visited.add(host.destination()));
     while (true) {
       Optional<ClusterSpec> spec = seed.sync().newer(hosts).spec();
-      List<Destination> others = spec.map(s -> others(seed, s, hosts, visited)).orElse(List.of());
+      List<Destination> others = spec.map(s -> others(s, hosts, visited)).orElse(List.of());
       if (others.isEmpty()) {
         return new HostSurvey(hosts, missing);
       }
@@ -109,7 +106,7 @@ public record HostSearch(
       missing.addAll(more.missing());
       for (ReachedHost host : more.hosts()) {
         if (Inventory.isNew(spec.get(), host)) {
-          missing.add(new HostSurvey.Missing(host.destination(), unknownHost(host, seed, line)));
+          missing.add(new HostSurvey.Missing(host.destination(), unknownHost(host)));
         } else {
           hosts.add(host);
         }
@@ -117,8 +114,8 @@ public record HostSearch(
     }
   }
 
-  private static List<Destination> others(
-      UpSeed seed, ClusterSpec spec, List<ReachedHost> hosts, Set<Destination> visited) {
+  private List<Destination> others(
+      ClusterSpec spec, List<ReachedHost> hosts, Set<Destination> visited) {
     return spec.members().stream()
         .filter(member -> hosts.stream().noneMatch(host -> Inventory.isMember(spec, host, member)))
         .filter(member -> visited.stream().noneMatch(to -> to.leadsTo(member)))
@@ -128,7 +125,7 @@ public record HostSearch(
   }
 
   /** Reports a host at a member's address that is another machine. It was not named to join. */
-  private static Problem unknownHost(ReachedHost host, UpSeed seed, TypedCommand line) {
+  private Problem unknownHost(ReachedHost host) {
     return new Problem(
         "%s: this is %s, which is not a member in %s"
             .formatted(host.login(), host.name(), seed.inventoryFile()),

@@ -114,13 +114,12 @@ public final class Rollout {
       results.addAll(together(ready, this::apply));
       return results;
     }
-    unchanged.stream()
-        .filter(result -> ready.contains(result.host()))
-        .forEach(
-            result -> {
-              results.add(result);
-              progress.finish(result.host().destination(), UNCHANGED);
-            });
+    for (HostResult result : unchanged) {
+      if (ready.contains(result.host())) {
+        results.add(result);
+        progress.finish(result.host().destination(), UNCHANGED);
+      }
+    }
     List<ReachedHost> rest = new ArrayList<>(without(results));
     rest.forEach(host -> progress.idle(host.destination(), "queued"));
     // Hosts that are down come first: a healthy one restarts only while a majority stays healthy.
@@ -295,11 +294,8 @@ public final class Rollout {
   }
 
   private Supplier<HostResult> attempt(ReachedHost host, List<String> command) {
-    return () -> run(host, listener(host), command.toArray(String[]::new));
-  }
-
-  private HostResult run(ReachedHost host, OutputListener listener, String... command) {
-    return run(host, () -> host.program().run(listener, command));
+    String[] words = command.toArray(String[]::new);
+    return () -> run(host, () -> host.program().run(listener(host), words));
   }
 
   private HostResult run(ReachedHost host, Supplier<HostResult> program) {
