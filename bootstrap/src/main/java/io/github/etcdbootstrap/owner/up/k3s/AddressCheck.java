@@ -7,7 +7,6 @@ import io.github.etcdbootstrap.core.model.SharedAddress;
 import io.github.etcdbootstrap.core.seed.MemberIdentity;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Problem;
-import io.github.etcdbootstrap.owner.up.host.HostAddress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import io.github.etcdbootstrap.owner.up.ssh.HostCall;
@@ -16,7 +15,6 @@ import io.github.etcdbootstrap.owner.up.ssh.HostTasks;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Checks the address that K3s' servers share, before anything is changed.
@@ -36,20 +34,19 @@ public record AddressCheck(SharedAddress address, ClusterSpec spec, List<Reached
    * @throws BadInput if one has
    */
   public void requireNoMachine(Collection<Destination> agents) {
-    Stream<String> members =
-        spec.members().stream()
-            .filter(member -> member.address().equals(address.address()))
-            .map(member -> member.name().value());
-    Stream<String> own =
-        hosts.stream().filter(host -> has(host, address.address())).map(ReachedHost::name);
-    Stream<String> ofAgents =
-        agents.stream()
-            .filter(agent -> agent.host().equals(address.toString()))
-            .map(agent -> "a K3s agent");
-    Stream.of(members, own, ofAgents)
-        .flatMap(names -> names)
-        .findFirst()
-        .ifPresent(name -> refuse("is the address of " + name));
+    for (Member member : spec.members()) {
+      if (member.address().equals(address.address())) {
+        refuse("is the address of " + member.name().value());
+      }
+    }
+    for (ReachedHost host : hosts) {
+      if (has(host, address.address())) {
+        refuse("is the address of " + host.name());
+      }
+    }
+    if (agents.stream().anyMatch(agent -> agent.host().equals(address.toString()))) {
+      refuse("is the address of a K3s agent");
+    }
   }
 
   private static boolean has(ReachedHost host, IpAddress address) {
@@ -98,22 +95,20 @@ public record AddressCheck(SharedAddress address, ClusterSpec spec, List<Reached
   /** Returns true if a machine answers at the address that is not one of these hosts. */
   boolean isTaken() {
     // The address may have moved since the hosts were asked.
-    return hosts.stream().noneMatch(this::isHolding)
+    return holders(address, hosts).isEmpty()
         && hosts.stream().findFirst().filter(host -> !isFree(host)).isPresent()
-        && HostTasks.map(hosts, ReachedHost::again).stream().noneMatch(this::isHolding);
+        && holders(address, HostTasks.map(hosts, ReachedHost::again)).isEmpty();
   }
 
-  private boolean isHolding(ReachedHost host) {
-    return host.report().sharedAddress().equals(Optional.of(address.address()));
+  /** Returns the hosts that held the address when they were last looked at. */
+  static List<ReachedHost> holders(SharedAddress address, List<ReachedHost> hosts) {
+    return hosts.stream()
+        .filter(host -> host.report().sharedAddress().equals(Optional.of(address.address())))
+        .toList();
   }
 
   private boolean isFree(ReachedHost host) {
-    String card =
-        host.report().ownAddresses().stream()
-            .filter(own -> own.hasInNetwork(address.address()))
-            .map(HostAddress::networkInterface)
-            .findFirst()
-            .orElse("eth0");
+    String card = AddressFiles.networkInterface(host, own -> own.hasInNetwork(address.address()));
     HostCall call = HostScript.ADDRESS.call("is-free", address.toString(), card);
     return host.question("the state of " + address, call).exitCode() == 0;
   }

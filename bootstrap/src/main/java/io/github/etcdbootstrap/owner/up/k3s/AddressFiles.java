@@ -9,9 +9,9 @@ import io.github.etcdbootstrap.core.model.Ownership;
 import io.github.etcdbootstrap.core.model.SharedAddress;
 import io.github.etcdbootstrap.core.program.Program;
 import io.github.etcdbootstrap.owner.up.host.HostAddress;
-import io.github.etcdbootstrap.owner.up.host.HostFiles;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -28,7 +28,7 @@ public record AddressFiles(SharedAddress address, ClusterSpec spec) {
   }
 
   /** Returns what has to be there before keepalived starts. */
-  HostFiles first(ReachedHost host) {
+  List<NodeFile> first(ReachedHost host) {
     return lacking(host, first());
   }
 
@@ -41,8 +41,9 @@ public record AddressFiles(SharedAddress address, ClusterSpec spec) {
   }
 
   /** Returns the settings of keepalived. */
-  HostFiles last(ReachedHost host, Member self) {
-    return lacking(host, Stream.of(last(self, networkInterface(host, self))));
+  List<NodeFile> last(ReachedHost host, Member self) {
+    String card = networkInterface(host, own -> own.address().equals(self.address()));
+    return lacking(host, Stream.of(last(self, card)));
   }
 
   private NodeFile last(Member self, String networkInterface) {
@@ -58,8 +59,8 @@ public record AddressFiles(SharedAddress address, ClusterSpec spec) {
     return first(host).isEmpty() && last(host, self).isEmpty();
   }
 
-  private static HostFiles lacking(ReachedHost host, Stream<NodeFile> files) {
-    return new HostFiles(files.filter(file -> !host.report().has(file)).toList(), List.of());
+  private static List<NodeFile> lacking(ReachedHost host, Stream<NodeFile> files) {
+    return files.filter(file -> !host.report().has(file)).toList();
   }
 
   /** The first member of the inventory that is ready takes the address if nobody holds it. */
@@ -88,9 +89,9 @@ public record AddressFiles(SharedAddress address, ClusterSpec spec) {
     return others.isEmpty() ? "" : "unicast_peer {\n%s  }".formatted(others);
   }
 
-  private static String networkInterface(ReachedHost host, Member self) {
+  static String networkInterface(ReachedHost host, Predicate<HostAddress> which) {
     return host.report().ownAddresses().stream()
-        .filter(own -> own.address().equals(self.address()))
+        .filter(which)
         .map(HostAddress::networkInterface)
         .findFirst()
         .orElse("eth0");

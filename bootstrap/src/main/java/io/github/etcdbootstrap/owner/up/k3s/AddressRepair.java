@@ -11,7 +11,6 @@ import io.github.etcdbootstrap.owner.up.step.HostChange;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Makes sure that one server holds the address that K3s' servers share, and only one.
@@ -27,13 +26,7 @@ record AddressRepair(SharedAddress address, List<ReachedHost> servers, UpContext
 
   /** Returns whether exactly one server held the address when the hosts were last looked at. */
   boolean isHeldByOne() {
-    return holders(servers).size() == 1;
-  }
-
-  private List<ReachedHost> holders(List<ReachedHost> hosts) {
-    return hosts.stream()
-        .filter(host -> host.report().sharedAddress().equals(Optional.of(address.address())))
-        .toList();
+    return AddressCheck.holders(address, servers).size() == 1;
   }
 
   /**
@@ -73,7 +66,7 @@ record AddressRepair(SharedAddress address, List<ReachedHost> servers, UpContext
               .formatted(ready.get(0).remote().rootCommand()));
     }
     Fleet fleet = before.lookAgain(servers);
-    List<ReachedHost> holders = holders(fleet.hosts());
+    List<ReachedHost> holders = AddressCheck.holders(address, fleet.hosts());
     if (holders.size() > 1) {
       throw new HostFailure(
           "K3s' address %s is held by more than one server: %s"
@@ -88,7 +81,7 @@ record AddressRepair(SharedAddress address, List<ReachedHost> servers, UpContext
     return Deadline.in(context.clock(), ELECTION).await(PAUSE, () -> isFine(host, "shared"));
   }
 
-  private static boolean isFine(ReachedHost host, String... check) {
+  static boolean isFine(ReachedHost host, String... check) {
     return host.question("the state of the shared address", HostScript.K3S_READY.call(check))
             .exitCode()
         == 0;

@@ -6,7 +6,6 @@ import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.model.NodeFile;
 import io.github.etcdbootstrap.core.model.Ownership;
 import io.github.etcdbootstrap.core.text.YamlString;
-import io.github.etcdbootstrap.owner.up.host.HostFiles;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import java.util.List;
 import java.util.Optional;
@@ -42,8 +41,7 @@ public record AgentToken(String text) {
   /** Writes the token into the settings of a server, which reads them when K3s starts. */
   public void saveOn(ReachedHost server) {
     Content settings = Content.of("agent-token: " + YamlString.of(text) + "\n");
-    server.receive(
-        new HostFiles(List.of(new NodeFile(SETTINGS, settings, Ownership.root(0600))), List.of()));
+    server.receive(List.of(new NodeFile(SETTINGS, settings, Ownership.root(0600))));
   }
 
   @Override

@@ -13,7 +13,6 @@ import io.github.etcdbootstrap.owner.up.step.HostChange;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -57,13 +56,9 @@ public record BringBackK3s(UpContext context, K3sRequest request) implements Fle
     installation.requirePrepared(prepared);
     Map<ReachedHost, String> commands = installation.commands(prepared);
     // K3s' keys exist, so no server has to wait for another.
-    return installation.completing(
-        Changes.together(
-            down.stream()
-                .map(
-                    host ->
-                        curable(
-                            installation.change(host, Optional.ofNullable(commands.get(host)))))));
+    Stream<HostChange> changes =
+        down.stream().map(host -> installation.change(host, commands)).map(this::curable);
+    return installation.completing(Changes.together(changes));
   }
 
   /**

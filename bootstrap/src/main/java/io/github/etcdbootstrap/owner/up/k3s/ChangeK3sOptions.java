@@ -3,10 +3,12 @@ package io.github.etcdbootstrap.owner.up.k3s;
 import io.github.etcdbootstrap.core.k3s.DifferingOptions;
 import io.github.etcdbootstrap.core.k3s.K3sOption;
 import io.github.etcdbootstrap.core.k3s.ServerSettings;
+import io.github.etcdbootstrap.core.k3s.ServiceScript;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.MessageText;
 import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.text.Enumeration;
+import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.owner.up.gate.K3sGate;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
@@ -70,20 +72,14 @@ public record ChangeK3sOptions(UpContext context, K3sRequest request) implements
 
   private static HostChange change(K3sGate gate, OptionPlan.Server server) {
     ReachedHost host = server.host();
+    Problem notInstalled =
+        host.problem("K3s is not installed there", "repair that, then run the same command again");
     Runnable action =
-        () ->
-            new K3sTrial(gate, host, ServerSettings.SERVICE)
-                .run(
-                    Optional.of(
-                        server
-                            .changedScript()
-                            .orElseThrow(
-                                () ->
-                                    new HostFailure(
-                                        host.problem(
-                                            "K3s is not installed there",
-                                            "repair that, then run the same command again")))
-                            .file()));
+        () -> {
+          ServiceScript script =
+              server.changedScript().orElseThrow(() -> new HostFailure(notInstalled));
+          new K3sTrial(gate, host, ServerSettings.SERVICE).run(Optional.of(script.file()));
+        };
     return new HostChange(host, "change K3s' options", action)
         .shownAs("changing K3s' options", "changed K3s' options");
   }
@@ -111,12 +107,9 @@ public record ChangeK3sOptions(UpContext context, K3sRequest request) implements
     List<K3sOption> before =
         plan.servers().stream()
             .filter(server -> server.host() == failed)
-            .flatMap(
-                server ->
-                    server.change().before().stream()
-                        .filter(
-                            option ->
-                                !server.change().kept().contains(option) && !option.isSecret()))
+            .map(OptionPlan.Server::change)
+            .flatMap(change -> change.before().stream().filter(one -> !change.kept().contains(one)))
+            .filter(option -> !option.isSecret())
             .toList();
     return changed.isEmpty()
         ? "The other servers were not touched."

@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -70,10 +69,7 @@ public record InstallK3s(UpContext context, K3sRequest request, Predicate<Fleet>
             ? Stream.of()
             : prepared.stream().map(HostResult::host);
     return installation
-        .completing(
-            Changes.inTurn(
-                hosts.map(
-                    host -> installation.change(host, Optional.ofNullable(commands.get(host))))))
+        .completing(Changes.inTurn(hosts.map(host -> installation.change(host, commands))))
         .then(after -> showNodes(after, installation.again()));
   }
 

@@ -10,6 +10,7 @@ import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.owner.up.host.K3sNodes;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.host.Summary;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -43,13 +44,9 @@ record K3sInstallChoice(InstallLine typed, K3sNodes nodes, Optional<SharedAddres
         known.isPresent()
             ? typed.options().stream().filter(SecretOptions::isSecret)
             : typed.arguments().stream();
-    return Stream.concat(
-            (host.report().runsK3s() && known.isPresent()
-                    ? inherited
-                    : K3sSettings.missing(host, inherited))
-                .stream(),
-            own)
-        .toList();
+    boolean isRunning = host.report().runsK3s() && known.isPresent();
+    List<String> needed = isRunning ? inherited : K3sSettings.missing(host, inherited);
+    return Stream.concat(needed.stream(), own).toList();
   }
 
   private boolean isAddress(String option) {
@@ -101,24 +98,18 @@ record K3sInstallChoice(InstallLine typed, K3sNodes nodes, Optional<SharedAddres
         K3sOption.parse(
             Stream.concat(inherited().stream(), typed.sharedOptions().stream()).toList());
     List<K3sOption> others = K3sOption.parse(ofAny().toList());
-    List<String> lines =
-        Stream.concat(
-                others.stream()
-                    .filter(option -> !own.contains(option))
-                    .map(
-                        option ->
-                            (K3sOption.parse(shared()).contains(option)
-                                    ? "only the others have "
-                                    : "only some servers have ")
-                                + option),
-                own.stream()
-                    .filter(option -> !others.contains(option))
-                    .map(option -> "only the new one has " + option))
-            .toList();
-    return nodes
-        .servers()
-        .findAny()
-        .flatMap(
-            any -> Summary.list("warning: K3s' servers should have the same options, but", lines));
+    List<String> lines = new ArrayList<>();
+    for (K3sOption option : others) {
+      if (!own.contains(option)) {
+        boolean isShared = K3sOption.parse(shared()).contains(option);
+        lines.add((isShared ? "only the others have " : "only some servers have ") + option);
+      }
+    }
+    own.stream()
+        .filter(option -> !others.contains(option))
+        .forEach(option -> lines.add("only the new one has " + option));
+    return nodes.servers().findAny().isEmpty()
+        ? Optional.empty()
+        : Summary.list("warning: K3s' servers should have the same options, but", lines);
   }
 }

@@ -5,6 +5,7 @@ import io.github.etcdbootstrap.core.k3s.InstallLine;
 import io.github.etcdbootstrap.core.k3s.K3sCommandLine;
 import io.github.etcdbootstrap.core.k3s.SavedTokens;
 import io.github.etcdbootstrap.core.model.Content;
+import io.github.etcdbootstrap.core.model.NodeFile;
 import io.github.etcdbootstrap.core.port.Folder;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
@@ -115,19 +116,16 @@ public record K3sPreparation(
   }
 
   private void sendToken(ReachedHost host) {
-    seed()
-        .read(Seed.K3S_TOKEN)
-        .map(token -> HostFiles.secret(Seed.K3S_TOKEN, token))
-        .filter(file -> !host.report().has(file))
-        .ifPresent(file -> host.receive(List.of(file)));
+    send(host, seed().read(Seed.K3S_TOKEN).map(token -> HostFiles.secret(Seed.K3S_TOKEN, token)));
   }
 
   /** A new server has the shared address in its first certificate, and needs no restart for it. */
   private void sendSharedAddress(ReachedHost host) {
-    Seed.k3sAddress(seed())
-        .map(AddressFiles::settings)
-        .filter(file -> !host.report().has(file))
-        .ifPresent(file -> host.receive(List.of(file)));
+    send(host, Seed.k3sAddress(seed()).map(AddressFiles::settings));
+  }
+
+  private static void send(ReachedHost host, Optional<NodeFile> file) {
+    host.receive(file.filter(wanted -> !host.report().has(wanted)).stream().toList());
   }
 
   /**

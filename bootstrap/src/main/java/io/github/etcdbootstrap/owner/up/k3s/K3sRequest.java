@@ -9,10 +9,9 @@ import io.github.etcdbootstrap.owner.up.host.K3sNodes;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.ssh.NoAnswer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The installation of K3s that the owner has asked for.
@@ -34,18 +33,7 @@ public record K3sRequest(
     Optional<K3sFiles> files,
     boolean agreed) {
   public static final K3sRequest NONE =
-      new K3sRequest(false, false, InstallLine.USUAL, false, Optional.empty(), false);
-
-  /** Makes a request that names options if its command has any. */
-  public K3sRequest(
-      boolean isWanted,
-      boolean beginEmpty,
-      InstallLine line,
-      boolean isReleaseNamed,
-      Optional<K3sFiles> files,
-      boolean agreed) {
-    this(isWanted, beginEmpty, line, isReleaseNamed, !line.arguments().isEmpty(), files, agreed);
-  }
+      new K3sRequest(false, false, InstallLine.USUAL, false, false, Optional.empty(), false);
 
   /**
    * Returns the hosts that would lose what is deployed in the old datastore of their K3s, unless
@@ -56,18 +44,19 @@ public record K3sRequest(
    */
   List<ReachedHost> deployed(List<ReachedHost> hosts) {
     if (isWanted) {
+      List<ReachedHost> withoutK3s =
+          hosts.stream().filter(host -> !host.report().runsK3s()).toList();
       Optional<NetworkCheck> networks = networkCheck(hosts);
-      BadInput.throwIfAny(
-          hosts.stream()
-              .filter(host -> !host.report().runsK3s())
-              .flatMap(
-                  host ->
-                      Stream.concat(
-                          host.report().k3sAgentProblem().map(host::forOwner).stream(),
-                          networks.stream().flatMap(check -> check.problems(host).stream())))
-              .toList());
+      List<Problem> problems = new ArrayList<>();
+      for (ReachedHost host : withoutK3s) {
+        host.report().k3sAgentProblem().map(host::forOwner).ifPresent(problems::add);
+        networks.ifPresent(check -> problems.addAll(check.problems(host)));
+      }
+      BadInput.throwIfAny(problems);
+      if (withoutK3s.size() > 1) {
+        refuseIndividualOptions(withoutK3s.size());
+      }
     }
-    refuseIndividualOptions(hosts);
     return beginEmpty ? List.of() : agreed(hosts);
   }
 
@@ -84,11 +73,9 @@ public record K3sRequest(
     }
   }
 
-  private void refuseIndividualOptions(List<ReachedHost> hosts) {
-    long count = hosts.stream().filter(host -> !host.report().runsK3s()).count();
+  private void refuseIndividualOptions(int count) {
     BadInput.throwIfAny(
         line.individualOptions().stream()
-            .filter(any -> isWanted && count > 1)
             .map(
                 option ->
                     new Problem(
@@ -106,9 +93,7 @@ public record K3sRequest(
   /** Asks one question for all these hosts. */
   static boolean mayBeginWithout(List<ReachedHost> deployed, Progress view) {
     return view.confirm(
-        "Start K3s without these deployments on %s?"
-            .formatted(
-                deployed.stream().map(ReachedHost::label).collect(Collectors.joining(", "))));
+        "Start K3s without these deployments on %s?".formatted(ReachedHost.names(deployed)));
   }
 
   /**

@@ -24,10 +24,7 @@ public final class K3sSettings {
    * do not contain them already.
    */
   public static List<String> missing(ReachedHost host, List<String> options) {
-    if (options.isEmpty()) {
-      return options;
-    }
-    return read(host).missing(options);
+    return options.isEmpty() ? options : read(host).missing(options);
   }
 
   /** Returns no options if a file is wrong: that must not stop the repair of etcd. */

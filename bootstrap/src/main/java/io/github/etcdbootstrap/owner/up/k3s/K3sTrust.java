@@ -138,10 +138,9 @@ public record K3sTrust(UpContext context, boolean agreed, boolean isLockout) {
           """
                   .formatted(other.value(), files, other.inUrl(), RESTART));
     }
-    return view().confirm("Is that done, or not needed?") || needsConfirmation();
-  }
-
-  private boolean needsConfirmation() {
+    if (view().confirm("Is that done, or not needed?")) {
+      return true;
+    }
     view().say("This needs your confirmation: run `up` on a terminal.");
     return false;
   }

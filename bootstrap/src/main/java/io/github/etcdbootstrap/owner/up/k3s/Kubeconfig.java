@@ -9,7 +9,6 @@ import io.github.etcdbootstrap.core.seed.KubeconfigFile;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
-import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.UnplannedStep;
 import java.util.Comparator;
@@ -80,15 +79,8 @@ public record Kubeconfig(OwnersFolder seed) implements UnplannedStep {
     return Seed.k3sAddress(seed)
         .filter(
             address ->
-                hosts.stream()
-                        .anyMatch(
-                            any ->
-                                any.report().sharedAddress().equals(Optional.of(address.address())))
-                    || host.question(
-                                "the state of the shared address",
-                                HostScript.K3S_READY.call("shared"))
-                            .exitCode()
-                        == 0)
+                !AddressCheck.holders(address, hosts).isEmpty()
+                    || AddressRepair.isFine(host, "shared"))
         .map(address -> "https://" + address + ":");
   }
 }

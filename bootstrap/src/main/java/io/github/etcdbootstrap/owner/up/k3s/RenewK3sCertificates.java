@@ -50,16 +50,11 @@ public record RenewK3sCertificates(UpContext context, HostRole role) implements 
             .flatMap(host -> certificate(host).stream())
             .map(own -> own.end().minus(Duration.ofDays(1)))
             .min(Comparator.naturalOrder());
+    Predicate<K3sCertificate> isDue =
+        own -> own.endsSoon(now) || ofServers.filter(own.end()::isBefore).isPresent();
     List<ReachedHost> due =
         fleet.usable(role).stream()
-            .filter(
-                host ->
-                    certificate(host)
-                        .filter(
-                            own ->
-                                own.endsSoon(now)
-                                    || ofServers.filter(own.end()::isBefore).isPresent())
-                        .isPresent())
+            .filter(host -> certificate(host).filter(isDue).isPresent())
             .toList();
     if (due.isEmpty()) {
       return Changes.NONE;
@@ -105,16 +100,15 @@ public record RenewK3sCertificates(UpContext context, HostRole role) implements 
   /** Returns a problem with a clock that would give new certificates a wrong end. */
   private Optional<Problem> wrongClock(ReachedHost host) {
     Instant now = context.clock().now();
-    return HostProblems.of(host)
-        .clockProblem(now)
-        .or(
-            () ->
-                Optional.of(
-                        host.problem(
-                            "its clock is not set, so K3s cannot renew its certificates, which expire soon",
-                            "set it, then run `up` again: %s date -u -s @%d"
-                                .formatted(host.remote().rootCommand(), now.getEpochSecond())))
-                    .filter(any -> host.isBehind(now)));
+    Optional<Problem> problem = HostProblems.of(host).clockProblem(now);
+    if (problem.isPresent() || !host.isBehind(now)) {
+      return problem;
+    }
+    return Optional.of(
+        host.problem(
+            "its clock is not set, so K3s cannot renew its certificates, which expire soon",
+            "set it, then run `up` again: %s date -u -s @%d"
+                .formatted(host.remote().rootCommand(), now.getEpochSecond())));
   }
 
   private static Problem notRenewed(ReachedHost host, K3sService k3s) {

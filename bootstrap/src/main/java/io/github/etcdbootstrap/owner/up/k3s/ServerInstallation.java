@@ -37,16 +37,10 @@ record ServerInstallation(UpContext context, K3sRequest request, Fleet fleet) {
 
   /** Returns the plan's line for each of these hosts. */
   List<String> words(List<ReachedHost> hosts) {
-    String release =
-        fleet
-            .nodes()
-            .newestVersion()
-            .or(request.line()::version)
-            .map(K3sVersion::toString)
-            .orElse(
-                request.files().isPresent()
-                    ? "from your files"
-                    : "channel " + request.line().channel());
+    Optional<K3sVersion> version = fleet.nodes().newestVersion().or(request.line()::version);
+    String source =
+        request.files().isPresent() ? "from your files" : "channel " + request.line().channel();
+    String release = version.map(K3sVersion::toString).orElse(source);
     return hosts.stream()
         .map(
             host ->
@@ -84,13 +78,12 @@ record ServerInstallation(UpContext context, K3sRequest request, Fleet fleet) {
     context.outcome(HostSurvey.NONE, prepared).showProblems(view);
     Map<String, List<ReachedHost>> warnings = new LinkedHashMap<>();
     for (HostResult end : prepared) {
-      end.messages().stream()
-          .filter(message -> end.succeeded() && message.kind() == Message.Kind.WARNING)
-          .forEach(
-              message ->
-                  warnings
-                      .computeIfAbsent(message.text().stripTrailing(), any -> new ArrayList<>())
-                      .add(end.host()));
+      for (Message message : end.messages()) {
+        if (end.succeeded() && message.kind() == Message.Kind.WARNING) {
+          String text = message.text().stripTrailing();
+          warnings.computeIfAbsent(text, any -> new ArrayList<>()).add(end.host());
+        }
+      }
     }
     warnings.forEach((text, on) -> view.say(ReachedHost.names(on) + ": " + text));
     return prepared;
@@ -116,18 +109,16 @@ record ServerInstallation(UpContext context, K3sRequest request, Fleet fleet) {
               : end.text(Message.Kind.COMMAND).strip());
     }
     commands.values().removeIf(String::isEmpty);
-    request
-        .files()
-        .ifPresent(
-            files ->
-                HostTasks.forEach(
-                    List.copyOf(commands.keySet()),
-                    host -> {
-                      InstallLine line = lines().of(host);
-                      if (commands.get(host).contains(line.toString())) {
-                        files.copyTo(host, line, context.view());
-                      }
-                    }));
+    if (request.files().isPresent()) {
+      HostTasks.forEach(
+          List.copyOf(commands.keySet()),
+          host -> {
+            InstallLine line = lines().of(host);
+            if (commands.get(host).contains(line.toString())) {
+              request.files().get().copyTo(host, line, context.view());
+            }
+          });
+    }
     return commands;
   }
 
@@ -147,9 +138,9 @@ record ServerInstallation(UpContext context, K3sRequest request, Fleet fleet) {
   }
 
   /** Runs the command of a host, or only waits for its node if it needs none. */
-  HostChange change(ReachedHost host, Optional<String> command) {
+  HostChange change(ReachedHost host, Map<ReachedHost, String> commands) {
     K3sGate gate = K3sGate.of(context, fleet.hosts());
-    if (command.isEmpty()) {
+    if (!commands.containsKey(host)) {
       return new HostChange(host, "", () -> gate.await(host))
           .shownAs("K3s is already installed", "");
     }
@@ -159,7 +150,7 @@ record ServerInstallation(UpContext context, K3sRequest request, Fleet fleet) {
             () -> {
               new NewCards(context, fleet).admit(host);
               context.view().step(host.destination(), "installing K3s");
-              gate.permit(host).run(K3sAction.install(command.get()));
+              gate.permit(host).run(K3sAction.install(commands.get(host)));
             })
         .shownAs("", "installed K3s");
   }

@@ -7,6 +7,7 @@ import io.github.etcdbootstrap.core.model.Ownership;
 import io.github.etcdbootstrap.core.model.SharedAddress;
 import io.github.etcdbootstrap.core.port.Deadline;
 import io.github.etcdbootstrap.core.port.HostFailure;
+import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.owner.up.gate.K3sAction;
 import io.github.etcdbootstrap.owner.up.gate.K3sGate;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
@@ -59,13 +60,10 @@ public record ShareK3sAddress(UpContext context, Optional<Content> typed) implem
     if (typed.isPresent()
         && servers.isEmpty()
         && fleet.hosts().stream().noneMatch(ShareK3sAddress::isKeeping)) {
-      return Changes.NONE.thenRun(
-          () ->
-              context
-                  .view()
-                  .say(
-                      "K3s gets the address %s once it is installed: %s"
-                          .formatted(address.get(), context.next().with("--k3s"))));
+      String later =
+          "K3s gets the address %s once it is installed: %s"
+              .formatted(address.get(), context.next().with("--k3s"));
+      return Changes.NONE.thenRun(() -> context.view().say(later));
     }
     // Servers that run keepalived already come first: they learn of the new servers before one of
     // these can take the address.
@@ -82,6 +80,8 @@ public record ShareK3sAddress(UpContext context, Optional<Content> typed) implem
     }
     boolean isTaken = check.isTaken();
     String what = "K3s' address " + address.get();
+    String words =
+        "share K3s' address %s, and restart K3s if that is needed".formatted(address.get());
     String earlier =
         servers.stream()
             .flatMap(host -> host.report().sharedAddress().stream())
@@ -93,11 +93,7 @@ public record ShareK3sAddress(UpContext context, Optional<Content> typed) implem
             gate.downFirst(left.stream())
                 .map(
                     host ->
-                        new HostChange(
-                                host,
-                                "share K3s' address %s, and restart K3s if that is needed"
-                                    .formatted(address.get()),
-                                () -> share(gate, files, host, isTaken))
+                        new HostChange(host, words, () -> share(gate, files, host, isTaken))
                             .shownAs("setting up K3s' address " + address.get(), "set up " + what)))
         .ifFailed(
             any ->
@@ -127,9 +123,7 @@ public record ShareK3sAddress(UpContext context, Optional<Content> typed) implem
     NodeFile settings = AddressFiles.settings(files.address());
     String earlierCheck = host.read(SharedAddress.CHECK);
     host.receive(
-        files.first(host).missing().stream()
-            .filter(file -> !file.path().equals(settings.path()))
-            .toList());
+        files.first(host).stream().filter(file -> !file.path().equals(settings.path())).toList());
     try {
       addToCertificate(gate, host, settings);
     } catch (HostFailure e) {
@@ -156,12 +150,10 @@ public record ShareK3sAddress(UpContext context, Optional<Content> typed) implem
    * would take the address too.
    */
   private static void requireNoOther(ReachedHost host, boolean isTaken, SharedAddress address) {
-    AddressCheck.otherKeepalived(host)
-        .ifPresent(
-            problem -> {
-              throw new HostFailure(problem);
-            });
-    if (isTaken && !isKeeping(host)) {
+    Optional<Problem> otherKeepalived = AddressCheck.otherKeepalived(host);
+    if (otherKeepalived.isPresent()) {
+      throw new HostFailure(otherKeepalived.get());
+    } else if (isTaken && !isKeeping(host)) {
       throw new HostFailure(
           "another machine answers at K3s' address " + address,
           "if it is a Pi of this cluster, repair or restart it; then run the same command again");

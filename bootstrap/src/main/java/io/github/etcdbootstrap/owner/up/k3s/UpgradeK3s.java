@@ -1,6 +1,7 @@
 package io.github.etcdbootstrap.owner.up.k3s;
 
 import io.github.etcdbootstrap.core.host.Commands;
+import io.github.etcdbootstrap.core.k3s.InstallLine;
 import io.github.etcdbootstrap.core.k3s.K3sNode;
 import io.github.etcdbootstrap.core.k3s.K3sVersion;
 import io.github.etcdbootstrap.core.k3s.ServerSettings;
@@ -55,29 +56,19 @@ public record UpgradeK3s(UpContext context, K3sRequest request, FleetStep agents
     String release = named.map(K3sVersion::toString).orElse("channel " + request.line().channel());
     Set<ReachedHost> hosts =
         named.map(target -> older(fleet, target)).orElse(versions(fleet)).keySet();
-    return Changes.of(
-            hosts.stream()
-                .map(host -> "%s: upgrade K3s (%s)".formatted(host.label(), release))
-                .toList(),
-            any ->
-                begin(
-                    fleet,
-                    named.orElseGet(
-                        () -> newestOf(fleet.hosts().get(0), request.line().channel()))))
-        .leadingToMore();
+    List<String> words =
+        hosts.stream()
+            .map(host -> "%s: upgrade K3s (%s)".formatted(host.label(), release))
+            .toList();
+    return Changes.of(words, any -> begin(fleet)).leadingToMore();
   }
 
   private static Map<ReachedHost, K3sVersion> versions(Fleet fleet) {
     Map<ReachedHost, K3sVersion> versions = new LinkedHashMap<>();
-    fleet
-        .usable()
-        .forEach(
-            host ->
-                fleet
-                    .nodes()
-                    .server(host)
-                    .flatMap(K3sNode::version)
-                    .ifPresent(version -> versions.put(host, version)));
+    for (ReachedHost host : fleet.usable()) {
+      Optional<K3sNode> server = fleet.nodes().server(host);
+      server.flatMap(K3sNode::version).ifPresent(version -> versions.put(host, version));
+    }
     return versions;
   }
 
@@ -87,7 +78,10 @@ public record UpgradeK3s(UpContext context, K3sRequest request, FleetStep agents
     return older;
   }
 
-  private Changes begin(Fleet fleet, K3sVersion target) {
+  private Changes begin(Fleet fleet) {
+    InstallLine line = request.line();
+    K3sVersion target =
+        line.version().orElseGet(() -> newestOf(fleet.hosts().get(0), line.channel()));
     K3sVersion newest = Collections.max(versions(fleet).values());
     if (target.isOlderThan(newest)) {
       throw new BadInput(
