@@ -44,8 +44,8 @@ public record CheckAgents(UpContext context, K3sRequest request) implements Flee
 
   /** An agent that has K3s already has its networks, too. */
   private Stream<Problem> problems(ReachedHost host, NetworkCheck networks) {
-    if (context.seed().spec().filter(spec -> !Inventory.isNew(spec, host)).isPresent()) {
-      return Stream.of(isMember(host, context));
+    if (isMember(host, context)) {
+      return Stream.of(alreadyMember(host, context));
     }
     return Stream.of(
             HostProblems.of(host).agentProblems(),
@@ -54,7 +54,11 @@ public record CheckAgents(UpContext context, K3sRequest request) implements Flee
         .flatMap(List::stream);
   }
 
-  static Problem isMember(ReachedHost host, UpContext context) {
+  static boolean isMember(ReachedHost host, UpContext context) {
+    return context.seed().spec().filter(spec -> !Inventory.isNew(spec, host)).isPresent();
+  }
+
+  static Problem alreadyMember(ReachedHost host, UpContext context) {
     return host.problem(
         "this is a member of the cluster, and runs pods as a K3s server",
         "leave it out, or remove it first: " + context.next().of(new Job.RemovalJob(host.name())));

@@ -5,9 +5,9 @@ import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.Job;
+import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.seed.AgentList;
-import io.github.etcdbootstrap.owner.up.seed.Inventory;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import io.github.etcdbootstrap.owner.up.step.Changes;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
@@ -32,6 +32,7 @@ public record FindAgents(UpContext context, List<Destination> typed, Predicate<F
     implements FleetStep {
   @Override
   public Changes changes(Fleet fleet) {
+    Progress view = context.view();
     List<Destination> named =
         Stream.concat(
                 fleet.hosts().stream().filter(this::isAgent).map(ReachedHost::destination),
@@ -41,15 +42,11 @@ public record FindAgents(UpContext context, List<Destination> typed, Predicate<F
             .toList();
     HostSurvey members = fleet.survey().only(to -> !named.contains(to));
     HostSurvey likeMembers = fleet.survey().only(named::contains);
-    likeMembers
-        .hosts()
-        .forEach(
-            agent ->
-                context
-                    .view()
-                    .say(
-                        "%s is a K3s agent, and is repaired as one. To make it a member, first run: %s"
-                            .formatted(agent.label(), removal(agent.name()))));
+    for (ReachedHost agent : likeMembers.hosts()) {
+      view.say(
+          "%s is a K3s agent, and is repaired as one. To make it a member, first run: %s"
+              .formatted(agent.label(), removal(agent.name())));
+    }
     // An agent may have started or stopped while the members were changed.
     HostSurvey known =
         fleet.isChanged()
@@ -57,17 +54,13 @@ public record FindAgents(UpContext context, List<Destination> typed, Predicate<F
             : fleet.survey(HostRole.AGENT);
     HostSurvey first =
         withMore(known.plus(new HostSurvey(likeMembers.hosts(), List.of())), typed.stream());
-    HostSurvey agents =
-        withMore(
-            first,
-            list().all().entrySet().stream()
-                .filter(
-                    agent -> isNeeded.test(fleet) && !isMember(agent.getKey(), agent.getValue()))
-                .filter(
-                    agent ->
-                        first.hosts().stream()
-                            .noneMatch(host -> host.name().equals(agent.getKey())))
-                .map(Map.Entry::getValue));
+    List<String> reached = first.hosts().stream().map(ReachedHost::name).toList();
+    Stream<Destination> listed =
+        list().all().entrySet().stream()
+            .filter(agent -> isNeeded.test(fleet) && !isMember(agent.getKey(), agent.getValue()))
+            .filter(agent -> !reached.contains(agent.getKey()))
+            .map(Map.Entry::getValue);
+    HostSurvey agents = withMore(first, listed);
     BadInput.throwIfAny(
         agents.only(typed::contains).hosts().stream()
             .flatMap(agent -> problem(agent, members).stream())
@@ -88,8 +81,8 @@ public record FindAgents(UpContext context, List<Destination> typed, Predicate<F
   }
 
   private Optional<Problem> problem(ReachedHost agent, HostSurvey members) {
-    if (isMember(agent)) {
-      return Optional.of(CheckAgents.isMember(agent, context));
+    if (CheckAgents.isMember(agent, context)) {
+      return Optional.of(CheckAgents.alreadyMember(agent, context));
     }
     return members.hosts().stream()
         .filter(host -> host.report().isOfSameMachine(agent.report()))
@@ -110,17 +103,15 @@ public record FindAgents(UpContext context, List<Destination> typed, Predicate<F
     for (Member member : context.members()) {
       list()
           .remove(member)
-          .ifPresent(
-              login ->
-                  context
-                      .view()
-                      .say(
-                          "%s is a member, so it is no longer in the list of agents. To make it an agent:\n  %s\n  %s"
-                              .formatted(
-                                  member.name(),
-                                  removal(member.name().value()),
-                                  context.next().with("--agent " + login.login()))));
+          .map(login -> noLongerListed(member, login))
+          .ifPresent(context.view()::say);
     }
+  }
+
+  private String noLongerListed(Member member, Destination login) {
+    String again = context.next().with("--agent " + login.login());
+    return "%s is a member, so it is no longer in the list of agents. To make it an agent:\n  %s\n  %s"
+        .formatted(member.name(), removal(member.name().value()), again);
   }
 
   private String removal(String name) {
@@ -128,7 +119,7 @@ public record FindAgents(UpContext context, List<Destination> typed, Predicate<F
   }
 
   private boolean isAgent(ReachedHost host) {
-    return !isMember(host) && list().find(host).isPresent();
+    return !CheckAgents.isMember(host, context) && list().find(host).isPresent();
   }
 
   private boolean isAgent(Destination login) {
@@ -138,10 +129,6 @@ public record FindAgents(UpContext context, List<Destination> typed, Predicate<F
   private boolean isMember(String name, Destination login) {
     return context.members().stream()
         .anyMatch(member -> login.leadsTo(member) || member.name().matchesHostname(name));
-  }
-
-  private boolean isMember(ReachedHost host) {
-    return context.seed().spec().filter(spec -> !Inventory.isNew(spec, host)).isPresent();
   }
 
   private AgentList list() {

@@ -31,13 +31,11 @@ public record NameMissingAgents(UpContext context, List<Destination> typed) impl
         .filter(agent -> typed.isEmpty() || typed.contains(agent.destination()))
         .forEach(agent -> lines.add(MessageText.of(agent.problem())));
     int exit = lines.isEmpty() ? ExitCode.OK : ExitCode.FAILED;
+    List<Destination> logins = missing.stream().map(HostSurvey.Missing::destination).toList();
     List<String> names =
         new AgentList(context.seed().folder())
             .all().entrySet().stream()
-                .filter(
-                    agent ->
-                        missing.stream()
-                            .anyMatch(off -> off.destination().equals(agent.getValue())))
+                .filter(agent -> logins.contains(agent.getValue()))
                 .map(Map.Entry::getKey)
                 .toList();
     if (!names.isEmpty()) {

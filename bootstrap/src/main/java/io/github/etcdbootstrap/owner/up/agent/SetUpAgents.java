@@ -55,11 +55,9 @@ public record SetUpAgents(UpContext context, K3sRequest request) implements Flee
         fleet.survey(HostRole.AGENT).hosts().stream()
             .filter(host -> !fleet.hasFailed(host))
             .toList();
-    agents.forEach(
-        host ->
-            chrony(host)
-                .warning()
-                .ifPresent(text -> context.view().warning(host.label() + ": " + text)));
+    for (ReachedHost host : agents) {
+      chrony(host).warning().ifPresent(text -> context.view().warning(host.label() + ": " + text));
+    }
     Changes changes =
         Changes.together(agents.stream().flatMap(host -> change(host, fleet).stream()))
             .ifFailed(
