@@ -29,18 +29,16 @@ public record LostClusterAdvice(UpSeed seed, SuggestedCommand next, Instant now)
    * repair the cluster.
    */
   public Optional<Refusal> forNewCards(HostSurvey survey) {
-    return withoutSnapshot(survey)
-        .or(
-            () ->
-                Optional.of(survey)
-                    .filter(this::isAllLost)
-                    .flatMap(any -> newest())
-                    .map(
-                        newest ->
-                            Refusal.stands(
-                                "no Pi has any data of " + cluster() + ": all cards are new",
-                                "restore %s: %s"
-                                    .formatted(state(newest), next.of(RestoreJob.NEWEST)))));
+    if (!isAllLost(survey)) {
+      return Optional.empty();
+    }
+    return newest().map(this::withSnapshot).or(() -> withoutSnapshot(survey));
+  }
+
+  private Refusal withSnapshot(Instant newest) {
+    return Refusal.stands(
+        "no Pi has any data of " + cluster() + ": all cards are new",
+        "restore %s: %s".formatted(state(newest), next.of(RestoreJob.NEWEST)));
   }
 
   /** Refuses to start if all cards are new and there is no snapshot either. */

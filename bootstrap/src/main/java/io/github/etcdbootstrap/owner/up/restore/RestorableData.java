@@ -19,18 +19,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The data to restore, and whether the cluster can start from it.
+ * Whether the cluster can start from the data to restore.
  *
- * @param source the data; empty if there is none
  * @param refusal the reason if the cluster cannot start from it
  * @param changes what the seed has to say for it
  * @param notes what the owner should know about these changes
  */
-record RestorableData(
-    Optional<RestoreChoice.Source> source,
-    Optional<Refusal> refusal,
-    SeedChanges changes,
-    List<String> notes) {
+record RestorableData(Optional<Refusal> refusal, SeedChanges changes, List<String> notes) {
   /**
    * Checks whether the version and size of the data fit. A newer etcd is installed for it if no
    * data can be lost.
@@ -58,7 +53,7 @@ record RestorableData(
               .formatted(SafeText.text(from.from()), newer.get().series(), spec.version());
       Optional<String> remedy = remedy(from, newer.get(), hosts, next);
       if (remedy.isPresent()) {
-        return refused(Optional.of(from), Refusal.stands(cause, remedy.get()), changes);
+        return new RestorableData(Optional.of(Refusal.stands(cause, remedy.get())), changes, notes);
       }
       changes = changes.withVersion(newer.get());
       notes.add("%s, so %s gets etcd %s".formatted(cause, spec.cluster(), newer.get()));
@@ -70,14 +65,13 @@ record RestorableData(
       notes.add(
           "%s is larger than a new cluster accepts, so %s gets a quota of %d GB"
               .formatted(SafeText.text(from.from()), spec.cluster(), gigabytes));
-      return new RestorableData(
-          Optional.of(from), Optional.empty(), changes.withQuota(gigabytes), notes);
+      return new RestorableData(Optional.empty(), changes.withQuota(gigabytes), notes);
     }
     Optional<Refusal> refusal =
         state
             .flatMap(s -> s.obstacle(from.from(), newer.orElse(spec.version()), quota))
             .map(problem -> Refusal.stands(problem.cause(), problem.remedy()));
-    return new RestorableData(Optional.of(from), refusal, changes, notes);
+    return new RestorableData(refusal, changes, notes);
   }
 
   /** Returns what the owner has to do before a newer etcd can be used; empty if nothing. */
@@ -96,10 +90,5 @@ record RestorableData(
     return Optional.of(
         "upgrade all members with the same command: %s --etcd %s"
             .formatted(next.of(RestoreJob.of(from.from())), newer));
-  }
-
-  static RestorableData refused(
-      Optional<RestoreChoice.Source> from, Refusal refusal, SeedChanges changes) {
-    return new RestorableData(from, Optional.of(refusal), changes, List.of());
   }
 }

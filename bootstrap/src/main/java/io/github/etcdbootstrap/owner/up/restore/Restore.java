@@ -85,17 +85,15 @@ public final class Restore {
       HostResult result = steps.restoreOn(pending.get(), hosts);
       List<ReachedHost> current = HostTasks.map(hosts, ReachedHost::again);
       records.restoredBirth(current).ifPresent(records::adopt);
-      if (notStarted().isPresent()) {
-        if (result.succeeded()) {
-          // Otherwise the next step would lead the others back to the cluster that was
-          // replaced.
-          throw new HostFailure(
-              "the restore reported success, but no host shows the restored cluster",
-              "check `etcd-bootstrap status` for the cause, then run it again");
-        }
-        return new Restored(current, List.of(result));
+      if (notStarted().isEmpty()) {
+        return new Restored(current, List.of());
+      } else if (result.succeeded()) {
+        // Otherwise the next step would lead the others back to the cluster that was replaced.
+        throw new HostFailure(
+            "the restore reported success, but no host shows the restored cluster",
+            "check `etcd-bootstrap status` for the cause, then run it again");
       }
-      return new Restored(current, List.of());
+      return new Restored(current, List.of(result));
     } catch (SshException e) {
       throw new HostFailure(
           e.problem().cause(),

@@ -94,21 +94,19 @@ public record RestoreChoice(
       return new Source(furthest(hosts).name(), true, Optional.empty(), Optional.empty());
     }
     String chosen = file.orElseGet(this::newestFile);
-    String name = nameOf(chosen);
-    return onThisMachine(chosen)
-        .or(
-            () ->
-                hosts.stream()
-                    .filter(
-                        h -> h.report().snapshots().stream().anyMatch(s -> s.file().equals(name)))
-                    .findFirst()
-                    .map(host -> fetched(host, chosen)))
-        .orElseThrow(
-            () ->
-                new BadInput(
-                    SafeText.text(chosen) + ": there is no such file here or on a host",
-                    (chosen.contains("://") ? "this is a URL: download the file first; or " : "")
-                        + "list the snapshots: etcd-bootstrap snapshot list"));
+    Optional<Source> local = onThisMachine(chosen);
+    if (local.isPresent()) {
+      return local.get();
+    }
+    for (ReachedHost host : hosts) {
+      if (host.report().snapshots().stream().anyMatch(s -> s.file().equals(nameOf(chosen)))) {
+        return fetched(host, chosen);
+      }
+    }
+    throw new BadInput(
+        SafeText.text(chosen) + ": there is no such file here or on a host",
+        (chosen.contains("://") ? "this is a URL: download the file first; or " : "")
+            + "list the snapshots: etcd-bootstrap snapshot list");
   }
 
   /**

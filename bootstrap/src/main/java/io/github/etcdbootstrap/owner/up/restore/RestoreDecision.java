@@ -122,7 +122,7 @@ public final class RestoreDecision {
         && file().isEmpty()
         && !hosts.isEmpty()
         && !choice.hasAny(hosts)
-        && !continues(file(), hosts)) {
+        && !continues(hosts)) {
       // A later run would have nothing to restore either.
       PendingRestore.remove(snapshots);
     }
@@ -152,26 +152,29 @@ public final class RestoreDecision {
                   file().map(SafeText::text).orElse("the newest data"),
                   PendingRestore.cancelCommand(snapshots)));
     }
-    if (continues(file(), fleet.hosts())) {
+    if (continues(fleet.hosts())) {
       return Changes.here(continuing(), () -> typed.ifPresent(any -> view.say(continuing())));
-    } else if (isRestored(file(), fleet.hosts())) {
+    } else if (isRestored(fleet.hosts())) {
       return Changes.of(
           List.of("ask whether to restore it once more"),
-          now ->
-              isRepeatWanted(spec, view.isTerminal())
-                  ? choose(now, spec, silent, yes)
-                  : Changes.NONE);
+          now -> isRepeatWanted(spec) ? choose(now, spec, silent, yes) : Changes.NONE);
     }
     return choose(fleet, spec, silent, yes);
   }
 
   private Changes choose(Fleet fleet, ClusterSpec spec, UnreachedMembers silent, boolean yes) {
     silent.lines().forEach(view::say);
-    RestorableData data = read(file(), fleet.survey(), silent, spec, fleet.changes());
+    Optional<String> file = file();
+    if (file.isEmpty()) {
+      StepFailure.refuseIfAny(withoutData(fleet.survey(), silent).stream());
+    }
+    List<ReachedHost> hosts = fleet.hosts();
+    RestoreChoice.Source source = choice.of(file, hosts);
+    RestorableData data = RestorableData.of(source, seed, spec, hosts, fleet.changes(), next);
     data.notes().forEach(view::say);
     StepFailure.refuseIfAny(data.refusal().stream());
-    RestoreChoice.Source source = data.source().orElseThrow();
-    RestorePrompt question = question(fleet.survey(), silent, spec, source);
+    RestorePrompt question =
+        new RestorePrompt(spec, fleet.survey(), silent, file, source, isFirst(hosts), next, now);
     StepFailure.refuseIfAny(question.refusal().stream());
     SeedChanges confirmed =
         data.changes().withRestored(Optional.of(new SeedChanges.Data(source.from(), source.own())));
@@ -202,9 +205,9 @@ public final class RestoreDecision {
   }
 
   /** Returns true if this restore was confirmed earlier and continues without another question. */
-  private boolean continues(Optional<String> file, List<ReachedHost> hosts) {
+  private boolean continues(List<ReachedHost> hosts) {
     return pending()
-        .filter(pending -> pending.stage() == Stage.CONFIRMED && pending.matches(file))
+        .filter(pending -> pending.stage() == Stage.CONFIRMED && pending.matches(file()))
         .filter(
             pending ->
                 pending.hasStarted(seed.history())
@@ -218,14 +221,14 @@ public final class RestoreDecision {
    * Returns true if the running cluster was started from this data and only waits for missing
    * members.
    */
-  private boolean isRestored(Optional<String> file, List<ReachedHost> hosts) {
+  private boolean isRestored(List<ReachedHost> hosts) {
     return pending()
-        .filter(pending -> pending.stage() == Stage.RESTORED && pending.matches(file))
+        .filter(pending -> pending.stage() == Stage.RESTORED && pending.matches(file()))
         .filter(pending -> pending.hasStarted(seed.history()) && RestoreChoice.runs(hosts))
         .isPresent();
   }
 
-  private boolean isRepeatWanted(ClusterSpec spec, boolean terminal) {
+  private boolean isRepeatWanted(ClusterSpec spec) {
     Instant then = Instant.parse(seed.history().birth().orElseThrow().when());
     view.say(
         "%s was already restored from %s on %s, and has been in use since."
@@ -233,7 +236,7 @@ public final class RestoreDecision {
                 spec.cluster(),
                 SafeText.text(pending().orElseThrow().from()),
                 TimeFormat.date(then)));
-    return terminal
+    return view.isTerminal()
         && view.ask(
                 "To restore it again and lose everything written since, type %s. To leave it as it is,"
                         .formatted(spec.cluster())
@@ -241,29 +244,10 @@ public final class RestoreDecision {
             .equals(spec.cluster());
   }
 
-  private RestorableData read(
-      Optional<String> file,
-      HostSurvey survey,
-      UnreachedMembers silent,
-      ClusterSpec spec,
-      SeedChanges changes) {
-    List<ReachedHost> hosts = survey.hosts();
-    Optional<Refusal> nothing = file.isEmpty() ? withoutData(survey, silent) : Optional.empty();
-    return nothing.isPresent()
-        ? RestorableData.refused(Optional.empty(), nothing.get(), changes)
-        : RestorableData.of(choice.of(file, hosts), seed, spec, hosts, changes, next);
-  }
-
   /** Refuses a restore of the newest data if neither this machine nor a reached host has any. */
   private Optional<Refusal> withoutData(HostSurvey survey, UnreachedMembers silent) {
     return silent.expected().isEmpty() || choice.hasAny(survey.hosts())
         ? new LostClusterAdvice(seed, next, now).withoutSnapshot(survey)
         : Optional.of(silent.withoutOtherData(snapshots.place(), next));
-  }
-
-  private RestorePrompt question(
-      HostSurvey survey, UnreachedMembers silent, ClusterSpec spec, RestoreChoice.Source source) {
-    return new RestorePrompt(
-        spec, survey, silent, file(), source, isFirst(survey.hosts()), next, now);
   }
 }

@@ -80,7 +80,7 @@ record RestoreSteps(SeedSnapshots here, ClusterSpec spec, Progress view, Instant
                 .within(TRANSFER_TIMEOUT)
                 .withInput(ImportedDatabase.input(here.folder().nameOf(PendingRestore.DATABASE)))),
         "the data could not be copied there",
-        checkWhetherFull(host));
+        "check whether its card is full: ssh %s df -h /var".formatted(host.login()));
     if (host.report().runsEtcd()) {
       host.program()
           .run(OutputListener.NONE, "snapshot", "check", DATABASE.value())
@@ -126,10 +126,6 @@ record RestoreSteps(SeedSnapshots here, ClusterSpec spec, Progress view, Instant
     PendingRestore updated = pending.withKept(file);
     updated.write(here.folder());
     return updated;
-  }
-
-  private static String checkWhetherFull(ReachedHost host) {
-    return "check whether its card is full: ssh %s df -h /var".formatted(host.login());
   }
 
   private void stopK3s(ReachedHost host) {
