@@ -10,9 +10,8 @@ import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 import io.github.etcdbootstrap.owner.up.volumes.LastCopy;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Takes a machine out of service before its card dies. It stays a member, as after a dead card, and
@@ -23,40 +22,32 @@ import java.util.stream.Stream;
 record CardReplacement(Machine machine, ReachedHost member, SuggestedCommand next) {
   /** Returns why its card cannot be taken out now. */
   List<Problem> problems(MaintenanceRecords notes) {
-    return Stream.of(
-            Optional.of(
-                    new Problem(
-                        "the others have no quorum without %s, and its new card could not join"
-                            .formatted(machine.name()),
-                        "add Pis until there are three members: "
-                            + next.with("root@ADDRESS-OF-A-NEW-PI")))
-                .filter(any -> MemberGate.smallCluster(machine.host()).isPresent()),
-            notes.all().values().stream()
-                .filter(
-                    note ->
-                        note.isUnfinished()
-                            && !note.machine().equals(machine.name())
-                            && !machine.isDown())
-                .findFirst()
-                .map(
-                    other ->
-                        new Problem(
-                            "an update or restart of %s is not finished".formatted(other.machine()),
-                            "finish it: " + next)),
-            new LastCopy(machine.host()).problem(volumes(), next))
-        .flatMap(Optional::stream)
-        .toList();
+    List<Problem> problems = new ArrayList<>();
+    if (MemberGate.smallCluster(machine.host()).isPresent()) {
+      problems.add(
+          new Problem(
+              "the others have no quorum without %s, and its new card could not join"
+                  .formatted(machine.name()),
+              "add Pis until there are three members: " + next.with("root@ADDRESS-OF-A-NEW-PI")));
+    }
+    notes.all().values().stream()
+        .filter(note -> note.isUnfinished() && !note.machine().equals(machine.name()))
+        .filter(any -> !machine.isDown())
+        .findFirst()
+        .map(other -> "an update or restart of %s is not finished".formatted(other.machine()))
+        .ifPresent(cause -> problems.add(new Problem(cause, "finish it: " + next)));
+    List<LocalVolume> volumes = volumes().stream().filter(volume -> !volume.isByHand()).toList();
+    new LastCopy(machine.host()).problem(volumes, next).ifPresent(problems::add);
+    return problems;
   }
 
-  private List<LocalVolume> volumes() {
-    return machine.node().stream()
-        .flatMap(
-            node ->
-                new EtcdContents(List.of(member))
-                    .volumes().stream()
-                        .filter(volume -> !volume.isByHand())
-                        .filter(volume -> volume.node().equals(node)))
-        .toList();
+  /** Returns the volumes that K3s lists on the machine. */
+  List<LocalVolume> volumes() {
+    if (machine.node().isEmpty()) {
+      return List.of();
+    }
+    return new EtcdContents(List.of(member))
+        .volumes().stream().filter(volume -> volume.node().equals(machine.node().get())).toList();
   }
 
   /** Ends the warning about the old card, since the new one has no past. */

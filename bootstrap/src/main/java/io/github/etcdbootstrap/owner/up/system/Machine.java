@@ -1,5 +1,6 @@
 package io.github.etcdbootstrap.owner.up.system;
 
+import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import java.util.Optional;
@@ -26,6 +27,10 @@ record Machine(ReachedHost host, boolean isMember, Optional<String> node) {
 
   Optional<String> cardId() {
     return host.report().value("card-id").filter(id -> id.matches("[0-9a-f]{12}"));
+  }
+
+  HostFailure failure(String cause, String remedy) {
+    return new HostFailure(host.problem(cause, remedy));
   }
 
   Machine with(ReachedHost other) {

@@ -1,9 +1,7 @@
 package io.github.etcdbootstrap.owner.up.system;
 
-import io.github.etcdbootstrap.core.port.Clock;
 import io.github.etcdbootstrap.core.port.Deadline;
 import io.github.etcdbootstrap.core.port.HostFailure;
-import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.core.text.WaitTime;
 import io.github.etcdbootstrap.owner.up.gate.K3sGate;
@@ -33,8 +31,7 @@ record MachineRestart(
     UpContext context,
     Machine machine,
     List<ReachedHost> others,
-    Set<MemberGate.Interruption> announced,
-    Clock clock) {
+    Set<MemberGate.Interruption> announced) {
   private static final Duration PAUSE = Duration.ofSeconds(2);
   private static final int LONGEST_REASON = 300;
 
@@ -53,19 +50,20 @@ record MachineRestart(
     } else {
       order(false, "restarting" + WaitTime.of(context.line().timeout()));
     }
-    Deadline end = Deadline.in(clock, isOff ? LONGEST_OFF : context.line().timeout());
+    Deadline end = Deadline.in(context.clock(), isOff ? LONGEST_OFF : context.line().timeout());
     ReachedHost restarted = awaitBoot(end, isOff && machine.isMember());
     prepare(restarted);
     if (!machine.isMember() || restarted.report().isHealthy()) {
       return machine.with(restarted);
     }
-    return machine.with(awaitEtcd(isOff ? Deadline.in(clock, context.line().timeout()) : end));
+    return machine.with(
+        awaitEtcd(isOff ? Deadline.in(context.clock(), context.line().timeout()) : end));
   }
 
   private ReachedHost awaitBoot(Deadline end, boolean warnsOfOutage) {
     Optional<ReachedHost> last = Optional.empty();
     boolean isWarned = !warnsOfOutage;
-    for (; !end.isOver(); clock.sleep(PAUSE)) {
+    for (; !end.isOver(); context.clock().sleep(PAUSE)) {
       last = reach();
       if (last.filter(host -> hasRestarted(host.report())).isPresent()) {
         return last.get();
@@ -73,13 +71,13 @@ record MachineRestart(
         isWarned = warnOfOutage();
       }
     }
-    throw new HostFailure(
-        last.isEmpty()
-            ? missing()
-            : machine
-                .host()
-                .problem(
-                    "it has not restarted", "switch it off and on, then run: " + context.next()));
+    if (last.isPresent()) {
+      throw machine.failure(
+          "it has not restarted", "switch it off and on, then run: " + context.next());
+    }
+    throw machine.failure(
+        "it has not come back after the restart. The others keep working",
+        "switch it off and on. If its card is dead, put in a new one; then run: " + context.next());
   }
 
   private ReachedHost awaitEtcd(Deadline end) {
@@ -89,7 +87,7 @@ record MachineRestart(
         "restarted; waiting for its etcd" + WaitTime.of(end.waited(), end.timeout()));
     String shown = "";
     do {
-      clock.sleep(PAUSE);
+      context.clock().sleep(PAUSE);
       Optional<ReachedHost> host = reach();
       if (host.filter(found -> found.report().isHealthy()).isPresent()) {
         return host.get();
@@ -100,12 +98,8 @@ record MachineRestart(
         shown = reason;
       }
     } while (!end.isOver());
-    throw new HostFailure(
-        machine
-            .host()
-            .problem(
-                "it has restarted, but its etcd is not healthy: " + shown,
-                "repair it: " + context.next()));
+    throw machine.failure(
+        "it has restarted, but its etcd is not healthy: " + shown, "repair it: " + context.next());
   }
 
   /** Returns why the etcd of a host is not healthy, as far as the host tells. */
@@ -131,8 +125,8 @@ record MachineRestart(
     if (machine.isMember()) {
       HostSurvey.lockAgain(restarted);
     }
-    if (restarted.isBehind(clock.now())) {
-      restarted.setClock(clock.now());
+    if (restarted.isBehind(context.clock().now())) {
+      restarted.setClock(context.clock().now());
     }
   }
 
@@ -160,10 +154,9 @@ record MachineRestart(
    */
   void switchOff() {
     order(true, "switching off" + WaitTime.of(context.line().timeout()));
-    Deadline end = Deadline.in(clock, context.line().timeout());
+    Deadline end = Deadline.in(context.clock(), context.line().timeout());
     if (!end.await(PAUSE, () -> reach().isEmpty())) {
-      throw new HostFailure(
-          machine.host().problem("it does not switch off", "run the same command again"));
+      throw machine.failure("it does not switch off", "run the same command again");
     }
   }
 
@@ -185,15 +178,6 @@ record MachineRestart(
 
   private boolean hasRestarted(HostReport report) {
     return !report.value("boot").equals(machine.host().report().value("boot"));
-  }
-
-  private Problem missing() {
-    return machine
-        .host()
-        .problem(
-            "it has not come back after the restart. The others keep working",
-            "switch it off and on. If its card is dead, put in a new one; then run: "
-                + context.next());
   }
 
   /**

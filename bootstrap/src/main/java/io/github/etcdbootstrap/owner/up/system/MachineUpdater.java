@@ -1,13 +1,9 @@
 package io.github.etcdbootstrap.owner.up.system;
 
-import io.github.etcdbootstrap.core.k3s.LocalVolume;
 import io.github.etcdbootstrap.core.model.SystemNote;
 import io.github.etcdbootstrap.core.model.SystemNote.State;
-import io.github.etcdbootstrap.core.port.Clock;
 import io.github.etcdbootstrap.core.port.HostFailure;
-import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.owner.up.gate.MemberGate;
-import io.github.etcdbootstrap.owner.up.host.EtcdContents;
 import io.github.etcdbootstrap.owner.up.host.MaintenanceRecords;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
@@ -18,7 +14,6 @@ import io.github.etcdbootstrap.owner.up.volumes.LastCopy;
 import io.github.etcdbootstrap.owner.up.volumes.VolumeSettings;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -32,8 +27,7 @@ record MachineUpdater(
     UpContext context,
     PendingWork task,
     Machines machines,
-    Set<MemberGate.Interruption> announced,
-    Clock clock) {
+    Set<MemberGate.Interruption> announced) {
 
   /**
    * Does all of it, and returns the machines that answer after that.
@@ -44,7 +38,7 @@ record MachineUpdater(
     ReachedHost member = machines.memberBeside(machine());
     MaintenanceRecords notes = MaintenanceRecords.of(member);
     SystemNote before = notes.about(machine().name());
-    task.update().map(this::installer).ifPresent(PackageInstaller::download);
+    task.update().ifPresent(update -> update.download(view()));
     // The K3s of a member that is down cannot end its pods.
     if (task.mayRestart() && !machine().isDown() && machine().node().isPresent()) {
       notes = notes.save(before.closed(), member);
@@ -52,14 +46,14 @@ record MachineUpdater(
       machines.podsOf(machine()).ifPresent(pods -> pods.leave(view(), machine()));
     }
     MachineRestart restart =
-        new MachineRestart(
-            context, machine(), machines.healthyWithout(machine()), announced, clock);
+        new MachineRestart(context, machine(), machines.healthyWithout(machine()), announced);
     if (task.work() == SystemRequest.Work.REPLACE) {
+      CardReplacement card = new CardReplacement(machine(), member, context.next());
       new LastCopy(machine().host())
-          .make(view(), listedVolumes(member), VolumeSettings.orDefault(context.seed().folder()));
+          .make(view(), card.volumes(), VolumeSettings.orDefault(context.seed().folder()));
       notes.save(before.awaitingCard(machine().cardId()), member);
       restart.switchOff();
-      new CardReplacement(machine(), member, context.next()).forgetWarning();
+      card.forgetWarning();
       return machines.without(machine());
     }
     boolean isUpdate = task.work() == SystemRequest.Work.UPDATE;
@@ -85,15 +79,6 @@ record MachineUpdater(
     return now;
   }
 
-  private List<LocalVolume> listedVolumes(ReachedHost member) {
-    return machine().node().stream()
-        .flatMap(
-            node ->
-                new EtcdContents(List.of(member))
-                    .volumes().stream().filter(volume -> volume.node().equals(node)))
-        .toList();
-  }
-
   private Machine machine() {
     return task.machine();
   }
@@ -103,11 +88,7 @@ record MachineUpdater(
   }
 
   private LocalDate today() {
-    return LocalDate.ofInstant(clock.now(), ZoneOffset.UTC);
-  }
-
-  private PackageInstaller installer(PackageUpdate update) {
-    return new PackageInstaller(machine().host(), update, view());
+    return LocalDate.ofInstant(context.clock().now(), ZoneOffset.UTC);
   }
 
   /** Stops the timer that restarts the machine after an update if this program has gone. */
@@ -121,22 +102,17 @@ record MachineUpdater(
    */
   private boolean install(PackageUpdate wanted) {
     try {
-      Optional<Problem> failure = installer(wanted).install();
-      if (failure.isPresent()) {
-        throw new HostFailure(failure.get());
-      }
+      wanted.install(view());
       tryNewLogin();
       boolean isOutdated = machine().host().again().report().value("outdated").isPresent();
       stopTimer();
       return isOutdated || wanted.hasFirmware();
     } catch (SshException e) {
-      throw new HostFailure(
-          machine()
-              .host()
-              .problem(
-                  "the connection was lost during its update, which goes on there until it has"
-                      + " restarted",
-                  "wait a few minutes, then run the same command again"));
+      throw machine()
+          .failure(
+              "the connection was lost during its update, which goes on there until it has"
+                  + " restarted",
+              "wait a few minutes, then run the same command again");
     }
   }
 
@@ -148,13 +124,11 @@ record MachineUpdater(
       machine().host().remote().newLogin(Optional.empty());
     } catch (HostFailure e) {
       stopTimer();
-      throw new HostFailure(
-          machine()
-              .host()
-              .problem(
-                  "it was not restarted, since its ssh server rejects all logins after the update: "
-                      + e.problem().cause(),
-                  "repair the ssh server at the machine itself, then run the same command again"));
+      throw machine()
+          .failure(
+              "it was not restarted, since its ssh server rejects all logins after the update: "
+                  + e.problem().cause(),
+              "repair the ssh server at the machine itself, then run the same command again");
     }
   }
 }

@@ -2,7 +2,6 @@ package io.github.etcdbootstrap.owner.up.system;
 
 import io.github.etcdbootstrap.core.k3s.K3sNode;
 import io.github.etcdbootstrap.core.port.HostFailure;
-import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.owner.up.host.HostReport;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.K3sNodes;
@@ -53,11 +52,7 @@ record Machines(List<Machine> all) {
     HostSurvey survey = new HostSurvey(all.stream().map(Machine::host).toList(), List.of()).again();
     return new Machines(
         all.stream()
-            .flatMap(
-                one ->
-                    survey.hosts().stream()
-                        .filter(host -> host.destination().equals(one.destination()))
-                        .map(one::with))
+            .flatMap(one -> survey.only(one.destination()::equals).hosts().stream().map(one::with))
             .toList());
   }
 
@@ -108,47 +103,33 @@ record Machines(List<Machine> all) {
       podsOf(machine)
           .orElseThrow(
               () ->
-                  new HostFailure(
-                      machine
-                          .host()
-                          .problem(
-                              "no K3s server runs that could uncordon the node", "run `up` again")))
+                  machine.failure(
+                      "no K3s server runs that could uncordon the node", "run `up` again"))
           .open();
     }
   }
 
   /**
-   * Returns the reason why K3s cannot spare this machine now; the gate speaks for etcd. Its own K3s
-   * need not be ready: an update may have been interrupted there.
+   * Checks that K3s can spare this machine now; the gate speaks for etcd. Its own K3s need not be
+   * ready: an update may have been interrupted there.
+   *
+   * @throws HostFailure if it cannot
    */
-  Optional<Problem> trouble(Machine next) {
-    K3sNodes nodes = K3sNodes.of(memberBeside(next));
-    return Stream.of(
-            nodes.all().stream()
-                .filter(
-                    node ->
-                        !node.isReady()
-                            && without(next).all.stream()
-                                .anyMatch(one -> one.node().equals(Optional.of(node.name()))))
-                .map(
-                    node ->
-                        new Problem(
-                            "the K3s node %s is not ready".formatted(node.name()),
-                            "run `up` to repair it")),
-            all.stream()
-                .filter(Machines::isCopying)
-                .map(
-                    one ->
-                        one.host()
-                            .problem(
-                                "volumes of K3s are being copied or restored there",
-                                "run the same command again when that has finished")))
-        .flatMap(problems -> problems)
-        .findFirst();
-  }
-
-  private static boolean isCopying(Machine machine) {
-    return ask(machine.host(), "copying").value("copying").isPresent();
+  void requireNotNeeded(Machine next) {
+    List<String> others = without(next).all.stream().flatMap(one -> one.node().stream()).toList();
+    for (K3sNode node : K3sNodes.of(memberBeside(next)).all()) {
+      if (!node.isReady() && others.contains(node.name())) {
+        throw new HostFailure(
+            "the K3s node %s is not ready".formatted(node.name()), "run `up` to repair it");
+      }
+    }
+    for (Machine one : all) {
+      if (ask(one.host(), "copying").value("copying").isPresent()) {
+        throw one.failure(
+            "volumes of K3s are being copied or restored there",
+            "run the same command again when that has finished");
+      }
+    }
   }
 
   /**

@@ -3,7 +3,6 @@ package io.github.etcdbootstrap.owner.up.system;
 import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.host.OutputListener;
 import io.github.etcdbootstrap.core.port.HostFailure;
-import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
@@ -84,11 +83,11 @@ record NodeDrainer(List<ReachedHost> servers, String node) {
     Commands.Outcome moved =
         servers.get(0).run(close.within(LONGEST_MOVE.plus(SHORT)).withListener(heard));
     if (!moved.succeeded()) {
-      throw new HostFailure(stayed(machine, moved.out()));
+      throw stayed(machine, moved.out());
     }
   }
 
-  private static Problem stayed(Machine machine, String said) {
+  private static HostFailure stayed(Machine machine, String said) {
     String end =
         KUBECTL_ERROR.matcher(said).results().map(MatchResult::group).collect(Collectors.joining());
     String pods =
@@ -98,16 +97,14 @@ record NodeDrainer(List<ReachedHost> servers, String node) {
             .map(pod -> SafeText.text(pod.group(2) + "/" + pod.group(1)))
             .distinct()
             .collect(Collectors.joining(", "));
-    return machine
-        .host()
-        .problem(
-            "it was not restarted, since %s"
-                .formatted(
-                    pods.isEmpty()
-                        ? "it could not be drained: " + SafeText.text(end, 300)
-                        : "these pods were not evicted in time: " + pods),
-            "find out what blocks them, such as a disruption budget that needs another replica, then run"
-                + " the same command again");
+    return machine.failure(
+        "it was not restarted, since %s"
+            .formatted(
+                pods.isEmpty()
+                    ? "it could not be drained: " + SafeText.text(end, 300)
+                    : "these pods were not evicted in time: " + pods),
+        "find out what blocks them, such as a disruption budget that needs another replica, then run"
+            + " the same command again");
   }
 
   /**

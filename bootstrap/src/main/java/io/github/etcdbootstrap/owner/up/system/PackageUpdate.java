@@ -1,10 +1,18 @@
 package io.github.etcdbootstrap.owner.up.system;
 
+import io.github.etcdbootstrap.core.host.CommandInput;
+import io.github.etcdbootstrap.core.host.Commands;
+import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.core.text.SafeText;
+import io.github.etcdbootstrap.owner.up.gate.MemberGate;
 import io.github.etcdbootstrap.owner.up.host.HostReport;
 import io.github.etcdbootstrap.owner.up.host.KnownReasons;
+import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.ssh.HostCall;
+import io.github.etcdbootstrap.owner.up.ssh.HostScript;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -13,7 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The changes that apk would make on a host.
+ * The changes that apk would make on a host, and their installation.
  *
  * @param release the release of Alpine to which it would go; empty to stay
  * @param report the output of the script `update`
@@ -31,17 +39,19 @@ record PackageUpdate(ReachedHost host, Optional<String> release, HostReport repo
   /** The firmware of a Pi, which is only read when it starts. */
   private static final String FIRMWARE = "raspberrypi-bootloader.*|linux-firmware.*";
 
+  private static final Duration INSTALL_TIMEOUT = Duration.ofHours(2);
+
+  /** The prefix of a line of the script `update` that names a new configuration file. */
+  private static final String UNMERGED = "unmerged ";
+
   /**
    * Asks a host. It only reads, and so may be part of a plan.
    *
    * @param release the release of Alpine to which it would go; empty to stay
    */
   static PackageUpdate of(ReachedHost host, Optional<String> release) {
-    return new PackageUpdate(
-        host,
-        release,
-        Machines.ask(
-            host, Stream.concat(Stream.of("plan"), release.stream()).toArray(String[]::new)));
+    String[] words = Stream.concat(Stream.of("plan"), release.stream()).toArray(String[]::new);
+    return new PackageUpdate(host, release, Machines.ask(host, words));
   }
 
   boolean isEmpty() {
@@ -121,15 +131,11 @@ record PackageUpdate(ReachedHost host, Optional<String> release, HostReport repo
 
   /** Returns what would make the update fail. An interrupted one was checked before it began. */
   List<Problem> problems() {
+    Optional<AlpineRelease> current =
+        report.value("alpine").filter(any -> !wasCut()).flatMap(AlpineRelease::find);
+    Optional<AlpineRelease> wanted = release.flatMap(AlpineRelease::find);
     Optional<ReleaseCheck> check =
-        report
-            .value("alpine")
-            .filter(any -> !wasCut())
-            .flatMap(AlpineRelease::find)
-            .map(
-                now ->
-                    new ReleaseCheck(
-                        host, now, release.flatMap(AlpineRelease::find).orElse(now), report));
+        current.map(now -> new ReleaseCheck(host, now, wanted.orElse(now), report));
     List<Problem> all = new ArrayList<>();
     check
         .flatMap(ReleaseCheck::skippedRelease)
@@ -160,5 +166,54 @@ record PackageUpdate(ReachedHost host, Optional<String> release, HostReport repo
             host.problem(
                 "%s has %d MB free, and the update needs %d MB".formatted(place, free, needed),
                 "delete files that you do not need there, then run the same command again"));
+  }
+
+  /**
+   * Downloads the packages that apk would install.
+   *
+   * @throws HostFailure if that fails; nothing has changed then
+   */
+  void download(Progress view) {
+    view.step(host.destination(), "downloading its packages", INSTALL_TIMEOUT);
+    Commands.Outcome outcome = run("fetch", CommandInput.NONE, view);
+    if (!outcome.succeeded()) {
+      throw new HostFailure(failure("its packages were not downloaded", reason(outcome)));
+    }
+  }
+
+  /**
+   * Installs the packages.
+   *
+   * @throws HostFailure if apk fails
+   */
+  void install(Progress view) {
+    view.step(host.destination(), "updating its packages", INSTALL_TIMEOUT);
+    Commands.Outcome outcome = run("run", MemberGate.rule(), view);
+    if (!outcome.succeeded()) {
+      throw new HostFailure(
+          failure("it was not restarted, since its update failed", reason(outcome)));
+    }
+    List<String> unmerged =
+        outcome
+            .out()
+            .lines()
+            .filter(line -> line.startsWith(UNMERGED))
+            .map(line -> SafeText.text(line.substring(UNMERGED.length())))
+            .toList();
+    if (!unmerged.isEmpty()) {
+      view.say(
+          "%s: apk kept the changed files in /etc. Merge what you need from the new versions: %s"
+              .formatted(host.label(), String.join(", ", unmerged)));
+    }
+  }
+
+  private Commands.Outcome run(String action, CommandInput input, Progress view) {
+    HostCall call = HostScript.UPDATE.call(action, release.stream().toList());
+    return host.run(call.within(INSTALL_TIMEOUT).withInput(input).withListener(view.output(host)));
+  }
+
+  /** The script prints apk's reason as its last line. */
+  private static String reason(Commands.Outcome outcome) {
+    return outcome.out().lines().reduce((earlier, last) -> last).orElse(outcome.reason());
   }
 }

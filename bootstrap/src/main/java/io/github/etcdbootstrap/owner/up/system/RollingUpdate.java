@@ -1,6 +1,5 @@
 package io.github.etcdbootstrap.owner.up.system;
 
-import io.github.etcdbootstrap.core.port.Clock;
 import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.text.Problem;
@@ -28,7 +27,6 @@ final class RollingUpdate {
   private final List<PendingWork> tasks;
   private final Optional<RequestedRestarts> restarts;
   private final boolean isAgreed;
-  private final Clock clock;
   private final Progress view;
   private Machines machines;
   private Set<MemberGate.Interruption> announced = Set.of();
@@ -43,14 +41,12 @@ final class RollingUpdate {
       Machines machines,
       List<PendingWork> tasks,
       Optional<RequestedRestarts> restarts,
-      boolean isAgreed,
-      Clock clock) {
+      boolean isAgreed) {
     this.context = context;
     this.machines = machines;
     this.tasks = tasks;
     this.restarts = restarts;
     this.isAgreed = isAgreed;
-    this.clock = clock;
     this.view = context.view();
   }
 
@@ -65,9 +61,11 @@ final class RollingUpdate {
 
   /** Returns why it must not begin. */
   List<Problem> problems() {
-    return Stream.concat(
-            tasks.stream().flatMap(task -> task.problems().stream()), lonePods().stream())
-        .toList();
+    List<Problem> problems = new ArrayList<>();
+    tasks.forEach(task -> problems.addAll(task.problems()));
+    pods(pod -> !pod.hasController())
+        .forEach((machine, names) -> problems.add(lonePods(machine.host(), names)));
+    return problems;
   }
 
   /** Does everything, and returns the exit code. */
@@ -107,14 +105,9 @@ final class RollingUpdate {
           .permit(task.machine().host());
     }
     if (task.mayRestart() && !task.machine().isDown()) {
-      machines
-          .trouble(task.machine())
-          .ifPresent(
-              why -> {
-                throw new HostFailure(why);
-              });
+      machines.requireNotNeeded(task.machine());
     }
-    machines = new MachineUpdater(context, task, machines, announced, clock).run();
+    machines = new MachineUpdater(context, task, machines, announced).run();
   }
 
   /** Says so if the cluster is too small to do without a member that restarts. */
@@ -149,17 +142,10 @@ final class RollingUpdate {
     return found;
   }
 
-  private List<Problem> lonePods() {
-    return pods(pod -> !pod.hasController()).entrySet().stream()
-        .map(
-            on ->
-                on.getKey()
-                    .host()
-                    .problem(
-                        "nothing would start these pods again elsewhere: " + on.getValue(),
-                        "delete them, or run them from a Deployment, then run the same command"
-                            + " again"))
-        .toList();
+  private static Problem lonePods(ReachedHost host, String names) {
+    return host.problem(
+        "nothing would start these pods again elsewhere: " + names,
+        "delete them, or run them from a Deployment, then run the same command" + " again");
   }
 
   private boolean isConfirmed() {

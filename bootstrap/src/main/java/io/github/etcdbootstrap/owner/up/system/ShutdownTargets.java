@@ -46,17 +46,13 @@ record ShutdownTargets(List<Machine> machines, List<Problem> leftOut) {
     List<Machine> machines = new ArrayList<>();
     List<Problem> leftOut = new ArrayList<>();
     for (Listed pi : listed) {
-      survey.missing().stream()
-          .filter(host -> host.destination().equals(pi.login()))
-          .forEach(host -> leftOut.add(unreached(pi, host.problem())));
-      survey.hosts().stream()
-          .filter(host -> host.destination().equals(pi.login()))
-          .forEach(
-              host ->
-                  obstacle(context.seed(), pi, host)
-                      .ifPresentOrElse(
-                          leftOut::add,
-                          () -> machines.add(new Machine(host, pi.isMember(), Optional.empty()))));
+      HostSurvey own = survey.only(pi.login()::equals);
+      own.missing().forEach(host -> leftOut.add(unreached(pi, host.problem())));
+      for (ReachedHost host : own.hosts()) {
+        Machine machine = new Machine(host, pi.isMember(), Optional.empty());
+        obstacle(context.seed(), pi, host)
+            .ifPresentOrElse(leftOut::add, () -> machines.add(machine));
+      }
     }
     ShutdownTargets found = new ShutdownTargets(machines, leftOut);
     found.healthy().ifPresent(member -> leftOut.addAll(found.unlisted(context, listed, member)));

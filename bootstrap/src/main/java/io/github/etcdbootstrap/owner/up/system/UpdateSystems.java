@@ -78,8 +78,7 @@ public record UpdateSystems(
           });
     }
     RollingUpdate round =
-        new RollingUpdate(
-            context, machines, tasks, restarts, yes || !request.isWanted(), context.clock());
+        new RollingUpdate(context, machines, tasks, restarts, yes || !request.isWanted());
     List<Problem> problems = round.problems();
     if (!problems.isEmpty()) {
       problems.forEach(context.view()::say);
@@ -157,7 +156,7 @@ public record UpdateSystems(
     StepFailure.refuseUnless(
         yes || context.view().confirm("%s is down. Restart it?".formatted(down.name())));
     context.view().resume(List.of(down.host()));
-    new MachineRestart(context, down, List.of(), Set.of(), context.clock())
+    new MachineRestart(context, down, List.of(), Set.of())
         .run(request.work() == SystemRequest.Work.OFF);
     context.view().end();
     context
