@@ -2,7 +2,6 @@ package io.github.etcdbootstrap.owner.up.alpine;
 
 import io.github.etcdbootstrap.core.port.Clock;
 import io.github.etcdbootstrap.core.port.Deadline;
-import io.github.etcdbootstrap.core.port.Folder;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.seed.PreparedCards;
 import io.github.etcdbootstrap.core.text.BadInput;
@@ -33,21 +32,9 @@ import java.util.stream.Stream;
  * The number of a prepared card permits that once; for any other card the owner has to type the
  * host's name.
  *
- * @param polling connects to a host that is waited for
- * @param looking connects to hosts and reads their state, and may ask for passwords
- * @param wrongs finds other problems that would stop the cluster of these hosts
- * @param terminal true if the owner can be asked
  * @param onWord true to ask about cards whose number the seed does not know
  */
-public record AlpineInstallation(
-    Folder seed,
-    Function<List<Destination>, HostSurvey> polling,
-    Function<List<Destination>, HostSurvey> looking,
-    Function<HostSurvey, List<Problem>> wrongs,
-    Clock clock,
-    Progress view,
-    boolean terminal,
-    boolean onWord) {
+public record AlpineInstallation(UpContext context, boolean onWord) {
 
   /** A Pi needs up to two minutes. */
   private static final Duration START_TIMEOUT = Duration.ofMinutes(10);
@@ -55,25 +42,17 @@ public record AlpineInstallation(
   private static final Duration PAUSE = Duration.ofSeconds(2);
 
   public static AlpineInstallation of(UpContext hosts, boolean onWord) {
-    return new AlpineInstallation(
-        hosts.seed().folder(),
-        to -> HostSurvey.poll(hosts.ssh(), to, hosts.terminal()),
-        to -> HostSurvey.of(hosts.ssh(), to, hosts.terminal(), hosts.view()),
-        survey -> wrongs(hosts, survey),
-        hosts.clock(),
-        hosts.view(),
-        hosts.terminal(),
-        onWord);
+    return new AlpineInstallation(hosts, onWord);
   }
 
   /**
-   * Checks the hosts, unless they have a newer seed than this machine: a plan cannot judge them
-   * then.
+   * Finds other problems that would stop the cluster of these hosts, unless they have a newer seed
+   * than this machine: a plan cannot judge them then.
    */
-  private static List<Problem> wrongs(UpContext hosts, HostSurvey survey) {
+  private List<Problem> wrongs(HostSurvey survey) {
     try {
-      if (hosts.seed().sync().newer(survey.hosts()).isEmpty()) {
-        hosts.check(survey);
+      if (context.seed().sync().newer(survey.hosts()).isEmpty()) {
+        context.check(survey);
       }
       return List.of();
     } catch (BadInput e) {
@@ -98,9 +77,10 @@ public record AlpineInstallation(
     List<DisklessHost> hosts = checked(known, this::withCorrectClock, any -> true);
     confirm(hosts.stream().filter(host -> !isAllowed(host)).toList());
     erased().add(diskless);
-    HostTasks.map(hosts, this::install);
+    HostTasks.forEach(hosts, this::install);
+    List<Destination> logins = diskless.stream().map(ReachedHost::destination).toList();
     HostSurvey installed =
-        looking.apply(diskless.stream().map(ReachedHost::destination).toList()).locked(view);
+        HostSurvey.of(context.ssh(), logins, context.terminal(), view()).locked(view());
     // The reports of the other hosts are minutes old by now, above all their clocks.
     return noted(new HostSurvey(onDisk(survey).toList(), survey.missing()).again().plus(installed));
   }
@@ -109,7 +89,7 @@ public record AlpineInstallation(
   public List<String> plan(HostSurvey survey) {
     return diskless(survey).findAny().isEmpty()
         ? List.of()
-        : checked(survey, DisklessHost::of, host -> !host.isBehind(clock.now())).stream()
+        : checked(survey, DisklessHost::of, host -> !host.isBehind(context.clock().now())).stream()
             .map(
                 host ->
                     "%s: install Alpine, which erases its card: %s"
@@ -132,12 +112,16 @@ public record AlpineInstallation(
     return erased().explained(survey);
   }
 
+  private Progress view() {
+    return context.view();
+  }
+
   private PreparedCards cards() {
-    return new PreparedCards(seed);
+    return new PreparedCards(context.seed().folder());
   }
 
   private ErasedCards erased() {
-    return new ErasedCards(seed);
+    return new ErasedCards(context.seed().folder());
   }
 
   /**
@@ -152,7 +136,7 @@ public record AlpineInstallation(
       Function<ReachedHost, DisklessHost> look,
       Predicate<ReachedHost> hasClock) {
     InputProblems all = new InputProblems();
-    all.add(wrongs.apply(survey));
+    all.add(wrongs(survey));
     Map<Boolean, List<ReachedHost>> asRoot =
         diskless(survey).collect(Collectors.partitioningBy(host -> host.identity().root()));
     asRoot.get(false).forEach(host -> all.add(host.problems()));
@@ -160,7 +144,7 @@ public record AlpineInstallation(
         HostTasks.map(
             asRoot.get(true),
             host -> {
-              view.detail(host.destination(), "checking its disks and package mirror");
+              view().detail(host.destination(), "checking its disks and package mirror");
               return look.apply(host);
             });
     for (DisklessHost host : inMemory) {
@@ -181,8 +165,8 @@ public record AlpineInstallation(
    * otherwise.
    */
   private DisklessHost withCorrectClock(ReachedHost host) {
-    if (host.isBehind(clock.now())) {
-      host.setClock(clock.now());
+    if (host.isBehind(context.clock().now())) {
+      host.setClock(context.clock().now());
     }
     return DisklessHost.of(host);
   }
@@ -194,15 +178,15 @@ public record AlpineInstallation(
   }
 
   private void confirm(List<DisklessHost> hosts) {
-    if (!terminal) {
+    if (!context.terminal()) {
       BadInput.throwIfAny(
           hosts.stream()
+              .map(DisklessHost::host)
               .map(
                   host ->
-                      host.host()
-                          .problem(
-                              "its card would be erased, which needs a confirmation on a terminal",
-                              "run the same command on a terminal, and type the name of each host"))
+                      host.problem(
+                          "its card would be erased, which needs a confirmation on a terminal",
+                          "run the same command on a terminal, and type the name of each host"))
               .toList());
     }
     for (DisklessHost host : hosts) {
@@ -211,7 +195,7 @@ public record AlpineInstallation(
       String question =
           "ERASES the card in %s (%s): %s. Type %s:"
               .formatted(name, host.host().destination().host(), host.card(), name);
-      if (!view.ask(question).equals(name)) {
+      if (!view().ask(question).equals(name)) {
         throw new BadInput(
             "%s: no card was erased, because %s was not typed".formatted(host.host().label(), name),
             "save what you need from the card, then run the same command again");
@@ -220,7 +204,7 @@ public record AlpineInstallation(
   }
 
   /** Installs one host. Failures are printed at the end. */
-  private DisklessHost install(DisklessHost host) {
+  private void install(DisklessHost host) {
 
     try {
       DisklessHost written = host.isInstalled() ? host : write(host);
@@ -235,11 +219,10 @@ public record AlpineInstallation(
             host.host()
                 .problem(cause, "check which disk it boots from, then run the same command again"));
       }
-      view.finish(host.host().destination(), "Alpine installed");
-      view.summary().done("installed Alpine", host.host());
-      return started;
+      view().finish(host.host().destination(), "Alpine installed");
+      view().summary().done("installed Alpine", host.host());
     } catch (HostFailure e) {
-      view.finish(host.host().destination(), "installation failed");
+      view().finish(host.host().destination(), "installation failed");
       throw e;
     }
   }
@@ -250,7 +233,7 @@ public record AlpineInstallation(
    */
   private DisklessHost write(DisklessHost before) {
     try {
-      before.install(before.cardNumber().filter(cards()::isUnused), view);
+      before.install(before.cardNumber().filter(cards()::isUnused), view());
       return DisklessHost.of(before.host());
     } catch (SshException e) {
       DisklessHost again =
@@ -270,11 +253,12 @@ public record AlpineInstallation(
   private DisklessHost reconnected(
       DisklessHost before, String message, Predicate<HostReport> expected) {
     Destination to = before.host().destination();
-    view.step(to, message, START_TIMEOUT);
+    view().step(to, message, START_TIMEOUT);
     Problem why = before.host().problem("it has not restarted", "switch it off and on");
+    Clock clock = context.clock();
     for (Deadline end = Deadline.in(clock, START_TIMEOUT); !end.isOver(); clock.sleep(PAUSE)) {
 
-      HostSurvey found = polling.apply(List.of(to));
+      HostSurvey found = HostSurvey.poll(context.ssh(), List.of(to), context.terminal());
       Optional<ReachedHost> back = found.awaited().filter(host -> expected.test(host.report()));
       why = found.missing().stream().map(HostSurvey.Missing::problem).findFirst().orElse(why);
       try {
