@@ -6,7 +6,6 @@ import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.ssh.HostScript;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -22,13 +21,7 @@ record DataFolder(HostPath wanted) {
       Pattern.compile("(?m)^data-dir: *[\"']?(/[^\"'#\\r\\n]*)");
 
   Optional<Refusal> refusal(List<ReachedHost> hosts) {
-    List<String> seen = new ArrayList<>();
-    for (ReachedHost host : hosts) {
-      otherFolder(host)
-          .ifPresent(
-              folder ->
-                  seen.add("%s has its data in %s".formatted(host.name(), SafeText.text(folder))));
-    }
+    List<String> seen = hosts.stream().flatMap(host -> evidence(host).stream()).toList();
     if (seen.isEmpty()) {
       return Optional.empty();
     }
@@ -40,7 +33,8 @@ record DataFolder(HostPath wanted) {
             "to use an SSD, mount it at that folder, on one Pi at a time: see ssd.md in the manual"));
   }
 
-  private Optional<String> otherFolder(ReachedHost host) {
+  /** Says where a host has its data, if that is another folder. */
+  private Optional<String> evidence(ReachedHost host) {
     if (!host.report().mayHaveRunEtcd()) {
       return Optional.empty();
     }
@@ -49,7 +43,8 @@ record DataFolder(HostPath wanted) {
         .results()
         .map(line -> line.group(1).strip())
         .findFirst()
-        .filter(folder -> !folder.equals(wanted.value()) && hasLog(host, folder));
+        .filter(folder -> !folder.equals(wanted.value()) && hasLog(host, folder))
+        .map(folder -> "%s has its data in %s".formatted(host.name(), SafeText.text(folder)));
   }
 
   /** Returns whether a folder has etcd's log, and is not just another name for the wanted one. */
