@@ -56,10 +56,7 @@ public final class MemberGate {
    */
   public static StopPermit toStop(ReachedHost host, Set<Interruption> announced) {
     if (!announced.contains(Interruption.RESTORE) && !announced.contains(Interruption.SHUTDOWN)) {
-      Optional<Problem> refusal = refusal(host, announced);
-      if (refusal.isPresent()) {
-        throw new HostFailure(refusal.get());
-      }
+      requireNotNeeded(host, announced);
     }
     return new StopPermit(host);
   }
@@ -76,19 +73,17 @@ public final class MemberGate {
     return stdin -> stdin.write(Content.of(HostScript.GATE.line(List.of())).bytes());
   }
 
-  private static Optional<Problem> refusal(ReachedHost host, Set<Interruption> announced) {
+  private static void requireNotNeeded(ReachedHost host, Set<Interruption> announced) {
     Answer answer = Answer.of(host);
     if (!answer.isPermitted()) {
-      return Optional.of(answer.problem(host));
+      throw new HostFailure(answer.problem(host));
+    } else if (answer.smallCluster().isPresent()
+        && !announced.contains(Interruption.SMALL_CLUSTER)) {
+      throw new HostFailure(
+          host.problem(
+              "it stays on, since etcd has no quorum without it",
+              "add Pis until there are three members"));
     }
-    return answer
-        .smallCluster()
-        .filter(voters -> !announced.contains(Interruption.SMALL_CLUSTER))
-        .map(
-            voters ->
-                host.problem(
-                    "it stays on, since etcd has no quorum without it",
-                    "add Pis until there are three members"));
   }
 
   /**
@@ -104,17 +99,14 @@ public final class MemberGate {
     }
 
     private static Optional<Answer> parse(String text) {
+      Optional<Integer> voters =
+          values(text, "voters").stream()
+              .filter(count -> count.matches("\\d{1,3}"))
+              .map(Integer::valueOf)
+              .findFirst();
       return values(text, "permit").stream()
           .findFirst()
-          .map(
-              permit ->
-                  new Answer(
-                      permit.equals("yes"),
-                      values(text, "down"),
-                      values(text, "voters").stream()
-                          .filter(count -> count.matches("\\d{1,3}"))
-                          .map(Integer::valueOf)
-                          .findFirst()));
+          .map(permit -> new Answer(permit.equals("yes"), values(text, "down"), voters));
     }
 
     private static List<String> values(String text, String key) {
