@@ -218,7 +218,7 @@ public abstract class FleetCommand extends Subcommand implements Callable<Intege
     UpRun run =
         new UpRun(
             all,
-            AlpineInstallation.of(all, erasesCards()),
+            new AlpineInstallation(all, erasesCards()),
             () -> new OverviewScreen(here.status(seed.folder()), options.colors()));
     try {
       return planOnly ? run.plan(work) : run.run(work);

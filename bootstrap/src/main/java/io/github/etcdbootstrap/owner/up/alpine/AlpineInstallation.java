@@ -41,10 +41,6 @@ public record AlpineInstallation(UpContext context, boolean onWord) {
 
   private static final Duration PAUSE = Duration.ofSeconds(2);
 
-  public static AlpineInstallation of(UpContext hosts, boolean onWord) {
-    return new AlpineInstallation(hosts, onWord);
-  }
-
   /**
    * Finds other problems that would stop the cluster of these hosts, unless they have a newer seed
    * than this machine: a plan cannot judge them then.
@@ -205,7 +201,6 @@ public record AlpineInstallation(UpContext context, boolean onWord) {
 
   /** Installs one host. Failures are printed at the end. */
   private void install(DisklessHost host) {
-
     try {
       DisklessHost written = host.isInstalled() ? host : write(host);
       DisklessHost started = written.isInstalled() ? restart(written) : written;

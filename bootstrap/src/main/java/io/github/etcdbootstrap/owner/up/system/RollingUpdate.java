@@ -145,7 +145,7 @@ final class RollingUpdate {
   private static Problem lonePods(ReachedHost host, String names) {
     return host.problem(
         "nothing would start these pods again elsewhere: " + names,
-        "delete them, or run them from a Deployment, then run the same command" + " again");
+        "delete them, or run them from a Deployment, then run the same command again");
   }
 
   private boolean isConfirmed() {
