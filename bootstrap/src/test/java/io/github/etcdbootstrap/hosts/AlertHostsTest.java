@@ -10,6 +10,7 @@ import io.github.etcdbootstrap.hosts.support.Laptop;
 import io.github.etcdbootstrap.hosts.support.Messages;
 import io.github.etcdbootstrap.hosts.support.Result;
 import io.github.etcdbootstrap.hosts.support.RunsJobs;
+import io.github.etcdbootstrap.hosts.support.TestCluster;
 import io.github.etcdbootstrap.hosts.support.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -144,7 +145,7 @@ class AlertHostsTest {
   @Test
   @RunsJobs("alert")
   void oneMemberReportsThatAnotherIsDown() {
-    laptop.hosts.powerCut(3);
+    TestCluster.of(laptop, 3).loseMember(3);
     assertThat(nextNews(1, 2)).containsExactly("k3s: x-k3s-m-3 " + Phrases.IS_DOWN + FIX);
     boot(3);
     awaitHealthy();
@@ -295,7 +296,7 @@ class AlertHostsTest {
   /** Only root can read the address, even after a failure. */
   @Test
   void sendsTheMessageAgainIfTheServerFails() {
-    laptop.hosts.powerCut(3);
+    TestCluster.of(laptop, 3).loseMember(3);
     messages.answer("500");
     runOnAll(EVERY_15_MINUTES, 1, 2);
     Result verified = laptop.hosts.shell(1, "etcd-bootstrap verify; etcd-bootstrap verify --json");

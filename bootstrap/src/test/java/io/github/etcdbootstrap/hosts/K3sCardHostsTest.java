@@ -11,8 +11,8 @@ import io.github.etcdbootstrap.hosts.support.K3sPod;
 import io.github.etcdbootstrap.hosts.support.Laptop;
 import io.github.etcdbootstrap.hosts.support.Result;
 import io.github.etcdbootstrap.hosts.support.RunsJobs;
+import io.github.etcdbootstrap.hosts.support.TestCluster;
 import io.github.etcdbootstrap.hosts.support.TestHosts;
-import io.github.etcdbootstrap.hosts.support.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -178,11 +178,7 @@ class K3sCardHostsTest extends K3sCardFixture {
   @Tag("variants")
   void theKubeconfigWorksWithEachHostOffInTurn() {
     for (int off : ALL) {
-      laptop.hosts.powerCut(off);
-      Wait.until(
-          "the others continue",
-          Duration.ofMinutes(2),
-          () -> laptop.hosts.shell(off % ALL.length + 1, ETCDCTL + "get x").exit() == 0);
+      TestCluster.of(laptop, 3).loseMember(off);
 
       // The prepared card of the third host was not installed by `up`, which would wait for that.
       assertThat(laptop.up("--wait", "1").expect(1).out())

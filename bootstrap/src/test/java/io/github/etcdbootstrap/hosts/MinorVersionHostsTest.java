@@ -49,7 +49,7 @@ class MinorVersionHostsTest {
   @Order(1)
   @Tag("variants")
   void refusesWhileAMemberIsOff() {
-    laptop.hosts.powerCut(3);
+    TestCluster.of(laptop, 3).loseMember(3);
 
     Result refused = laptop.up("--etcd", NEXT).expect(REFUSED);
 

@@ -9,6 +9,7 @@ import io.github.etcdbootstrap.hosts.support.Laptop;
 import io.github.etcdbootstrap.hosts.support.Result;
 import io.github.etcdbootstrap.hosts.support.RunsJobs;
 import io.github.etcdbootstrap.hosts.support.SavedCluster;
+import io.github.etcdbootstrap.hosts.support.TestCluster;
 import io.github.etcdbootstrap.hosts.support.TestFolder;
 import io.github.etcdbootstrap.hosts.support.TestHosts;
 import io.github.etcdbootstrap.hosts.support.Wait;
@@ -79,7 +80,7 @@ class UpAgainHostsTest {
   @RunsJobs("add-member")
   void replacesAMemberOnANewCardAndAddsAHost() {
     laptop.up().expect(0);
-    laptop.hosts.powerCut(2);
+    TestCluster.of(laptop, 3).loseMember(2);
     assertThat(laptop.up("--plan").expect(FAILED).out())
         .contains(
             TestHosts.name(1) + ": " + Phrases.NOTHING_TO_CHANGE,

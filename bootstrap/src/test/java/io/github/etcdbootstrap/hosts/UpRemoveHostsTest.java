@@ -9,6 +9,7 @@ import io.github.etcdbootstrap.hosts.support.K3sOnLaptop;
 import io.github.etcdbootstrap.hosts.support.Laptop;
 import io.github.etcdbootstrap.hosts.support.Result;
 import io.github.etcdbootstrap.hosts.support.RunsJobs;
+import io.github.etcdbootstrap.hosts.support.TestCluster;
 import io.github.etcdbootstrap.hosts.support.TestFolder;
 import io.github.etcdbootstrap.hosts.support.TestHosts;
 import java.io.IOException;
@@ -75,7 +76,7 @@ class UpRemoveHostsTest {
   /** It is listed as an agent too, which nobody would need for a majority. */
   private void refusesAMemberThatTheOthersNeed() throws IOException {
     Files.writeString(laptop.seed("agents.yml"), "x-k3s-m-3: " + Laptop.login(3) + "\n");
-    laptop.hosts.powerCut(2);
+    TestCluster.of(laptop, 3).loseMember(2);
     assertThat(laptop.up("--remove", "x-k3s-m-3", "--yes").expect(4).out())
         .contains("refused: " + Phrases.K3S_KEEPS_RUNNING_ON + " x-k3s-m-3", "ready: x-k3s-m-2");
     laptop.hosts.shell(1, ". /etc/profile.d/etcd.sh; etcdctl put still works").expect(0);

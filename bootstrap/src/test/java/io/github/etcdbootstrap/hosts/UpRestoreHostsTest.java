@@ -8,6 +8,7 @@ import io.github.etcdbootstrap.hosts.support.Laptop;
 import io.github.etcdbootstrap.hosts.support.Result;
 import io.github.etcdbootstrap.hosts.support.RunsJobs;
 import io.github.etcdbootstrap.hosts.support.SavedCluster;
+import io.github.etcdbootstrap.hosts.support.TestCluster;
 import io.github.etcdbootstrap.hosts.support.TestFolder;
 import io.github.etcdbootstrap.hosts.support.TestHosts;
 import io.github.etcdbootstrap.hosts.support.TestSeed;
@@ -187,11 +188,7 @@ class UpRestoreHostsTest {
   @Test
   @Tag("variants")
   void restoresOnlyOnceAndLetsAMissingHostJoin() {
-    laptop.hosts.powerCut(3);
-    Wait.until(
-        "the others go on without it",
-        Duration.ofMinutes(2),
-        () -> laptop.hosts.shell(1, ETCDCTL + "get before").exit() == 0);
+    TestCluster.of(laptop, 3).loseMember(3);
     Result restored = laptop.onTerminal("k3s", "up", "--restore", snapshot());
     assertThat(restored.exit()).as(restored.out()).isEqualTo(1);
     assertThat(restored.out())

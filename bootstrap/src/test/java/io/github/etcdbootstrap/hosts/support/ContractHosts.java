@@ -63,7 +63,7 @@ public final class ContractHosts implements ContractFleet, AutoCloseable {
   @Override
   public void cutPower(int pi) {
     open.remove(pi);
-    cluster.hosts.powerCut(pi);
+    cluster.etcd.loseMember(pi);
   }
 
   @Override

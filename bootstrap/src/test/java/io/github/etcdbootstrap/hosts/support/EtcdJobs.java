@@ -154,7 +154,7 @@ final class EtcdJobs {
 
   private static void stealThird(JobCluster cluster) {
     rememberCa(cluster);
-    cluster.hosts.powerCut(THIRD);
+    cluster.etcd.loseMember(THIRD);
   }
 
   private static void rotateCa(JobCluster cluster) {

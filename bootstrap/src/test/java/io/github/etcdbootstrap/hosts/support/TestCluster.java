@@ -352,6 +352,15 @@ public final class TestCluster implements AutoCloseable {
   }
 
   /**
+   * Cuts the power of a member, and waits until the others are healthy. If it was the leader, they
+   * are not until they have elected another one.
+   */
+  public void loseMember(int host) {
+    hosts.powerCut(host);
+    awaitHealthy(Stream.of(all()).filter(other -> other != host).toArray(Integer[]::new));
+  }
+
+  /**
    * Returns the PID of etcd; empty if it does not run. The process is found by its program, because
    * the init script has the same name, and the program may have been replaced meanwhile.
    */
