@@ -23,10 +23,13 @@ import java.util.stream.Stream;
  *     its own log
  */
 public record EtcdLog(List<EtcdLogLine> log, List<EtcdLogLine> service) {
-  /** Messages that prove damage. "failed to open" alone does not: permissions may be missing. */
+  /**
+   * Messages that prove damage. "failed to open" alone does not: permissions may be missing. Nor
+   * does "cannot be repaired" without its reason, which a full disk may have cut off.
+   */
   private static final Pattern CORRUPT =
       Pattern.compile(
-          "crc mismatch|failed to read WAL, cannot be repaired|cannot use none as id"
+          "crc mismatch|failed to read WAL, cannot be repaired: |cannot use none as id"
               + "|wal: (max entry size limit exceeded|file not found|slice bounds out of range)"
               + "|failed to open database: (invalid database|checksum error|version mismatch"
               + "|file size too small|unexpected EOF|EOF)"
@@ -34,6 +37,15 @@ public record EtcdLog(List<EtcdLogLine> log, List<EtcdLogLine> service) {
               + "|freepages: failed to get all reachable pages|Page expected to be: \\d+"
               + "|failed to unmarshal (mvccpb.KeyValue|'authpb)|with an unexpected smaller revision"
               + "|'restore' got an unexpected non-empty generations");
+
+  /**
+   * Errors of the system that say nothing about the data. etcd reports them with the same messages
+   * as damage: at each start it allocates the rest of its log again, which fails on a full disk.
+   */
+  private static final Pattern OF_SYSTEM =
+      Pattern.compile(
+          "no space left on device|disk quota exceeded|read-only file system|permission denied"
+              + "|operation not permitted|too many open files|cannot allocate memory");
 
   /** A crash. It means damaged data only if it happened in the database library. */
   private static final Pattern FAULT =
@@ -65,7 +77,7 @@ public record EtcdLog(List<EtcdLogLine> log, List<EtcdLogLine> service) {
   public Optional<String> corrupt() {
     return Stream.of(log, service)
         .flatMap(lines -> newest(lines, l -> l.isError() || l.isPlain()))
-        .filter(l -> CORRUPT.matcher(l.text()).find())
+        .filter(l -> CORRUPT.matcher(l.text()).find() && !OF_SYSTEM.matcher(l.text()).find())
         .findFirst()
         .map(EtcdLogLine::text)
         .or(() -> faultInDatabase(service))

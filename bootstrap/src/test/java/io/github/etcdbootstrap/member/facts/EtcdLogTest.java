@@ -158,7 +158,7 @@ class EtcdLogTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "failed to read WAL, cannot be repaired",
+        "failed to read WAL, cannot be repaired: unexpected block type 9",
         "wal: max entry size limit exceeded",
         "wal: file not found",
         "wal: slice bounds out of range",
@@ -171,6 +171,25 @@ class EtcdLogTest {
   void otherMessagesMeanDamage(String error) {
     assertThat(EtcdLog.read(List.of(START, fatal(error)), List.of(RUN)).corrupt())
         .contains("discovery failed: " + error);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "failed to read WAL, cannot be repaired: no space left on device",
+        "failed to read WAL, cannot be repaired: truncate 0-0.wal: read-only file system",
+        "failed to recover v3 backend from snapshot: rename 1.snap.db db: permission denied"
+      })
+  void anErrorOfTheSystemIsNoDamage(String error) {
+    assertThat(EtcdLog.read(List.of(START, fatal(error)), List.of(RUN)).corrupt()).isEmpty();
+  }
+
+  @Test
+  void aLineWhoseReasonWasCutOffProvesNoDamage() {
+    String cut =
+        "{\"level\":\"fatal\",\"msg\":\"failed to read WAL, cannot be repaired\",\"error\":\"no sp";
+
+    assertThat(EtcdLog.read(List.of(START, cut), List.of(RUN)).corrupt()).isEmpty();
   }
 
   @ParameterizedTest
