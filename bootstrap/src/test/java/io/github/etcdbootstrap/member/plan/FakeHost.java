@@ -69,6 +69,9 @@ public class FakeHost extends FakeFiles {
   /** Runs while the program of a process is looked at. */
   public Runnable onProgram = () -> {};
 
+  /** Runs when the ports are looked at. */
+  public Runnable onListeners = () -> {};
+
   private final TreeSet<String> runlevels;
   protected boolean started;
   public final List<String> lookups = new ArrayList<>();
@@ -215,6 +218,7 @@ public class FakeHost extends FakeFiles {
 
   @Override
   public List<Listener> listeners(Set<Integer> ports) {
+    onListeners.run();
     return listeners.stream().filter(l -> ports.contains(l.port())).toList();
   }
 
