@@ -126,15 +126,26 @@ public final class RestoreDecision {
       // A later run would have nothing to restore either.
       PendingRestore.remove(snapshots);
     }
-    Optional<PendingRestore> outdated = notStarted().filter(pending -> !applies(pending, hosts));
-    if (outdated.filter(pending -> pending.stage() == Stage.TYPED).isPresent()) {
-      // Nobody has confirmed it, and no `up` can start an empty cluster here.
-      PendingRestore.removeFile(snapshots);
-    } else if (outdated.isPresent() && typed.isEmpty()) {
+    Optional<PendingRestore> abandoned = abandoned(hosts);
+    if (abandoned.isPresent()) {
       PendingRestore.remove(snapshots);
       hosts.forEach(RestoreSteps::forget);
-      view.say(RestoreFinisher.notRestored(seed.spec().orElseThrow(), outdated.get(), next));
+      view.say(RestoreFinisher.notRestored(seed.spec().orElseThrow(), abandoned.get(), next));
+    } else if (outdated(hosts).filter(pending -> pending.stage() == Stage.TYPED).isPresent()) {
+      // Nobody has confirmed it, and no `up` can start an empty cluster here.
+      PendingRestore.removeFile(snapshots);
     }
+  }
+
+  private Optional<PendingRestore> outdated(List<ReachedHost> hosts) {
+    return notStarted().filter(pending -> !applies(pending, hosts));
+  }
+
+  /** Returns a confirmed restore that this run cancels, since the old cluster is still running. */
+  Optional<PendingRestore> abandoned(List<ReachedHost> hosts) {
+    return outdated(hosts)
+        .filter(pending -> pending.stage() != Stage.TYPED && typed.isEmpty())
+        .filter(any -> seed.restoredBirth(hosts).isEmpty());
   }
 
   /**

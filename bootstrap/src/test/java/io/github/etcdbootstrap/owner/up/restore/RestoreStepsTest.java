@@ -145,6 +145,27 @@ class RestoreStepsTest {
     assertThat(pending(fleet)).isEmpty();
   }
 
+  @Test
+  void plansToCancelARestoreThatWasInterruptedBeforeTheClusterStopped() {
+    ModelFleet fleet = withBackup(ModelFleets.etcd(2));
+    List<ModelFleet> cuts = new ArrayList<>();
+    fleet.observers.add(
+        new ModelFleet.Observer() {
+          @Override
+          public void after(ModelPi pi, HostCall call) {
+            if (call.toString().startsWith("program snapshot check")) {
+              cuts.add(fleet.copyInto(ModelHome.create()));
+            }
+          }
+        });
+    fleet.type(RESTORE, "k3s").expect(0);
+    ModelFleet cut = cuts.get(0);
+
+    cut.type("up --plan").expect(ExitCode.CHANGES_PENDING).says("cancel the unfinished restore");
+    cut.type("up").expect(0).says("Nothing was restored");
+    cut.type("up --plan").expect(0);
+  }
+
   /** The local seed still describes the old cluster, and must not be copied to the hosts then. */
   @Test
   void stopsIfNoHostShowsTheRestoredCluster() {
