@@ -57,7 +57,8 @@ run_and_judge() { # TEST
     skipped) { unlisted_skips "$log" || echo "NOT RUN: $test. See $log"; } >>"$work/skipped" ;;
     failed)
       echo "FAILED: $test, at a load of $(load) on $(nproc) cores. See $log" >>"$work/failed"
-      tail -n 40 "$log"
+      # Maven's output ends without a line break.
+      tail -n 40 "$log" | awk 1
       ;;
   esac
   printf '%-8s %s, %d s\n' "$result" "$test" $((SECONDS - begun))

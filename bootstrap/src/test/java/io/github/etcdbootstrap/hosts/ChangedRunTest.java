@@ -62,6 +62,14 @@ class ChangedRunTest {
   }
 
   @Test
+  void beginsALineWithTheVerdictOnAFailedTest() {
+    checkout.answer("OtherHostsTest", "printf 'no line break'; exit 1");
+
+    assertThat(checkout.shell("rm sh/b/two; " + RUN).expect(1).out())
+        .contains("no line break\nfailed ");
+  }
+
+  @Test
   void remembersNoPassOnAFileThatWasEditedMeanwhile() {
     checkout.answer("OtherHostsTest", "touch sh/b/new");
 
