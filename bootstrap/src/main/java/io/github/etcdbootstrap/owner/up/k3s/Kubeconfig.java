@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.owner.up.k3s;
 
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.HostPath;
+import io.github.etcdbootstrap.core.model.SharedAddress;
 import io.github.etcdbootstrap.core.port.Folder;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.Seed;
@@ -9,8 +10,9 @@ import io.github.etcdbootstrap.core.seed.KubeconfigFile;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.step.Changes;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
-import io.github.etcdbootstrap.owner.up.step.UnplannedStep;
+import io.github.etcdbootstrap.owner.up.step.FleetStep;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -20,16 +22,24 @@ import java.util.Optional;
  * servers share, or otherwise a single server. Each `up` makes sure that this one answers, and
  * copies its keys, which end after a year.
  */
-public record Kubeconfig(OwnersFolder seed) implements UnplannedStep {
+public record Kubeconfig(OwnersFolder seed) implements FleetStep {
   /** K3s writes this file whenever a server starts. */
   private static final HostPath ON_SERVER = HostPath.of("/etc/rancher/k3s/k3s.yaml");
 
   private static final String LOCAL = "https://127.0.0.1:";
 
+  /** A plan names only the move to a shared address, since the agents then restart with it. */
   @Override
-  public Fleet run(Fleet fleet) {
-    update(fleet.usable());
-    return fleet;
+  public Changes changes(Fleet fleet) {
+    List<ReachedHost> hosts = fleet.usable();
+    Changes update = Changes.NONE.thenRun(() -> update(hosts));
+    Optional<String> current = KubeconfigFile.serverIn(seed);
+    return Seed.k3sAddress(seed)
+        .filter(address -> !AddressCheck.holders(address, hosts).isEmpty())
+        .filter(address -> current.isPresent() && !current.get().startsWith(url(address)))
+        .map(address -> List.of("point the kubeconfig at K3s' address " + address))
+        .map(words -> update.describedAs(words).leadingToMore())
+        .orElse(update);
   }
 
   /**
@@ -74,6 +84,10 @@ public record Kubeconfig(OwnersFolder seed) implements UnplannedStep {
     return "https://" + host.address().orElseThrow().inUrl() + ":";
   }
 
+  private static String url(SharedAddress address) {
+    return "https://" + address + ":";
+  }
+
   /** Returns the address that all servers share if one of them answers there. */
   private Optional<String> sharedUrl(ReachedHost host, List<ReachedHost> hosts) {
     return Seed.k3sAddress(seed)
@@ -81,6 +95,6 @@ public record Kubeconfig(OwnersFolder seed) implements UnplannedStep {
             address ->
                 !AddressCheck.holders(address, hosts).isEmpty()
                     || AddressRepair.isFine(host, "shared"))
-        .map(address -> "https://" + address + ":");
+        .map(Kubeconfig::url);
   }
 }
