@@ -221,7 +221,8 @@ public final class RestoreDecision {
         .filter(pending -> pending.stage() == Stage.CONFIRMED && pending.matches(file()))
         .filter(
             pending ->
-                pending.hasStarted(seed.history())
+                // A plan has not adopted the birth that a host may have from this restore.
+                pending.hasStarted(seed.history()) || seed.restoredBirth(hosts).isPresent()
                     // Without any data the cluster was lost again, which needs a new restore.
                     ? hosts.stream().anyMatch(RestoreChoice::hasData)
                     : !RestoreChoice.runs(hosts))
