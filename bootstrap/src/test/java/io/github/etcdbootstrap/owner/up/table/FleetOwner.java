@@ -29,6 +29,10 @@ final class FleetOwner implements AutoCloseable {
   /** The notes and the last list of tips, which `up` prints on a good day too. */
   private static final String TIPS = "(?m)^note: .*|^Next:$(?s:.*)";
 
+  /** The advice to type a job again. "To continue, type" only begins a question. */
+  private static final Pattern REPEAT =
+      Pattern.compile("same command|run (it|this) again|To continue(?!, type)");
+
   private static final int MOST_REPAIRS = 3;
 
   final ModelFleet fleet;
@@ -134,8 +138,7 @@ final class FleetOwner implements AutoCloseable {
     if (run.exit() == 0 && !which.done.test(fleet, meant) && !isDisturbed) {
       judge.findings.add("exit 0, but not done: " + line);
     }
-    mayRepeatJob =
-        Pattern.compile("same command|run (it|this) again|To continue").matcher(run.out()).find();
+    mayRepeatJob = REPEAT.matcher(run.out()).find();
     return run;
   }
 
