@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Whether the cluster can start from the data to restore.
+ * The verdict on the data to restore: whether the cluster can start from it.
  *
  * @param refusal the reason if the cluster cannot start from it
  * @param changes what the seed has to say for it
