@@ -210,9 +210,9 @@ public final class BackupFile {
       if (unpacked > MAX_BYTES) {
         throw new BadInput(
             printable(file)
-                + " is larger when unpacked than an etcd database can be, "
+                + " unpacks to more than "
                 + (MAX_BYTES >> 30)
-                + " GB",
+                + " GB, which is too large for an etcd database",
             ACCEPTED_FILES);
       }
       out.write(chunk, 0, read);

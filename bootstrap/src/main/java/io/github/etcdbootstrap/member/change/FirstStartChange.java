@@ -292,7 +292,7 @@ public sealed interface FirstStartChange extends Change {
       world.host().stop(Layout.SERVICE);
       world.host().move(member, aside);
       return new HostFailure(
-          "etcd started as another member than the record %s says; its data was moved to %s"
+          "etcd started with a member ID that differs from the one in %s; its data was moved to %s"
               .formatted(mark.fileName(), aside),
           "run again");
     }

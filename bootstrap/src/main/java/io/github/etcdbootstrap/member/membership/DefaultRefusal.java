@@ -322,7 +322,7 @@ record DefaultRefusal(Facts facts, NodeConfig config) implements Evidence {
     if (up.size() >= Voters.of(config, up.stream()).majority()) {
       // The peers' pages are read with this host's own certificate, but the list with client.pem.
       return Refusal.mayPass(
-          "a cluster runs here, but does not give its list of members to this seed's client.pem",
+          "a cluster runs here, but its member list cannot be read with this seed's client.pem",
           describePeers(),
           "if this cluster does not accept client.pem, put a certificate that it accepts into the"
               + " seed, with its key, then run again",

@@ -99,7 +99,7 @@ public record TwoClusters(List<Lineage> lineages, Facts.SeedFacts seed, NodeConf
         name ->
             commands.add(Remedy.on(name, "on " + name + ": ", "etcd-bootstrap apply --rejoin")));
     return Refusal.stands(
-        "two clusters run at the same time: a quorum of the one that was given up is back",
+        "two clusters run at the same time: the abandoned one has regained its quorum",
         seen,
         commands);
   }

@@ -42,7 +42,8 @@ public final class AlpineTarball {
   /** A file takes whole clusters on a card, which have up to this many bytes. */
   private static final int CLUSTER = 32 << 10;
 
-  private static final String NAME_IT = "name alpine-rpi-…-aarch64.tar.gz, as it was downloaded";
+  private static final String NAME_IT =
+      "pass an unmodified alpine-rpi-…-aarch64.tar.gz to --alpine";
 
   private final Path file;
 

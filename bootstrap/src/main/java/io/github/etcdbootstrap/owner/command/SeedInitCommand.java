@@ -152,7 +152,7 @@ public final class SeedInitCommand extends Subcommand implements Callable<Intege
         throw new BadInput(
             "--from %s defines the whole cluster, so it cannot be combined with options that do too"
                 .formatted(SafeText.uri(from)),
-            "leave --cluster, --member, --domain and --service out, or --from");
+            "use either --from, or --cluster, --member, --domain and --service");
       }
       return whole;
     } else if (imported.isPresent() && !members.isEmpty()) {

@@ -156,7 +156,7 @@ class FirstStartTest {
     assertThatThrownBy(this::confirm)
         .isInstanceOf(HostFailure.class)
         .hasMessageContaining(
-            "etcd started as another member than the record " + started.fileName());
+            "etcd started with a member ID that differs from the one in " + started.fileName());
     assertThat(world.host.commands).containsExactly("stop");
     assertThat(world.host.look(MEMBER)).isEqualTo(FileState.ABSENT);
     assertThat(world.host.list(ASIDE.child("wal"))).containsExactly("0-0.wal");
@@ -171,7 +171,8 @@ class FirstStartTest {
     world.cluster.ownId =
         () -> Optional.of(ExampleCluster.list(BIRTH, List.of()).members().get(1).id());
 
-    assertThatThrownBy(this::confirm).hasMessageContaining("etcd started as another member");
+    assertThatThrownBy(this::confirm)
+        .hasMessageContaining("etcd started with a member ID that differs");
   }
 
   @Test

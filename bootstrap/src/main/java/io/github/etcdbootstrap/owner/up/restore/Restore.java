@@ -90,8 +90,12 @@ public final class Restore {
       } else if (result.succeeded()) {
         // Otherwise the next step would lead the others back to the cluster that was replaced.
         throw new HostFailure(
-            "the restore reported success, but no host shows the restored cluster",
-            "check `etcd-bootstrap status` for the cause, then run it again");
+            result
+                .host()
+                .problem(
+                    "its restore ended without an error, but the Pis do not report one founding record (birth.yml) for the"
+                        + " restored cluster, so the others cannot join it",
+                    "check `etcd-bootstrap status` for the state of this Pi, then run the same command again"));
       }
       return new Restored(current, List.of(result));
     } catch (SshException e) {

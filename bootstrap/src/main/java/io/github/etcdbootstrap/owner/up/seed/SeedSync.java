@@ -133,7 +133,7 @@ public record SeedSync(OwnersFolder folder) {
     for (ReachedHost host : isThere() ? List.<ReachedHost>of() : born) {
       if (Collections.disjoint(births(host), births(born.get(0)))) {
         throw new BadInput(
-            "%s and %s: belong to different clusters".formatted(born.get(0).login(), host.login()),
+            "%s and %s belong to different clusters".formatted(born.get(0).login(), host.login()),
             "name the hosts of one cluster only, and use a separate folder for each cluster:"
                 + " --seed FOLDER");
       }

@@ -137,10 +137,13 @@ public record ReplaceK3sKeys(UpContext context) implements FleetStep {
 
   private void requireNewKeys(Theft theft, List<ReachedHost> servers) {
     for (ReachedHost host : servers) {
-      if (authorityOf(host).equals(theft.k3sAuthority()) || acceptsOldToken(host)) {
+      boolean hasOldAuthority = authorityOf(host).equals(theft.k3sAuthority());
+      if (hasOldAuthority || acceptsOldToken(host)) {
         throw new HostFailure(
             host.problem(
-                "K3s was restarted, but still uses its old keys",
+                hasOldAuthority
+                    ? "K3s did not load its new CA when it restarted, so the stolen keys still work"
+                    : "K3s kept the stolen token in server/cred/passwd when it restarted",
                 "see why in its log, then run `up` again: %s tail -n 50 /var/log/k3s.log"
                     .formatted(host.remote().rootCommand())));
       }
