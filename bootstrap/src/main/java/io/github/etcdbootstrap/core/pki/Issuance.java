@@ -275,6 +275,11 @@ public record Issuance(
                     : ", for " + String.join(", ", pair.profile().hosts())));
   }
 
+  /** Returns true for a line of the log that only says that a missing certificate was issued. */
+  public static boolean isFirstIssue(String line) {
+    return line.matches(".*: issued(, for .*)?");
+  }
+
   private PublicKey newKey(String file) {
     KeyPair pair = PrivateKeys.generate();
     AuthorityFolder.add(seed, file, PrivateKeys.pem(pair.getPrivate()), Folder.Access.OWNER_ALONE);

@@ -7,6 +7,7 @@ import io.github.etcdbootstrap.core.conf.TemplateLint;
 import io.github.etcdbootstrap.core.host.LiveHost;
 import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.model.Content;
+import io.github.etcdbootstrap.core.pki.Issuance;
 import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.Folder;
 import io.github.etcdbootstrap.core.port.Seed;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -34,9 +36,10 @@ import picocli.CommandLine.Option;
 
 @Command(
     name = "init",
+    footer = "etcd-bootstrap seed init --cluster k3s-edge --member x-k3s-m-1=192.168.7.11",
     description = {
-      "Create a seed: cluster.yml, the certificates of all members, and the founding record.",
-      "Existing files are kept: another run only adds what is missing or no longer fits."
+      "Create a seed: cluster.yml, all certificates, and the founding record.",
+      "Another run keeps your files, and adds what is missing or no longer fits."
     })
 public final class SeedInitCommand extends Subcommand implements Callable<Integer> {
   @Option(names = "--cluster", paramLabel = "NAME", description = "The name of the cluster.")
@@ -45,27 +48,26 @@ public final class SeedInitCommand extends Subcommand implements Callable<Intege
   @Option(
       names = "--member",
       paramLabel = "NAME=ADDRESS",
-      description =
-          "The host name and address of a member. Repeat it for each of the 1 to 7 members.")
+      description = "A member's host name and address. Give 1 to 7.")
   private List<String> members = List.of();
 
   @Option(
       names = "--domain",
       paramLabel = "DOMAIN",
-      description = "Members are called NAME.DOMAIN; the names must resolve.")
+      description = "Call the members NAME.DOMAIN, which must resolve.")
   private Optional<String> domain = Optional.empty();
 
   @Option(
       names = "--service",
       paramLabel = "NAME",
-      description = "One name for all members, which the server certificates cover.")
+      description = "A shared name that all server certificates cover.")
   private Optional<String> service = Optional.empty();
 
   @Option(
       names = "--from",
       paramLabel = "FILE",
       description =
-          "Read everything from a cluster.yml, or the members from a table, a router's list of"
+          "Read a cluster.yml, or the members from a table, a router's list of"
               + " addresses, /etc/hosts, or an inventory of Ansible, k0sctl or k3sup.")
   private String from;
 
@@ -94,6 +96,10 @@ public final class SeedInitCommand extends Subcommand implements Callable<Intege
     }
     OwnersFolder folder = OwnersFolder.ofSeed(OwnersFolder.typedFor(CommonOptions.SEED, place));
     OwnersFolder keys = authority.folder(folder);
+    NextSteps.Started started = NextSteps.Started.of(folder);
+    // The certificates of a new seed share one line, so that the whole output fits a screen.
+    Predicate<String> isOnlyCounted =
+        line -> started == NextSteps.Started.NO && !options.verbose && Issuance.isFirstIssue(line);
     List<String> made = new ArrayList<>();
     SeedMaker maker =
         authority.maker(
@@ -101,9 +107,8 @@ public final class SeedInitCommand extends Subcommand implements Callable<Intege
             clock,
             line -> {
               made.add(line);
-              console.result(line + "\n");
+              console.result(isOnlyCounted.test(line) ? "" : line + "\n");
             });
-    NextSteps.Started started = NextSteps.Started.of(folder);
     Optional<Content> file =
         Optional.ofNullable(from).map(path -> OwnersFile.at("--from", path).asSaved());
     Optional<ImportedHosts> imported = file.flatMap(text -> ImportedHosts.read(from, text));
@@ -125,6 +130,10 @@ public final class SeedInitCommand extends Subcommand implements Callable<Intege
     // Checks the alert address now, because every host would refuse a wrong one.
     Seed.alert(folder);
     ClusterSpec spec = maker.make(clusterYml);
+    long counted = made.stream().filter(isOnlyCounted).count();
+    if (counted > 0) {
+      console.result("certificates issued for members and clients: %d\n".formatted(counted));
+    }
     authority.warnings(folder).forEach(console::warning);
     TemplateLint.unread(folder).ifPresent(console::warning);
     ExposedSecrets.warning(LiveHost.readOnly(), folder.asSeed(), keys.asSeed())

@@ -44,12 +44,19 @@ class SeedInitCommandTest {
     assertThat(ran.err()).isEmpty();
     assertThat(ran.exit()).isZero();
     assertThat(ran.out())
-        .contains(seed + "/a-server.pem: issued, for 10.0.0.1, a, 127.0.0.1")
+        .contains("certificates issued for members and clients: 5\n")
+        .doesNotContain("a-server.pem")
         .contains("cp -r " + seed, " /media/usb/\n", "java -jar /media/usb/")
         .contains(" up --seed " + seed + "\n")
         .doesNotContain("PRIVATE KEY");
     assertKeysArePrivate();
     assertThat(init().out()).startsWith("nothing to make: everything exists and fits\n");
+  }
+
+  @Test
+  void verboseListsEachCertificate() {
+    assertThat(init("--cluster", "x", "--member", "a=10.0.0.1", "--verbose").out())
+        .contains(seed + "/a-server.pem: issued, for 10.0.0.1, a, 127.0.0.1");
   }
 
   @Test
