@@ -34,8 +34,9 @@ import picocli.CommandLine.Parameters;
 
 @Command(
     name = "report",
+    footer = "etcd-bootstrap report x-k3s-m-1",
     description = {
-      "Write a report on all Pis for somebody who is to help you.",
+      "Write a report on all Pis to attach when you ask for help.",
       "It has hardware, versions, plans and errors, but no keys or passwords. It is a text file, which"
           + " you can read first; this program sends it nowhere."
     })
@@ -48,8 +49,8 @@ public final class ReportCommand extends Subcommand implements Callable<Integer>
       """;
 
   @Parameters(
-      paramLabel = "USER@HOST",
-      description = "A host as ssh knows it (default: all members and agents in the seed).")
+      paramLabel = "HOST",
+      description = "A Pi's name, or USER@ADDRESS (default: all Pis in the seed).")
   private List<String> hosts = List.of();
 
   private final Supplier<String> overview;
@@ -67,7 +68,7 @@ public final class ReportCommand extends Subcommand implements Callable<Integer>
     OwnersFolder seed = options.ownersSeed();
     ClusterReport report =
         new ClusterReport(seed, HostTasks.start(this::verdict)::join, heading(now));
-    List<Destination> wanted = hosts.isEmpty() ? known(seed) : typed();
+    List<Destination> wanted = hosts.isEmpty() ? known(seed) : typed(seed);
     String text =
         wanted.isEmpty() && Program.isOnHost()
             ? report.ofThisHost(Commands.ofUser(System.getenv()))
@@ -97,8 +98,24 @@ public final class ReportCommand extends Subcommand implements Callable<Integer>
         System.getProperty("os.arch"));
   }
 
-  private List<Destination> typed() {
-    return hosts.stream().map(Destination::of).toList();
+  /** Returns the typed hosts. A Pi's name or address alone stands for its login in the seed. */
+  List<Destination> typed(OwnersFolder seed) {
+    return hosts.stream()
+        .map(Destination::of)
+        .map(host -> host.login().equals(host.host()) ? inSeed(host, seed) : host)
+        .toList();
+  }
+
+  private Destination inSeed(Destination typed, OwnersFolder seed) {
+    try {
+      return known(seed).stream()
+          .filter(pi -> Stream.of(pi.label(), pi.host()).anyMatch(typed.host()::equalsIgnoreCase))
+          .findFirst()
+          .orElse(typed);
+    } catch (BadInput damagedSeed) {
+      // The report names the damage itself, and ssh may know the host anyway.
+      return typed;
+    }
   }
 
   /** Returns the members and agents in the seed, or the hosts whose cards are prepared. */
