@@ -180,7 +180,9 @@ record DisklessHost(ReachedHost host, HostReport disks) {
                   "if you do not need its contents, erase the card with Raspberry Pi Imager, and run `card` again;"
                       + " otherwise use another card");
           case "room" ->
-              new Problem("its card is too small for Alpine and etcd", "use one with 8 GB or more");
+              new Problem(
+                  "its card is too small for Alpine and etcd",
+                  "use a card of 2 GB or more; for K3s, 8 GB or more");
           case "mounted" ->
               new Problem(
                   "%s is in use at %s, and an installation would interrupt that"
