@@ -8,31 +8,22 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
-/**
- * The program's own help. It fits a screen of 24 rows, since it describes only the commands for the
- * machine on which it is read.
- */
+/** The program's own help. It begins with the commands for the machine on which it is read. */
 final class CommandList {
   private static final List<String> OWNERS = List.of(CommandNames.OWNERS_COMMANDS.split("\\|"));
   private static final String ON_OWN_MACHINE = "Commands on your own machine:\n";
   private static final String ON_PI =
-      "Commands on a Pi, where status, snapshot and certs check work too:\n";
+      "Commands on a Pi (default: apply; status, snapshot and certs check work too):\n";
 
   private static final String END =
       """
-      Options: --seed FOLDER, --color WHEN, --verbose, --version
-      More about a command: COMMAND --help
-      Exit codes: 0 as it should be, 1 failed or not as it should be, 2 wrong input,
-        3 changes pending (plan, up --plan), 4 refused for safety
+      Options: --seed FOLDER, --color auto|always|never, --verbose, --version
+      Exit codes: 0 success, 1 failure, 2 wrong input, 3 changes pending, 4 refused
       """;
 
   private CommandList() {}
 
   static void ofProgram(CommandLine program, boolean isOnPi) {
-    // A header is the short line in this list. The command's own help has its description.
-    for (CommandLine command : program.getSubcommands().values()) {
-      command.getHelpSectionMap().remove(UsageMessageSpec.SECTION_KEY_HEADER);
-    }
     // The keys of the sections would be passed on to all commands, so the others are removed.
     program.getHelpSectionMap().clear();
     program
@@ -44,15 +35,10 @@ final class CommandList {
     Map<Boolean, List<CommandLine>> isOwners =
         program.subcommands().values().stream()
             .collect(Collectors.partitioningBy(it -> OWNERS.contains(it.getCommandName())));
-    String commands =
-        isOnPi
-            ? ON_PI
-                + rows(isOwners.get(false))
-                + "Without a command it runs `apply`.\n"
-                + ON_OWN_MACHINE
-                + names(isOwners.get(true))
-            : ON_OWN_MACHINE + rows(isOwners.get(true)) + ON_PI + names(isOwners.get(false));
-    return "Usage: %s COMMAND [OPTIONS]\n%s\n%s%s"
+    String ofOwner = ON_OWN_MACHINE + rows(isOwners.get(true));
+    String ofPi = ON_PI + rows(isOwners.get(false));
+    String commands = isOnPi ? ofPi + ofOwner : ofOwner + ofPi;
+    return "Usage: %s COMMAND [OPTIONS], or COMMAND --help\n%s\n%s%s"
         .formatted(program.name(), program.usageMessage().description()[0], commands, END);
   }
 
@@ -60,12 +46,6 @@ final class CommandList {
     return commands.stream()
         .map(command -> "  %-8s  %s\n".formatted(command.getCommandName(), summary(command)))
         .collect(Collectors.joining());
-  }
-
-  private static String names(List<CommandLine> commands) {
-    return commands.stream()
-        .map(CommandLine::getCommandName)
-        .collect(Collectors.joining(" ", "  ", "\n"));
   }
 
   /** Returns the one line that describes a command in a list. */

@@ -1,17 +1,21 @@
 package io.github.etcdbootstrap.cli;
 
+import io.github.etcdbootstrap.core.text.Terminal;
+import io.github.etcdbootstrap.owner.command.FleetCommand;
+import io.github.etcdbootstrap.owner.command.UpCommand;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** The help of `up`, `card` and the jobs, with one line for each option. */
+/** The help of each command: its usage, a row for each option, and an example. */
 final class ShortHelp {
+  private static final int LABEL_WIDTH = 24;
   private static final String EXAMPLES_OF_UP =
       """
       Examples:
@@ -44,20 +48,27 @@ final class ShortHelp {
 
   private ShortHelp() {}
 
-  static void ofUp(CommandLine up) {
-    replace(up, spec -> head(spec) + groups(spec) + common(spec) + EXAMPLES_OF_UP);
-  }
-
-  /** The footer of a job's command is its example. */
-  static void ofJob(CommandLine job) {
-    String example = "Example:\n  %s\n".formatted(job.getCommandSpec().usageMessage().footer()[0]);
-    replace(job, spec -> head(spec) + rows(own(spec)) + common(spec) + example);
-  }
-
-  private static void replace(CommandLine command, Function<CommandSpec, String> text) {
+  /** Gives this layout to a command and its subcommands. */
+  static void install(CommandLine command) {
     String key = CommandLine.Model.UsageMessageSpec.SECTION_KEY_SYNOPSIS;
     command.setHelpSectionKeys(List.of(key));
-    command.getHelpSectionMap().put(key, help -> text.apply(help.commandSpec()));
+    command.getHelpSectionMap().put(key, help -> text(help.commandSpec()));
+    command.getSubcommands().values().forEach(ShortHelp::install);
+  }
+
+  private static String text(CommandSpec spec) {
+    return spec.userObject() instanceof UpCommand
+        ? head(spec) + groups(spec) + common(spec) + EXAMPLES_OF_UP
+        : head(spec) + rows(own(spec)) + common(spec) + "Example:\n  " + example(spec) + "\n";
+  }
+
+  /** Returns a command's footer, or else the bare command. A group shows its first command. */
+  private static String example(CommandSpec spec) {
+    return Stream.concat(
+            Stream.of(spec.usageMessage().footer()),
+            spec.subcommands().values().stream().map(command -> example(command.getCommandSpec())))
+        .findFirst()
+        .orElse(spec.qualifiedName());
   }
 
   private static String head(CommandSpec spec) {
@@ -68,8 +79,16 @@ final class ShortHelp {
       usage.append(word.required() ? " " + label : " [" + label + "]");
       rows.append(row(word.paramLabel(), word.description()[0]));
     }
-    return "%s [OPTIONS]\n%s\n%s"
-        .formatted(usage, String.join("\n", spec.usageMessage().description()), rows);
+    own(spec).stream().filter(OptionSpec::required).forEach(it -> usage.append(" " + label(it)));
+    if (!spec.subcommands().isEmpty()) {
+      usage.append(" COMMAND");
+      spec.subcommands().forEach((name, it) -> rows.append(row(name, CommandList.summary(it))));
+    }
+    String description =
+        Stream.of(spec.usageMessage().description())
+            .flatMap(paragraph -> Terminal.USUAL.split(paragraph).stream())
+            .collect(Collectors.joining("\n"));
+    return "%s [OPTIONS]\n%s\n%s".formatted(usage, description, rows);
   }
 
   private static String groups(CommandSpec spec) {
@@ -94,16 +113,23 @@ final class ShortHelp {
 
   private static String common(CommandSpec spec) {
     return spec.options().stream()
-        .filter(ShortHelp::isCommon)
+        .filter(option -> !option.hidden() && isCommon(option))
         .map(ShortHelp::label)
         .sorted()
-        .collect(Collectors.joining(", ", "As everywhere: ", "\n"));
+        .collect(Collectors.joining(", ", "Common options: ", "\n"));
   }
 
   private static String rows(List<OptionSpec> options) {
     return options.stream()
-        .map(option -> row(label(option), option.description()[0]))
+        .map(option -> row(label(option), description(option)))
         .collect(Collectors.joining());
+  }
+
+  /** Leaves out the details for `up` and its jobs, which have many options. */
+  private static String description(OptionSpec option) {
+    return option.command().userObject() instanceof FleetCommand
+        ? option.description()[0]
+        : String.join(" ", option.description());
   }
 
   private static String label(OptionSpec option) {
@@ -111,6 +137,9 @@ final class ShortHelp {
   }
 
   private static String row(String label, String description) {
-    return "  %-24s %s\n".formatted(label, description);
+    String start = ("  %-" + LABEL_WIDTH + "s ").formatted(label);
+    List<String> lines =
+        new Terminal(Terminal.USUAL.columns() - start.length(), 1).split(description);
+    return start + String.join("\n" + " ".repeat(start.length()), lines) + "\n";
   }
 }

@@ -20,6 +20,11 @@ record UnknownCommand(CommandSpec program, TypedLine line) {
   private static final Set<String> OF_KUBECTL =
       Set.of("kubectl", "kubeconfig", "get-kubeconfig", "pod", "pods", "exec");
 
+  private static final String UNINSTALL =
+      "on your own machine, `sh install.sh --uninstall` removes this program,"
+          + " `etcd-bootstrap host remove HOST` takes one Pi out, and"
+          + " `etcd-bootstrap cluster destroy` deletes K3s, etcd and their data on all Pis";
+
   /**
    * Returns nothing if the line names a command, or starts with an option.
    *
@@ -54,6 +59,8 @@ record UnknownCommand(CommandSpec program, TypedLine line) {
           "kubectl --kubeconfig seed/kubeconfig get pods --all-namespaces");
     } else if (Set.of("metrics", "prometheus").contains(word)) {
       throw new BadInput(cause, ConfKey.METRICS);
+    } else if (line.words().equals(List.of("uninstall"))) {
+      throw new BadInput(cause, UNINSTALL);
     }
     Optional<Meaning> meaning = CommandSynonyms.ofPair(line.words()).or(this::ofFirstWord);
     if (meaning.isPresent()) {

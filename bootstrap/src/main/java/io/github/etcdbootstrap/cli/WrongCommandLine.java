@@ -1,6 +1,5 @@
 package io.github.etcdbootstrap.cli;
 
-import io.github.etcdbootstrap.core.program.Program;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.owner.command.ForeignLine;
@@ -28,7 +27,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
  *
  * @param program has all commands, and runs none
  */
-record WrongCommandLine(CommandLine program) {
+record WrongCommandLine(CommandLine program, boolean isOnPi) {
   private static final int MOST_MISTAKES = 6;
 
   /** The commands that are of no use on a Pi. */
@@ -63,11 +62,17 @@ record WrongCommandLine(CommandLine program) {
       line = next.get().line();
       lead = next.get().lead().isPresent() ? next.get().lead() : lead;
     }
-    boolean isElsewhere =
-        Program.isOnHost() && line.words().stream().limit(1).anyMatch(ONLY_FOR_OWNER::contains);
+    if (isOnPi && !isOnlyForOwner(typed)) {
+      line = Counterparts.onPi(line).orElse(line);
+    }
+    boolean isElsewhere = isOnPi && isOnlyForOwner(line);
     return new BadInput(
         first.cause(),
         (isElsewhere ? "on your own machine, " : "") + lead.orElse("") + line.text());
+  }
+
+  private static boolean isOnlyForOwner(TypedLine line) {
+    return line.words().stream().limit(1).anyMatch(ONLY_FOR_OWNER::contains);
   }
 
   private Optional<Correction> correction(TypedLine line) {

@@ -65,8 +65,8 @@ class CommandLineTest {
         .contains("Usage: etcd-bootstrap")
         .contains("apply", "plan", "verify", "status")
         .contains("--seed", "--color", "--verbose", "--help", "--version")
-        .contains("0 as it should be", "1 failed", "2 wrong input", "3 changes pending")
-        .contains("4 refused for safety");
+        .contains("0 success", "1 failure", "2 wrong input", "3 changes pending")
+        .contains("4 refused");
     assertThat(ran.err()).isEmpty();
     assertThat(sessions.opened).isEmpty();
   }
@@ -92,7 +92,7 @@ class CommandLineTest {
   @ValueSource(strings = {"certs", "seed"})
   void everyCommandIsDescribedInACompleteSentence(String group) {
     String help = sessions.run((group + " --help").strip().split(" ")).out();
-    String list = help.substring(help.indexOf("\nCommands")).split("\n\n")[0];
+    String list = help.substring(0, help.indexOf("\nCommon options"));
     assertThat(list.replaceAll("\n {3,}", " ").lines())
         .filteredOn(line -> line.startsWith("  "))
         .isNotEmpty()
@@ -108,7 +108,7 @@ class CommandLineTest {
 
   @Test
   void onlyTheMainHelpHasExitCodes() {
-    assertThat(sessions.run("--help").out()).contains("Exit codes: 0 as it should be");
+    assertThat(sessions.run("--help").out()).contains("Exit codes: 0 success");
     assertThat(sessions.run("status", "--help").out()).doesNotContain("Exit codes");
   }
 

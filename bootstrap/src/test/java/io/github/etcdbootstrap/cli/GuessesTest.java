@@ -129,6 +129,12 @@ class GuessesTest {
   }
 
   @Test
+  void uninstallGetsEachOfItsMeanings() {
+    assertThat(run("uninstall").err())
+        .contains("install.sh --uninstall", "host remove HOST", "cluster destroy");
+  }
+
+  @Test
   void aVerbThatAGroupLacksGetsItsCommands() {
     assertThat(run("delete volume a/b").err()).contains("\n    copy  ").doesNotContain("host");
   }
@@ -145,10 +151,14 @@ class GuessesTest {
 
   @ParameterizedTest
   @CsvSource({"false, card", "true, apply"})
-  void theHelpFitsOneScreen(boolean isOnPi, String first) {
+  void eachCommandHasALineThatStaysOnTheScreen(boolean isOnPi, String first) {
     List<String> lines = CommandList.text(PROGRAM.getCommandSpec(), isOnPi).lines().toList();
 
-    assertThat(lines).hasSizeLessThan(24).allMatch(line -> line.length() <= 80);
+    assertThat(lines).allMatch(line -> line.length() <= 80);
+    for (String command : Main.COMMANDS) {
+      assertThat(lines.subList(lines.size() - 23, lines.size()))
+          .anyMatch(line -> line.matches("  " + command + " +[A-Z].*\\."));
+    }
     assertThat(lines.get(3)).startsWith("  " + first + "  ");
   }
 

@@ -78,13 +78,18 @@ class JobCommandsTest {
   void eachHelpIsShort() {
     assertFits(program, 40);
     assertFits(program.getSubcommands().get("up"), 50);
-    for (String group : List.of("host", "cluster", "volume")) {
-      for (CommandLine job : program.getSubcommands().get(group).getSubcommands().values()) {
-        assertFits(job, 24);
-        assertThat(job.getUsageMessage())
-            .contains("Example:\n  " + job.getCommandSpec().qualifiedName());
-      }
-    }
+    program.getSubcommands().values().stream()
+        .filter(command -> !command.getCommandName().equals("up"))
+        .forEach(this::assertHasLayoutAndExample);
+  }
+
+  private void assertHasLayoutAndExample(CommandLine command) {
+    assertFits(command, 24);
+    String name = command.getCommandSpec().qualifiedName();
+    String help = command.getUsageMessage();
+    assertThat(help).startsWith("Usage: " + name).contains(" [OPTIONS]\n", "Example:\n  " + name);
+    program.parseArgs(help.split("Example:\n  etcd-bootstrap ")[1].strip().split(" "));
+    command.getSubcommands().values().forEach(this::assertHasLayoutAndExample);
   }
 
   private static void assertFits(CommandLine command, int lines) {
@@ -104,8 +109,8 @@ class JobCommandsTest {
 
   @Test
   void aCommandForAPiNamesItsCounterpart() {
-    assertThat(FirstSteps.insteadOf("restore", "etcd-bootstrap"))
+    assertThat(Counterparts.insteadOf("restore", "etcd-bootstrap"))
         .hasValueSatisfying(line -> assertThat(line).endsWith("etcd-bootstrap cluster restore"));
-    assertThat(FirstSteps.insteadOf("up", "etcd-bootstrap")).isEmpty();
+    assertThat(Counterparts.insteadOf("up", "etcd-bootstrap")).isEmpty();
   }
 }

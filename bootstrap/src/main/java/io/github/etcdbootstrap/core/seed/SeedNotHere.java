@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.stream.Stream;
 
-/** Thrown on the owner's machine if a command is typed in a folder without the seed it needs. */
+/** Thrown if a command is typed in a folder without the seed it needs. */
 public final class SeedNotHere extends BadInput {
   private static final long serialVersionUID = 1L;
   private static final String SEED = "seed";

@@ -13,6 +13,7 @@ import picocli.CommandLine.Option;
 
 @Command(
     name = "plan",
+    footer = "etcd-bootstrap plan --seed /media/usb/seed",
     description = "Print what apply would change; changes nothing and takes no lock.")
 public final class PlanCommand extends MemberCommand implements Callable<Integer> {
   @Option(names = "--json", description = "Print the plan as JSON.")

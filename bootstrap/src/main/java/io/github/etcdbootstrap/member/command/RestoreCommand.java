@@ -36,6 +36,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
     name = "restore",
+    footer = "etcd-bootstrap restore /media/usb/saved.db",
     header = "Restore the cluster here, if its quorum is lost for good.",
     description =
         "Only if the quorum is lost for good: restore the cluster on this host, from its own data"

@@ -42,6 +42,7 @@ import picocli.CommandLine.Option;
 
 @Command(
     name = "status",
+    footer = "etcd-bootstrap status --watch",
     description = {
       "Show whether all is well, and what to do if not.",
       "Each member has 5 seconds to answer, or longer on a slow machine. With --verbose also the"

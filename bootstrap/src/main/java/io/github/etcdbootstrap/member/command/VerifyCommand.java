@@ -33,6 +33,7 @@ import picocli.CommandLine.Option;
  */
 @Command(
     name = "verify",
+    footer = "etcd-bootstrap verify --json",
     header = "Check this member thoroughly.",
     description =
         "Check this member thoroughly. Fails if anything is to be changed, or it is not healthy.")

@@ -20,6 +20,7 @@ import picocli.CommandLine.Spec;
 
 @Command(
     name = "bake",
+    footer = "etcd-bootstrap bake --root /mnt/card --name x-k3s-m-1 --seed seed",
     header = "Prepare a mounted root that becomes a member at its first boot.",
     description = {
       "Prepare the mounted root of another machine, so that it becomes a member at its first"
@@ -32,7 +33,8 @@ public final class BakeCommand extends MemberCommand implements Callable<Integer
       names = "--root",
       required = true,
       paramLabel = "DIR",
-      description = "The root of a machine with Alpine (installed in the mode sys), mounted here.")
+      description =
+          "Where the card's root file system is mounted. It needs Alpine, installed in sys mode.")
   private String root;
 
   @Option(names = "--name", paramLabel = "NAME", description = "The member that this card is for.")

@@ -43,11 +43,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(
-    name = "certs",
-    header = "Check and renew certificates, or replace their CA.",
-    description =
-        "Check and renew certificates, or replace their CA: certs check, renew, rotate, refused.")
+@Command(name = "certs", description = "Check and renew certificates, or replace their CA.")
 public final class CertsCommand extends MemberCommand {
 
   @Command(
@@ -170,6 +166,7 @@ public final class CertsCommand extends MemberCommand {
   }
 
   @Command(
+      footer = "etcd-bootstrap certs refused old-seed",
       description = {
         "Check that no member accepts the keys in a folder any more, such as those of a stolen card."
       })

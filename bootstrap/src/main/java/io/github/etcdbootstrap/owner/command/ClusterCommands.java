@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
 /** The command `cluster`, with a class for each of its jobs. */
 @Command(
     name = "cluster",
-    description = "Shut down, restore, shrink or destroy it, or lock out a thief.",
+    description = "Shut down, restore, shrink or destroy the cluster; lock out a thief.",
     subcommands = {
       ClusterCommands.Shutdown.class,
       ClusterCommands.Restore.class,

@@ -124,7 +124,7 @@ public abstract class FleetCommand extends Subcommand implements Callable<Intege
     List<Destination> destinations =
         named.isEmpty() && seed.spec().isEmpty() ? prepared.firstMembers() : named;
     if (destinations.isEmpty() && seed.spec().isEmpty()) {
-      throw new BadInput(
+      throw new SeedNotHere(
           "there is no seed in %s, and no host is named".formatted(seed.place()),
           SeedNotHere.remedy() + SeedNotHere.OR_NEW_CLUSTER);
     }

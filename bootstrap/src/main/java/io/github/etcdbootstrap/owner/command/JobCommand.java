@@ -1,10 +1,8 @@
 package io.github.etcdbootstrap.owner.command;
 
 import io.github.etcdbootstrap.core.model.ClusterSpec;
-import io.github.etcdbootstrap.core.program.Program;
 import io.github.etcdbootstrap.core.seed.CardSettings;
 import io.github.etcdbootstrap.core.seed.SeedNotHere;
-import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.owner.up.UpOptions;
 import io.github.etcdbootstrap.owner.up.host.Job;
 import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
@@ -45,11 +43,8 @@ public abstract class JobCommand extends FleetCommand {
         Stream.of(ClusterSpec.FILE, CardSettings.FILE)
             .anyMatch(file -> options.ownersSeed().read(file).isPresent());
     if (!hasSeed && hosts().isEmpty()) {
-      throw new BadInput(
-          "there is no seed in " + options.ownersSeed().place(),
-          Program.isOnHost()
-              ? "type this on your own machine; on a Pi there are `restore`, `defrag` and `leave`"
-              : SeedNotHere.remedy());
+      throw new SeedNotHere(
+          "there is no seed in " + options.ownersSeed().place(), SeedNotHere.remedy());
     }
   }
 

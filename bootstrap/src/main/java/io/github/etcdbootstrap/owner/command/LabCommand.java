@@ -20,6 +20,7 @@ import picocli.CommandLine.Option;
 
 @Command(
     name = "lab",
+    footer = "etcd-bootstrap lab --dead-card",
     description = {
       "Run a test cluster on this machine, without root.",
       "Each member has its own folder and an address in 127.x. Ctrl-C ends the lab; the next one"

@@ -102,7 +102,10 @@ public record SeedMaker(
         existing
             .or(() -> clusterYml)
             .orElseThrow(
-                () -> missing("describe the cluster: --cluster NAME --member NAME=ADDRESS"));
+                () ->
+                    new BadInput(
+                        missingInventory(),
+                        "describe the cluster: --cluster NAME --member NAME=ADDRESS"));
     ClusterSpec spec = read(inventory);
     clusterYml.map(this::read).filter(other -> !other.equals(spec)).ifPresent(this::refuseOther);
     if (existing.isEmpty()) {
@@ -319,13 +322,15 @@ public record SeedMaker(
             .map(this::read)
             .orElseThrow(
                 () ->
-                    missing(SeedNotHere.remedy() + "; or create a seed: etcd-bootstrap seed init"));
+                    new SeedNotHere(
+                        missingInventory(),
+                        SeedNotHere.remedy() + "; or create a seed: etcd-bootstrap seed init"));
     importedFiles().requireGood(spec);
     return spec;
   }
 
-  private BadInput missing(String remedy) {
-    return new BadInput(folder.nameOf(ClusterSpec.FILE) + " is missing", remedy);
+  private String missingInventory() {
+    return folder.nameOf(ClusterSpec.FILE) + " is missing";
   }
 
   private void refuseOther(ClusterSpec other) {
