@@ -95,6 +95,14 @@ final class AlpineHost extends LiveHost {
   }
 
   @Override
+  public boolean isInUse(NetworkAddress other) {
+    String[] question = {"-f", "-w", "1", "-I", other.networkInterface(), other.address().value()};
+    return other.address().isV4() && commands.has("arping")
+        ? commands.run(QUICK, "arping", question).succeeded()
+        : hardwareAddress(other.address()).isPresent();
+  }
+
+  @Override
   public Mount mount(HostPath path) {
     return Mounts.of(path, root, proc.resolve("self/mountinfo"), sys);
   }

@@ -229,7 +229,9 @@ public interface Cluster extends LocalMember, ChangeLock, MembershipChanges, Fou
       /** It is not in the inventory, so its silence means nothing. */
       NOT_ASKED,
       NO_ANSWER,
-      /** It answers, but has no leader. */
+      /** Its Pi answers, and its etcd is not known to be down, as behind a firewall. */
+      HOST_ONLY,
+      /** It runs, but has no leader. */
       NO_LEADER,
       /** It has a leader; learners are among these. */
       FOLLOWER,
@@ -240,6 +242,11 @@ public interface Cluster extends LocalMember, ChangeLock, MembershipChanges, Fou
     public MemberStatus withError(String why) {
       List<String> all = new ArrayList<>(errors);
       all.add(why);
+      return with(contact, all);
+    }
+
+    /** Returns a copy that is not healthy, with what was found out in another way. */
+    public MemberStatus with(Contact found, List<String> reasons) {
       return new MemberStatus(
           member,
           clusterId,
@@ -247,12 +254,12 @@ public interface Cluster extends LocalMember, ChangeLock, MembershipChanges, Fou
           version,
           dbSize,
           dbSizeInUse,
-          contact,
+          found,
           raftTerm,
           raftIndex,
           raftAppliedIndex,
           false,
-          all);
+          reasons);
     }
 
     /** Returns whether this member is the one that answers on the client port of this address. */
@@ -271,6 +278,7 @@ public interface Cluster extends LocalMember, ChangeLock, MembershipChanges, Fou
         case NOT_ASKED -> "not asked";
         case NO_ANSWER ->
             member.published() || member.id().equals(EtcdId.NOBODY) ? "down" : "not started yet";
+        case HOST_ONLY -> "no answer";
         case NO_LEADER -> "no leader";
         case FOLLOWER -> member.learner() ? "learner" : "follower";
         case LEADER -> "leader";

@@ -60,6 +60,14 @@ public interface Host extends HostFileSystem, HostData, HostServices {
     return Optional.empty();
   }
 
+  /**
+   * Returns whether a machine on this host's network has an address. It asks by ARP, which
+   * firewalls let through.
+   */
+  default boolean isInUse(NetworkAddress address) {
+    return false;
+  }
+
   /** Returns this many random bytes in hexadecimal. */
   String randomHex(int bytes);
 
@@ -77,6 +85,14 @@ public interface Host extends HostFileSystem, HostData, HostServices {
       String machine,
       boolean root,
       boolean openRc) {
+    /** Returns the network interface that has an address. */
+    public Optional<String> interfaceOf(IpAddress address) {
+      return addresses.stream()
+          .filter(own -> own.address.equals(address))
+          .map(NetworkAddress::networkInterface)
+          .findFirst();
+    }
+
     /** Returns the reasons why this machine cannot be a member at all. */
     public List<Problem> problems() {
       return openRc

@@ -18,7 +18,8 @@ public record OwnersCommands(String seed, boolean isOnPi, boolean usesUp) {
   private static final Map<String, String> WITHOUT_SSH =
       Map.of(
           "up", ON_EACH,
-          "up --etcd (.+)", "write `etcd: {version: $1}` into cluster.yml, then " + ON_EACH,
+          "up --etcd (.+)",
+              "write `etcd: {version: $1}` into cluster.yml on the stick, then run the JAR from the stick on each Pi",
           "up --alert", "the seed has no file `alert`",
           "up --k3s", "on that Pi: etcd-bootstrap k3s",
           "up --k3s --k3s-version (.+)", "install K3s $1 on the other Pis, one at a time",

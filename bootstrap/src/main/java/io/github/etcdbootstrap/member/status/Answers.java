@@ -14,4 +14,8 @@ public record Answers(
     MemberStates members,
     Optional<ClusterRecords> records,
     Map<String, PiReading> readings,
-    NetworkAnswers network) {}
+    NetworkAnswers network) {
+  public Answers {
+    members = members.with(readings);
+  }
+}

@@ -13,6 +13,7 @@ import io.github.etcdbootstrap.core.status.Vitals;
 import io.github.etcdbootstrap.core.text.Enumeration;
 import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.SafeText;
+import io.github.etcdbootstrap.member.facts.PeerFault;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -46,7 +47,7 @@ record EtcdFindings(
           new Finding(
               Severity.OUTAGE,
               "etcd has no leader, so the cluster cannot work now",
-              "check the network between the Pis, then: " + commands.of("up")));
+              withoutLeader()));
     } else if (members.hasMajority() && !isExplained) {
       for (KnownPi pi : where(pi -> pi.status().isPresent() && !silent.contains(pi))) {
         ofMember(pi).ifPresent(found -> findings.add(asCause(found, List.of(pi))));
@@ -56,6 +57,15 @@ record EtcdFindings(
     findings.addAll(brokenLinks());
     otherVersion().ifPresent(findings::add);
     return findings;
+  }
+
+  private String withoutLeader() {
+    String network = "check the network between the Pis, and " + PeerFault.OPEN_PORTS;
+    return commands.isOnPi()
+        ? network
+        : network
+            + "\nif their addresses have changed, this prints the way back: "
+            + commands.of("up");
   }
 
   private List<KnownPi> where(Predicate<KnownPi> which) {
@@ -94,9 +104,10 @@ record EtcdFindings(
   }
 
   private Finding silence(List<KnownPi> silent, SilentMembers count) {
-    // A Pi without a majority may be the one that is cut off. `status` reads its log for the
-    // remedy.
-    CharSequence remedy = commands.isOnPi() && !members.hasMajority() ? "" : repair(silent);
+    // A Pi without a majority may be the one that is cut off, so `status` prints its connections.
+    boolean isCutOff = commands.isOnPi() && !members.hasMajority();
+    List<KnownPi> broken = silent.stream().filter(pi -> !isCutOff || pi.reading().isOn()).toList();
+    CharSequence remedy = broken.isEmpty() ? "" : repair(broken);
     boolean areOn = silent.stream().allMatch(pi -> pi.reading().isOn() && !saysItWorks(pi));
     String cause = areOn ? "etcd is down on " + Enumeration.and(count.names()) : count.silence();
     String state = cause + ". " + count.consequence();
@@ -119,10 +130,14 @@ record EtcdFindings(
             .formatted(pi.name(), repair);
       }
     }
-    List<String> names = KnownPi.names(broken.stream().filter(KnownPi::isOff).toList());
+    List<KnownPi> unseen = broken.stream().filter(KnownPi::isOff).toList();
+    List<String> names = KnownPi.names(unseen.stream().filter(pi -> !answers(pi)).toList());
     int off = names.size();
     if (off == 0) {
-      return repair;
+      return unseen.isEmpty()
+          ? repair
+          : "%s on; unless a firewall blocks TCP port 2379 or 2380: %s"
+              .formatted(unseen.size() == 1 ? "its Pi is" : "their Pis are", repair);
     }
     String newCards = off == 1 ? "a new card" : "new cards";
     if (commands.usesUp()) {
@@ -131,6 +146,16 @@ record EtcdFindings(
     return "check power, cable and whether the address has changed, or put in %s; then: %s"
         .formatted(
             spares.size() >= off ? Enumeration.and(spares.subList(0, off)) : newCards, repair);
+  }
+
+  /** Returns true if the Pi of a silent member has shown on the network that it is on. */
+  private static boolean answers(KnownPi pi) {
+    return pi.status()
+        .filter(
+            status ->
+                status.contact() == MemberStatus.Contact.HOST_ONLY
+                    || PeerFault.isRefusal(errors(status)))
+        .isPresent();
   }
 
   /** A repair leaves a process alone that runs with the right settings. */

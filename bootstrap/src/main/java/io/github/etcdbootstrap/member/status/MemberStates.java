@@ -3,13 +3,22 @@ package io.github.etcdbootstrap.member.status;
 import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.port.Cluster;
 import io.github.etcdbootstrap.core.port.Cluster.MemberStatus;
+import io.github.etcdbootstrap.core.port.Cluster.MemberStatus.Contact;
+import io.github.etcdbootstrap.core.port.Cluster.PeerPage;
+import io.github.etcdbootstrap.core.port.Host;
+import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.Refusal;
+import io.github.etcdbootstrap.core.status.PiReading;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.member.facts.PeerFault;
 import io.github.etcdbootstrap.member.plan.Session;
 import java.net.URI;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * The status that each member reports.
@@ -20,7 +29,7 @@ import java.util.Optional;
 public record MemberStates(
     List<MemberStatus> all, Optional<Problem> forbidden, Optional<Refusal> conflict) {
   public static MemberStates read(Session session) {
-    MemberStates answers = of(session.statuses(Cluster::statusesToShow));
+    MemberStates answers = of(session.statuses(Cluster::statusesToShow)).withPeerPorts(session);
     // A member does not report this problem itself, although no client can use it.
     Optional<Problem> forbidden =
         answers.hasMajority() ? session.accessProblem() : Optional.empty();
@@ -36,6 +45,65 @@ public record MemberStates(
     return new MemberStates(all, Optional.empty(), Optional.empty());
   }
 
+  /**
+   * Asks the peer ports of the silent members, which only a member's host can do. After a start,
+   * etcd serves no client until it has had a leader.
+   */
+  private MemberStates withPeerPorts(Session session) {
+    Host host = session.world().host();
+    Member self = session.config().self();
+    List<Member> silent =
+        session.config().members().stream()
+            .filter(
+                member ->
+                    all.stream()
+                        .anyMatch(status -> isSilent(status) && status.isAt(member.address())))
+            .toList();
+    if (silent.isEmpty() || host.identity().interfaceOf(self.address()).isEmpty()) {
+      return this;
+    }
+    List<PeerPage> pages = session.world().cluster().pages(silent);
+    boolean isLeaderKnown = all.stream().anyMatch(MemberStatus::hasLeader);
+    MemberStates states = this;
+    for (PeerPage page : pages) {
+      boolean isOff =
+          PeerFault.among(List.of(page), host, self).stream()
+              .anyMatch(fault -> fault.kind() == PeerFault.Kind.ABSENT);
+      if (!isOff && !PeerFault.isRefusal(page.reason())) {
+        Contact found = page.readable() && !isLeaderKnown ? Contact.NO_LEADER : Contact.HOST_ONLY;
+        states = states.with(status -> status.isAt(page.peer().address()), found);
+      }
+    }
+    return states;
+  }
+
+  /** Takes a Pi's word for it that its silent etcd runs, and only lacks a leader. */
+  MemberStates with(Map<String, PiReading> readings) {
+    return with(
+        status ->
+            readings
+                .getOrDefault(status.member().name(), PiReading.NOT_ASKED)
+                .vitals()
+                .filter(
+                    vitals ->
+                        vitals.has("etcd_server_has_leader")
+                            && !vitals.hasEtcdLeader()
+                            && !vitals.keepsExiting(Layout.SERVICE))
+                .isPresent(),
+        Contact.NO_LEADER);
+  }
+
+  private MemberStates with(Predicate<MemberStatus> which, Contact found) {
+    List<MemberStatus> corrected = new ArrayList<>(all);
+    corrected.replaceAll(
+        status ->
+            isSilent(status) && which.test(status)
+                ? status.with(
+                    found, found == Contact.NO_LEADER ? List.of("has no leader") : status.errors())
+                : status);
+    return new MemberStates(corrected, forbidden, conflict);
+  }
+
   List<MemberStatus> voters() {
     return all.stream().filter(status -> !status.member().learner()).toList();
   }
@@ -46,7 +114,7 @@ public record MemberStates(
 
   /** Returns true if a member was asked, but does not answer. */
   static boolean isSilent(MemberStatus status) {
-    return status.wasAsked() && status.version().isEmpty();
+    return status.wasAsked() && status.version().isEmpty() && status.contact() != Contact.NO_LEADER;
   }
 
   public boolean isAnyAnswering() {

@@ -292,4 +292,12 @@ public class FakeHost extends FakeFiles {
     }
     write(new NodeFile(file, Content.of("of " + from), ownership));
   }
+
+  /** The addresses of the other machines that are on. */
+  public final List<IpAddress> neighbours = new ArrayList<>();
+
+  @Override
+  public boolean isInUse(NetworkAddress other) {
+    return neighbours.contains(other.address());
+  }
 }

@@ -1,0 +1,111 @@
+package io.github.etcdbootstrap.member.facts;
+
+import io.github.etcdbootstrap.core.model.Member;
+import io.github.etcdbootstrap.core.port.Cluster.PeerPage;
+import io.github.etcdbootstrap.core.port.Host;
+import io.github.etcdbootstrap.core.port.Layout;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * The reason why this host cannot read a member's page on its peer port.
+ *
+ * @param seen the error of the connection
+ */
+public record PeerFault(Member peer, Kind kind, String seen) {
+  /** The advice for members that run, but do not reach each other. */
+  public static final String OPEN_PORTS =
+      "let TCP ports 2379 and 2380 through the firewall of each Pi";
+
+  /** The kinds of faults, each with its likely causes. */
+  public enum Kind {
+    ABSENT("it may be switched off, or have another address, or a firewall is in the way"),
+    BLOCKED("its Pi is on, so a firewall is the likely cause"),
+    REFUSED("its Pi is on, so etcd is down there, or a firewall rejects the port"),
+    EXPIRED("its certificate has expired, unless this host's clock is wrong"),
+    UNTRUSTED("one of the two does not accept the other's certificate"),
+    BUSY("its etcd may be starting, or hang");
+
+    private final String causes;
+
+    Kind(String causes) {
+      this.causes = causes;
+    }
+  }
+
+  /** Returns a fault for each of these pages that could not be read. */
+  public static List<PeerFault> among(List<PeerPage> pages, Host host, Member self) {
+    return pages.stream()
+        .filter(page -> !page.readable())
+        .map(page -> new PeerFault(page.peer(), kind(page, host, self), page.reason()))
+        .toList();
+  }
+
+  /** Returns whether an error says that a machine has refused the connection, and so is on. */
+  public static boolean isRefusal(String error) {
+    return error.contains("Connection refused");
+  }
+
+  private static Kind kind(PeerPage page, Host host, Member self) {
+    if (page.reason().contains("validity check failed")) {
+      return Kind.EXPIRED;
+    } else if (page.answer() == PeerPage.Answer.UNREADABLE) {
+      return page.reason().matches("TLS: .*(PKIX|certific|unknown_ca|subject alternative).*")
+          ? Kind.UNTRUSTED
+          : Kind.BUSY;
+    } else if (isRefusal(page.reason())) {
+      return Kind.REFUSED;
+    }
+    boolean isOn =
+        host.identity()
+            .interfaceOf(self.address())
+            .filter(device -> host.isInUse(new Host.NetworkAddress(device, page.peer().address())))
+            .isPresent();
+    return isOn ? Kind.BLOCKED : Kind.ABSENT;
+  }
+
+  /** Returns what was seen, and the likely causes. */
+  public String words() {
+    return "%s (%s), port 2380: %s; %s".formatted(peer.name(), peer.address(), seen, kind.causes);
+  }
+
+  /**
+   * Returns one remedy for each kind of these faults.
+   *
+   * @param isForUp true if `up` shows them, which has just run on each host that it reaches
+   */
+  public static List<String> remedies(List<PeerFault> faults, boolean isForUp) {
+    return faults.stream()
+        .map(PeerFault::kind)
+        .distinct()
+        .map(kind -> remedy(kind, names(faults, kind), isForUp))
+        .distinct()
+        .toList();
+  }
+
+  private static String names(List<PeerFault> faults, Kind kind) {
+    return faults.stream()
+        .filter(fault -> fault.kind == kind)
+        .map(fault -> fault.peer.name().value())
+        .collect(Collectors.joining(", "));
+  }
+
+  private static String remedy(Kind kind, String names, boolean isForUp) {
+    String run = "run etcd-bootstrap on " + names;
+    return switch (kind) {
+      case ABSENT ->
+          "check power, cable, address and card of "
+              + names
+              + (isForUp ? "" : "; then run etcd-bootstrap on each that is still silent");
+      case BLOCKED -> OPEN_PORTS;
+      case REFUSED -> (isForUp ? "" : run + "; ") + "if etcd runs there, " + OPEN_PORTS;
+      case EXPIRED ->
+          isForUp
+              ? "check `date` on each Pi"
+              : run + ", with the seed that has the renewed certificates";
+      case UNTRUSTED ->
+          "check `date` on each Pi" + (isForUp ? "" : ", then " + run + " with the same seed");
+      case BUSY -> "if that lasts, look at %s on %s".formatted(Layout.LOG, names);
+    };
+  }
+}
