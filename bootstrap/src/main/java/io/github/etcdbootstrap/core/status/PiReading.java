@@ -16,8 +16,7 @@ public record PiReading(Contact contact, Optional<Vitals> vitals, Optional<Probl
     SILENT,
     /** Something answers there, but ssh cannot log in. */
     REFUSED,
-    /** It has another host key, or rejects this machine's keys, so no prompt would help. */
-    REJECTED,
+
     /** The Pi has been asked, and its report may still come. */
     PENDING,
     /** The report of the Pi is missing or incomplete. */

@@ -90,25 +90,31 @@ final class PiRows {
 
   private void add(
       String name, Optional<Member> member, Optional<MemberStatus> status, Optional<K3sNode> node) {
-    KnownPi pi = new KnownPi(name, member, status, node, KnownPi.K3s.UNKNOWN, reading(name));
+    KnownPi pi =
+        new KnownPi(
+            name, member, status, node, KnownPi.K3s.UNKNOWN, reading(name, member.isEmpty()));
     pis.add(new KnownPi(name, member, status, node, k3s(pi), pi.reading()));
   }
 
-  /** If ssh logs in to no Pi although etcd answers, this machine has no ssh to them. */
-  private PiReading reading(String name) {
+  /**
+   * If `up` has never used the seed, and ssh logs in to no Pi although etcd answers, the owner has
+   * no ssh. If ssh is silent on all Pis, that does not mean that the agents are off.
+   */
+  private PiReading reading(String name, boolean isAgent) {
     PiReading reading = answers.readings().getOrDefault(name, PiReading.NOT_ASKED);
     boolean isWithoutSsh =
         answers.members().isAnyAnswering()
-            && answers.readings().values().stream().allMatch(this::mayBeWithoutSsh);
+            && answers.readings().values().stream().allMatch(one -> mayBeWithoutSsh(one, isAgent));
     return isWithoutSsh
         ? new PiReading(PiReading.Contact.NOT_ASKED, Optional.empty(), reading.problem())
         : reading;
   }
 
-  private boolean mayBeWithoutSsh(PiReading reading) {
+  private boolean mayBeWithoutSsh(PiReading reading, boolean isAgent) {
     return switch (reading.contact()) {
-      case NOT_ASKED, SILENT, REFUSED -> true;
-      case REJECTED -> !hasUsedSsh;
+      case NOT_ASKED -> true;
+      case SILENT -> isAgent || !hasUsedSsh;
+      case REFUSED -> !hasUsedSsh;
       case PENDING, FAILED, ANSWERED -> false;
     };
   }

@@ -152,11 +152,13 @@ class VerdictTest {
 
   @ParameterizedTest
   @CsvSource({
-    "REJECTED, true, Unknown",
-    "REJECTED, false, All is well",
-    "REFUSED, true, All is well"
+    "REFUSED, true, Unknown",
+    "SILENT, true, Unknown: no answer by ssh",
+    "REFUSED, false, All is well",
+    "SILENT, false, All is well",
+    "NOT_ASKED, true, All is well"
   })
-  void pisThatAllRejectTheLoginAreUnknownOnceUpHasUsedTheSeed(
+  void pisThatCannotBeAskedAreUnknownOnceUpHasUsedTheSeed(
       PiReading.Contact contact, boolean isUsed, String word) {
     if (isUsed) {
       inSeed(Seed.REVISION, "number: 1");

@@ -53,7 +53,7 @@ public final class SshProbe implements PiProbe {
   /** Returns the probe for a seed. It asks nobody if this machine has no ssh. */
   public static PiProbe of(OwnersFolder seed) {
     try {
-      return new SshProbe(seed, Ssh.forSeed(seed).tracingLogins(), false);
+      return new SshProbe(seed, Ssh.forSeed(seed), false);
     } catch (BadInput | HostFailure e) {
       return PiProbe.NONE;
     }
@@ -86,11 +86,8 @@ public final class SshProbe implements PiProbe {
   }
 
   private static PiReading.Contact contact(HostFailure failure) {
-    if (failure instanceof SshException ssh && ssh.isSilent()) {
-      return PiReading.Contact.SILENT;
-    }
-    return failure instanceof SshException ssh && ssh.hasOtherKeys()
-        ? PiReading.Contact.REJECTED
+    return failure instanceof SshException ssh && ssh.isSilent()
+        ? PiReading.Contact.SILENT
         : PiReading.Contact.REFUSED;
   }
 

@@ -73,7 +73,6 @@ public final class Ssh implements RemoteHosts, AutoCloseable {
   private final Set<String> needingPassphrase = ConcurrentHashMap.newKeySet();
 
   private List<String> keyFiles = List.of();
-  private List<String> loginOptions = List.of();
   private BiConsumer<Destination, Duration> onCommand = (to, timeout) -> {};
 
   private Ssh(Commands commands, String folder, String terminal, Duration patience) {
@@ -144,12 +143,6 @@ public final class Ssh implements RemoteHosts, AutoCloseable {
     return this;
   }
 
-  /** Lets ssh tell which keys a host accepts, for {@link SshException#hasOtherKeys}. */
-  public Ssh tracingLogins() {
-    loginOptions = List.of("-oLogLevel=DEBUG1");
-    return this;
-  }
-
   /** Passes the timeout of each login and command to a listener when it starts. */
   public Ssh reportingTo(BiConsumer<Destination, Duration> listener) {
     onCommand = listener;
@@ -174,7 +167,7 @@ public final class Ssh implements RemoteHosts, AutoCloseable {
     }
     SshConnection connection = begin(to, own);
     try {
-      connection.open(mayAsk, loginOptions);
+      connection.open(mayAsk);
       return connection;
     } catch (SshException e) {
       // The passphrase may have been typed for another host. This happens once for each login.

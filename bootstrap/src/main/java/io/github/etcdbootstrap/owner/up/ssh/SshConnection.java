@@ -93,12 +93,9 @@ final class SshConnection implements RemoteHost {
     this.onCommand = onCommand;
   }
 
-  /**
-   * @param loginOptions options for the login alone, which override the others
-   */
-  void open(boolean isAsking, List<String> loginOptions) {
+  void open(boolean isAsking) {
     mayAsk = isAsking;
-    ended = HostTasks.start(() -> hold(loginOptions));
+    ended = HostTasks.start(this::hold);
     CompletableFuture<Object> begun = CompletableFuture.anyOf(ready, ended);
     if (!mayAsk) {
       onCommand.accept(to, patience);
@@ -140,10 +137,9 @@ final class SshConnection implements RemoteHost {
     }
   }
 
-  private Commands.Outcome hold(List<String> loginOptions) {
+  private Commands.Outcome hold() {
     holder.complete(Thread.currentThread());
-    List<String> arguments = new ArrayList<>(loginOptions);
-    arguments.addAll(options);
+    List<String> arguments = new ArrayList<>(options);
     arguments.addAll(List.of("-T", "-M", "-S", socket, "-oBatchMode=" + (mayAsk ? "no" : "yes")));
     arguments.addAll(List.of(to.login(), HostScript.HOLD.line(List.of())));
     OutputListener listener =

@@ -77,22 +77,12 @@ public final class SshException extends HostFailure {
     NO_SERVER,
     /** The host takes keys, but none that ssh could use. */
     KEYS_REJECTED,
-    /** The host knows none of the keys that ssh has offered, and would take no password. */
-    KEYS_UNKNOWN,
-    OTHER_HOST_KEY,
+
     /** The host has rejected the login for another reason. */
     REJECTED,
     FURTHER;
 
-    /** Alpine's sshd offers a login by password to root too, but accepts none. */
-    static Reach ofFailedLogin(String methods, String trace) {
-      boolean takesPassword =
-          methods.matches(".*(password|keyboard).*") && !trace.contains(" as 'root'");
-      if (trace.contains("Offering public key")
-          && !trace.contains("Server accepts key")
-          && !takesPassword) {
-        return KEYS_UNKNOWN;
-      }
+    static Reach ofFailedLogin(String methods) {
       return methods.contains("publickey") ? KEYS_REJECTED : REJECTED;
     }
 
@@ -124,8 +114,7 @@ public final class SshException extends HostFailure {
           to,
           ": its host key has changed: it has a new card, or it is another machine",
           "if the card is new, remove the old key: " + removeKeyCommand(to, errors),
-          false,
-          Reach.OTHER_HOST_KEY);
+          false);
     } else if (errors.contains(UNKNOWN_KEY)) {
       return new SshException(
           to,
@@ -142,7 +131,7 @@ public final class SshException extends HostFailure {
           ": the login as this user was rejected" + quoted(messages(before)),
           SshReasons.remedy(errors).orElse(loginRemedy(to, methods)),
           true,
-          Reach.ofFailedLogin(failedLogin.group(), outcome.err()));
+          Reach.ofFailedLogin(failedLogin.group()));
     } else if (errors.contains(TOO_MANY_KEYS)) {
       return new SshException(
           to,
@@ -266,15 +255,7 @@ public final class SshException extends HostFailure {
 
   /** Returns true if the host has rejected the login. sshd locks out a client that keeps trying. */
   public boolean isRejected() {
-    return reach == Reach.KEYS_REJECTED || reach == Reach.KEYS_UNKNOWN || reach == Reach.REJECTED;
-  }
-
-  /**
-   * Returns true if the host's key has changed, or it knows none of this machine's. No prompt helps
-   * then.
-   */
-  public boolean hasOtherKeys() {
-    return reach == Reach.OTHER_HOST_KEY || reach == Reach.KEYS_UNKNOWN;
+    return reach == Reach.KEYS_REJECTED || reach == Reach.REJECTED;
   }
 
   /** Returns true if the host may accept a key once its passphrase is typed. */

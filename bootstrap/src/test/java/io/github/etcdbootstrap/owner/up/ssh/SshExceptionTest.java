@@ -157,24 +157,4 @@ class SshExceptionTest {
         .contains("ssh-add")
         .doesNotContain("ssh-copy-id");
   }
-
-  @ParameterizedTest
-  @CsvSource({
-    "root, Offering public key, publickey, true",
-    "root, Offering public key, 'publickey,password', true",
-    "pi, Offering public key, 'publickey,password', false",
-    "root, Offering public key; Server accepts key, publickey, false",
-    "root, Trying private key, publickey, false"
-  })
-  void aHostHasOtherKeysOnlyIfNoPromptWouldHelp(
-      String user, String trace, String methods, boolean hasOtherKeys) {
-    String said =
-        "debug1: Authenticating to pi:22 as '%s'\ndebug1: %s\nPermission denied (%s)."
-            .formatted(user, trace, methods);
-
-    assertThat(
-            SshException.of(Destination.of("pi"), new Commands.Outcome("ssh", 255, "", said))
-                .hasOtherKeys())
-        .isEqualTo(hasOtherKeys);
-  }
 }
