@@ -35,7 +35,8 @@ final class BootSettings {
 
   /**
    * Returns the parts of a copy for the boot files. A file's date proves nothing. The kernel shows
-   * its words, and usercfg.txt has to be seen untouched in two boots.
+   * its words, and usercfg.txt has to be seen untouched in two boots, or be the one with which
+   * Alpine was installed.
    *
    * @param earlier the last copy of the same Pi or the same card
    */
@@ -79,7 +80,9 @@ final class BootSettings {
             .filter(copy -> card.values("ctime").containsAll(copy.lines(SettingsCopy.CTIME)))
             .filter(copy -> !copy.lines(SettingsCopy.BOOT).equals(card.values("boot")))
             .isPresent();
-    if (wasThereInEarlierBoot || proven.map(BootSettings::safe).equals(Optional.of(safe(file)))) {
+    if (wasThereInEarlierBoot
+        || card.value("booted").isPresent()
+        || proven.map(BootSettings::safe).equals(Optional.of(safe(file)))) {
       parts.put(SettingsCopy.USER_CONFIG, file);
     } else {
       proven.ifPresent(old -> parts.put(SettingsCopy.USER_CONFIG, old));

@@ -262,6 +262,18 @@ class RestoreSettingsTest extends OnFolderPi {
   }
 
   @Test
+  void usercfgFromTheInstallationHasBeenBootedWith() throws IOException {
+    pi.shell(
+        "mkdir -p etc/etcd-bootstrap; echo fan=1 | tee etc/etcd-bootstrap/first-usercfg.txt >boot/usercfg.txt");
+    assertThat(owner.up()).doesNotContain("not seen to boot");
+
+    pi.shell("echo arm_freq=9999 >boot/usercfg.txt");
+    assertThat(owner.up()).contains("not seen to boot");
+    owner.upWithNewCard();
+    assertThat(pi.path("boot/usercfg.txt")).hasContent("fan=1");
+  }
+
+  @Test
   void usercfgComesBackOnlyAsThePiHasBootedWithIt() throws IOException {
     pi.shell("echo fan=1 >boot/usercfg.txt; touch -d @1000 boot/usercfg.txt");
     assertThat(lacking(owner.up()))
