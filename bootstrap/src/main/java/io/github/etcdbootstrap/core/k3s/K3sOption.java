@@ -84,6 +84,11 @@ public record K3sOption(String name, Optional<String> value) {
     return ServerOptions.joined(words).stream().flatMap(K3sOption::read).distinct().toList();
   }
 
+  /** Returns the option that turns a packaged component off. */
+  public static K3sOption disabling(String component) {
+    return new K3sOption("disable", Optional.of(component));
+  }
+
   private static Stream<K3sOption> read(String joined) {
     String[] parts = joined.split("=", 2);
     String name = ServerSettings.key(parts[0]);

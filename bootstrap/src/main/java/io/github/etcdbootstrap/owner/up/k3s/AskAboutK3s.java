@@ -1,6 +1,11 @@
 package io.github.etcdbootstrap.owner.up.k3s;
 
+import io.github.etcdbootstrap.core.k3s.K3sOption;
 import io.github.etcdbootstrap.core.k3s.SecretOptions;
+import io.github.etcdbootstrap.core.k3s.ServerMemory;
+import io.github.etcdbootstrap.core.port.MessageText;
+import io.github.etcdbootstrap.core.text.Parse;
+import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
@@ -43,9 +48,30 @@ public record AskAboutK3s(UpContext context, K3sRequest k3s, boolean isBeforeAlp
           && VolumeSettings.isOpen(context.seed().folder(), lacking.size())) {
         view.say(InstallK3s.COPIES);
       }
+      warnOfMemory(lacking);
       view.confirmOnce(InstallK3s.QUESTION);
       view.resume(fleet.hosts());
+    } else if (isBeforeAlpine && k3s.isWanted() && (k3s.agreed() || !context.terminal())) {
+      warnOfMemory(lacking);
     }
     return fleet;
+  }
+
+  private void warnOfMemory(List<ReachedHost> servers) {
+    List<String> small =
+        servers.stream().filter(AskAboutK3s::lacksMemory).map(ReachedHost::name).toList();
+    if (!small.isEmpty()) {
+      Problem why = ServerMemory.warning(small, K3sOption.parse(k3s.line().options()));
+      context.view().warning(why.cause());
+      context.view().say(MessageText.toDo(why.remedy()));
+    }
+  }
+
+  private static boolean lacksMemory(ReachedHost host) {
+    return host.report()
+        .value("memory")
+        .flatMap(text -> Parse.of(Long::valueOf, text))
+        .filter(ServerMemory::isTooSmall)
+        .isPresent();
   }
 }

@@ -41,6 +41,22 @@ class UpK3sInstallTest {
   }
 
   @Test
+  void warnsOfPisWithLittleMemoryAndInstalls() {
+    fleet.pi(1).report("memory 1890000");
+    fleet.pi(2).report("memory 926000");
+
+    fleet
+        .type("up --k3s", "no")
+        .expect(0)
+        .says("there is less on x-k3s-m-2:", "'--disable=traefik --disable=metrics-server'");
+    fleet
+        .type("up --k3s --yes --k3s-extra-args --disable=traefik")
+        .expect(0)
+        .says("add --disable=metrics-server to");
+    fleet.type("up --k3s --yes").expect(0).neverSays("of memory");
+  }
+
+  @Test
   void asksOnceAndInstallsOnOneHostAtATime() {
 
     ModelRun run =
