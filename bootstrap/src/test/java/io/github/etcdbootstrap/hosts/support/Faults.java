@@ -167,10 +167,10 @@ public record Faults(Laptop laptop) {
             "! grep -r wrong " + K3S_SETTINGS),
         shell("K3s' program is deleted", WARNING, 2, "rm /usr/local/bin/k3s", isReady(2)),
         shell(
-                "keepalived has been killed",
+                "keepalived has been killed twice",
                 WARNING,
                 2,
-                "kill %s; sleep 8".formatted(pidOf("keepalived")),
+                "for exit in 1 2; do kill %s; sleep 8; done".formatted(pidOf("keepalived")),
                 runs("keepalived"))
             .naming("keepalived does not stay up")
             .undoneBy(() -> on(2, "rc-service keepalived restart")),
