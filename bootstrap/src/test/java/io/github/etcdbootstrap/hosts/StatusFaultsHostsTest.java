@@ -48,6 +48,7 @@ import org.junit.jupiter.api.TestMethodOrder;
   "core/status/",
   "member/status/",
   "sh/lib/disk-functions",
+  "sh/lib/exit-functions",
   "sh/lib/k3s-start-functions",
   "sh/lib/service-functions",
   "sh/lib/snapshot-functions",
@@ -178,7 +179,7 @@ class StatusFaultsHostsTest {
         .doesNotContain("warning: ", "error: ");
 
     Files.delete(laptop.key().resolveSibling("key"));
-    System.out.println(screen + await(Phrases.ALL_IS_WELL, Phrases.NOT_LOOKED_AT));
+    assertThat(await("Unknown", "x-k3s-m-1")).contains("ssh-add");
   }
 
   private Stream<DynamicTest> rows(List<Fault> all) {

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -120,20 +121,71 @@ class VitalsScriptTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"3, 20, true", "0, 20, false", "3, 200, false", "3, -3600, false"})
+  @CsvSource({
+    "3, 20, true",
+    "0, 20, false",
+    "1, 20, false",
+    "2, 1700, true",
+    "3, 1900, false",
+    "3, -3600, false"
+  })
   void aServiceIsWellOnceItHasStayedUp(int restarts, int seconds, boolean keepsExiting)
       throws IOException {
-    host.put("etc/init.d/etcd", "x");
-    Files.createDirectories(host.root.resolve("run/openrc/started"));
-    Files.createSymbolicLink(host.root.resolve("run/openrc/started/etcd"), Path.of("x"));
-    host.command("wget", "");
-    host.put("proc/77/status", "State:\tS\n");
-    host.put("run/openrc/options/etcd/start_count", "" + restarts);
-    Files.setLastModifiedTime(
-        host.put("run/openrc/options/etcd/child_pid", "77"),
-        FileTime.from(Instant.now().minusSeconds(seconds)));
+    supervise("etcd", 100);
+    respawn("etcd", restarts, seconds);
 
     assertThat(at(900).keepsExiting("etcd")).isEqualTo(keepsExiting);
+  }
+
+  /** Lets a service run in a process that has started at this uptime, which is also its ID. */
+  private void supervise(String service, int uptime) throws IOException {
+    host.put("etc/init.d/" + service, "x");
+    Path started = Files.createDirectories(host.root.resolve("run/openrc/started"));
+    Files.createSymbolicLink(started.resolve(service), Path.of("x"));
+    host.command("wget", "");
+    host.put(
+        "proc/%d/stat".formatted(uptime),
+        "7 (a b) S" + " 0".repeat(18) + " " + uptime * 100 + " 0\n");
+    host.put("run/openrc/options/%s/child_pid".formatted(service), "" + uptime);
+  }
+
+  private void respawn(String service, int count, int secondsAgo) throws IOException {
+    Path file = host.put("run/openrc/options/%s/start_count".formatted(service), "" + count);
+    Files.setLastModifiedTime(
+        file.resolveSibling("child_pid"), FileTime.from(Instant.now().minusSeconds(secondsAgo)));
+  }
+
+  @Test
+  void exitsStillCountAfterOpenRcHasResetItsCount() throws IOException {
+    supervise("etcd", 100);
+    respawn("etcd", 4, 700);
+    at(900);
+    respawn("etcd", 0, 100);
+
+    assertThat(at(1500).keepsExiting("etcd")).isTrue();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"160, false", "400, true"})
+  void exitsOfK3sWhileEtcdStartedDoNotLast(int lastStart, boolean keepsExiting) throws IOException {
+    supervise("etcd", 100);
+    supervise("k3s", lastStart);
+    respawn("k3s", 5, 200);
+
+    assertThat(at(900).keepsExiting("k3s")).isEqualTo(keepsExiting);
+  }
+
+  @Test
+  void reportsPackagesAndLowMemory() throws IOException {
+    host.put("lib/apk/db/installed", "t:900000000\n\nt:1800000000\n\nt:1700000000\n");
+    host.put("usr/share/kernel/rpi/kernel.release", "99.1\n");
+    host.put("proc/meminfo", "MemTotal: 2000 kB\nMemAvailable: 40 kB\n");
+
+    Vitals vitals = at(900);
+
+    assertThat(vitals.updated()).contains(LocalDate.parse("2027-01-15"));
+    assertThat(vitals.texts("outdated")).containsExactly("kernel");
+    assertThat(vitals.has("low-memory")).isTrue();
   }
 
   @Test

@@ -26,10 +26,7 @@ public record DatabaseSize(long file, long inUse) {
     return inUse < quota / 10 * 9;
   }
 
-  /**
-   * Returns whether the file has reached 90 % of this quota. The script etcd-alert has the same
-   * rule.
-   */
+  /** Returns whether the file has reached 90 % of this quota. */
   public boolean isNear(long quota) {
     return file >= quota / 10 * 9;
   }

@@ -7,8 +7,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * A note in the cluster about the system of one machine. `up` writes it, and `status` and the
- * script `etcd-alert` read it.
+ * A note in the cluster about the system of one machine. `up` writes it, and `status` reads it.
  *
  * @param updated the day of the last update; empty if that is unknown
  * @param release the release of Alpine to which it is being updated; empty if it keeps its own

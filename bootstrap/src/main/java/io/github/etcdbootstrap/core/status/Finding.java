@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.core.status;
 
 import io.github.etcdbootstrap.core.port.MessageText;
 import io.github.etcdbootstrap.core.text.Remedy;
+import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -9,15 +10,21 @@ import java.util.stream.Stream;
 /**
  * Something that is wrong, unknown or worth knowing.
  *
+ * @param subjects the Pis or other things that it is about; empty for the whole cluster
  * @param text the cause; its first sentence has to make sense alone
  * @param remedy what to do, with one command on each line; empty if there is nothing to do
  */
-public record Finding(Severity severity, String text, Remedy remedy) {
-  public Finding(Severity severity, String text, CharSequence remedy) {
-    this(severity, text, Remedy.of(remedy));
+public record Finding(
+    FindingKind kind, List<String> subjects, Severity severity, String text, Remedy remedy) {
+  public Finding(FindingKind kind, Severity severity, String text, CharSequence remedy) {
+    this(kind, List.of(), severity, text, Remedy.of(remedy));
   }
 
-  /** The kinds of findings, the worst first. */
+  public static Finding note(String text, CharSequence remedy) {
+    return new Finding(FindingKind.ADVICE, Severity.NOTE, text, remedy);
+  }
+
+  /** The severities, the worst first. */
   public enum Severity {
     /** The cluster cannot be used. */
     OUTAGE,
@@ -34,9 +41,25 @@ public record Finding(Severity severity, String text, Remedy remedy) {
     }
   }
 
+  public Finding about(String subject) {
+    return about(List.of(subject));
+  }
+
+  public Finding about(List<String> names) {
+    return new Finding(kind, names, severity, text, remedy);
+  }
+
+  public Finding withSeverity(Severity other) {
+    return new Finding(kind, subjects, other, text, remedy);
+  }
+
+  public Finding withRemedy(String other) {
+    return new Finding(kind, subjects, severity, text, Remedy.of(other));
+  }
+
   /** Returns this finding, at least as grave as what it has caused. */
   public Finding causing(Severity effect) {
-    return effect.compareTo(severity) < 0 ? new Finding(effect, text, remedy) : this;
+    return effect.compareTo(severity) < 0 ? withSeverity(effect) : this;
   }
 
   public boolean isProblem() {

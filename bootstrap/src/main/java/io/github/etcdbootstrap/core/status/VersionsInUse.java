@@ -59,6 +59,6 @@ public final class VersionsInUse {
   }
 
   private static Optional<Finding> note(String text, String command) {
-    return Optional.of(new Finding(Finding.Severity.NOTE, text, command));
+    return Optional.of(Finding.note(text, command));
   }
 }

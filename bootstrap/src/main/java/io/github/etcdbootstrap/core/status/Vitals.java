@@ -4,6 +4,8 @@ import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.text.SafeText;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -88,6 +90,12 @@ public record Vitals(String host, PiShell shell, List<String> lines) {
         .flatMap(all -> number("available").map(free -> 100 * (all - free) / all));
   }
 
+  /** Returns the day on which the newest of its packages was built. */
+  public Optional<LocalDate> updated() {
+    return number("updated")
+        .map(seconds -> LocalDate.ofInstant(Instant.ofEpochSecond(seconds), ZoneOffset.UTC));
+  }
+
   /** Returns the room on the fullest disk that the cluster uses. */
   public Optional<Long> freeBytes() {
     return numbers("free").min(Long::compare).map(kilobytes -> kilobytes << 10);
@@ -116,7 +124,7 @@ public record Vitals(String host, PiShell shell, List<String> lines) {
     return has("stopped");
   }
 
-  /** Returns true if a supervised service has exited by itself within the last two minutes. */
+  /** Returns true if a supervised service exits again and again, even if it runs right now. */
   public boolean keepsExiting(String service) {
     return values("exiting").anyMatch(line -> line.startsWith(service + " "));
   }

@@ -42,12 +42,18 @@ public record VitalsFindings(Vitals vitals, OwnersCommands commands) {
     return Stream.of(
             vitals.texts("low-disk").map(line -> fullDisk(Severity.WARNING, line)),
             withCommand("service"),
+            vitals.texts("low-memory").map(this::lowMemory),
             powerAndHeat().stream(),
             warning(
+                FindingKind.SNAPSHOTS,
                 "backup-trouble",
                 "%s has trouble with its snapshots: %s",
                 Layout.SNAPSHOT_SCRIPT.value()),
-            warning("unsent", "%s could not send its last message: %s", AlertState.TRY))
+            warning(
+                FindingKind.UNSENT,
+                "unsent",
+                "%s could not send its last message: %s",
+                AlertState.TRY))
         .flatMap(findings -> findings)
         .toList();
   }
@@ -66,6 +72,11 @@ public record VitalsFindings(Vitals vitals, OwnersCommands commands) {
         severity, line, advice -> advice + ". The largest folders: " + vitals.shell().of(largest));
   }
 
+  private Finding lowMemory(String line) {
+    String largest = vitals.shell().of("top -b -m -n 1 | head -n 15");
+    return finding(Severity.WARNING, line, advice -> advice + ". The largest programs: " + largest);
+  }
+
   private Finding missingDisk(String line) {
     String mount = "mount %s && rc-service etcd restart".formatted(Shell.quote(point(line)));
     return finding(
@@ -80,19 +91,26 @@ public record VitalsFindings(Vitals vitals, OwnersCommands commands) {
     return finding(Severity.FAILURE, line, advice -> advice + cure);
   }
 
-  private Stream<Finding> warning(String key, String form, String retry) {
+  private Stream<Finding> warning(FindingKind kind, String key, String form, String retry) {
     String remedy = "fix that, then: " + vitals.shell().of(retry);
     return vitals
         .texts(key)
         .limit(1)
-        .map(why -> new Finding(Severity.WARNING, form.formatted(name(), why), remedy));
+        .map(
+            why ->
+                new Finding(kind, Severity.WARNING, form.formatted(name(), why), remedy)
+                    .about(name()));
   }
 
   /** Splits a line into its cause and its remedy. `up` repairs what comes without a remedy. */
   private Finding finding(Severity severity, String line, UnaryOperator<String> remedy) {
     int colon = line.lastIndexOf(": ");
     return colon < 0
-        ? new Finding(severity, line, commands.of("up"))
-        : new Finding(severity, line.substring(0, colon), remedy.apply(line.substring(colon + 2)));
+        ? new Finding(FindingKind.MACHINE, severity, line, commands.of("up"))
+        : new Finding(
+            FindingKind.MACHINE,
+            severity,
+            line.substring(0, colon),
+            remedy.apply(line.substring(colon + 2)));
   }
 }

@@ -25,6 +25,7 @@ import io.github.etcdbootstrap.member.k3s.VolumeStatus;
 import io.github.etcdbootstrap.member.plan.Outage;
 import io.github.etcdbootstrap.member.plan.Session;
 import io.github.etcdbootstrap.member.quorum.AlarmAdvice;
+import io.github.etcdbootstrap.member.status.AlertLines;
 import io.github.etcdbootstrap.member.status.Answers;
 import io.github.etcdbootstrap.member.status.ClusterRecords;
 import io.github.etcdbootstrap.member.status.MemberStates;
@@ -58,6 +59,12 @@ public final class StatusCommand extends MemberCommand implements Callable<Integ
   @Option(names = "--watch", description = "Stay open, and show each change, until q or Ctrl-C.")
   private boolean watch;
 
+  @Option(
+      names = "--unattended",
+      hidden = true,
+      description = "For etcd-alert: print only the problems that it is to send.")
+  private boolean unattended;
+
   private StatusReader reader;
   private List<Optional<Content>> seedOfReader;
 
@@ -78,9 +85,20 @@ public final class StatusCommand extends MemberCommand implements Callable<Integ
     try (MemberConsole console = new MemberConsole(options.colors())) {
       PiProbe probe = currentReader(console).probe();
       try (probe) {
+        if (unattended) {
+          return listAlerts(console);
+        }
         return watch ? watch(console) : show(console);
       }
     }
+  }
+
+  private int listAlerts(MemberConsole console) {
+    Answers answers = reader.ask();
+    new AlertLines(answers, reader.overview(answers))
+        .all()
+        .forEach(line -> console.result(line + "\n"));
+    return ExitCode.OK;
   }
 
   private int watch(MemberConsole console) {

@@ -56,7 +56,12 @@ public record VolumeStatus(List<Row> rows, List<Finding> findings, long written,
    * @param node the node that it is about; empty for the whole cluster
    * @param isProblem false for a remark, such as about something that may pass with the next night
    */
-  public record Finding(String node, String text, boolean isProblem) {}
+  public record Finding(String node, String text, boolean isProblem) {
+    /** Returns true if it says that copies are late, as they are after the Pis were off. */
+    public boolean isOverdue() {
+      return text.contains(" for two days");
+    }
+  }
 
   /** Something that K3s lists, and the time at which K3s created it, if it says so. */
   record Listed<T>(T value, Optional<Instant> created) {

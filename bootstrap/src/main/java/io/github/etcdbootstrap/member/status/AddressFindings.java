@@ -4,6 +4,7 @@ import io.github.etcdbootstrap.core.model.Ipv4Network;
 import io.github.etcdbootstrap.core.model.SharedAddress;
 import io.github.etcdbootstrap.core.status.Finding;
 import io.github.etcdbootstrap.core.status.Finding.Severity;
+import io.github.etcdbootstrap.core.status.FindingKind;
 import io.github.etcdbootstrap.core.status.OwnersCommands;
 import io.github.etcdbootstrap.core.status.Vitals;
 import io.github.etcdbootstrap.core.text.Enumeration;
@@ -27,13 +28,16 @@ record AddressFindings(SharedAddress address, List<KnownPi> pis, OwnersCommands 
         servers.stream()
             .allMatch(pi -> pi.vitals().isPresent() || pi.reading().isSilent() && pi.isOff());
     if (holder.filter(found -> found.name().isEmpty()).isPresent()) {
-      findings.add(new Finding(Severity.FAILURE, holder.get().words(), commands.of("up")));
+      findings.add(
+          new Finding(
+              FindingKind.ADDRESS, Severity.FAILURE, holder.get().words(), commands.of("up")));
     } else if (holders.isEmpty() && areAllAsked) {
       String text = new AddressHolder(address, Optional.empty(), false).words();
-      findings.add(new Finding(Severity.FAILURE, text, commands.of("up")));
+      findings.add(new Finding(FindingKind.ADDRESS, Severity.FAILURE, text, commands.of("up")));
     } else if (holders.size() > 1) {
       findings.add(
           new Finding(
+              FindingKind.ADDRESS,
               Severity.FAILURE,
               "%s hold K3s' address %s at the same time"
                   .formatted(Enumeration.and(holders), address),
@@ -43,7 +47,11 @@ record AddressFindings(SharedAddress address, List<KnownPi> pis, OwnersCommands 
     for (KnownPi pi : servers) {
       if (pi.vitals().filter(this::lacksKeepalived).isPresent()) {
         findings.add(
-            Severity.WARNING, "%s cannot take over K3s' address " + address, pi, commands.of("up"));
+            FindingKind.ADDRESS,
+            Severity.WARNING,
+            "%s cannot take over K3s' address " + address,
+            pi,
+            commands.of("up"));
       }
     }
     return findings.all();

@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.member.status;
 import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.status.Finding;
 import io.github.etcdbootstrap.core.status.Finding.Severity;
+import io.github.etcdbootstrap.core.status.FindingKind;
 import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.member.facts.Alarm;
 import io.github.etcdbootstrap.member.quorum.AlarmAdvice;
@@ -19,10 +20,13 @@ record AlarmFindings(MemberStates members, List<KnownPi> pis) {
     List<Finding> findings = new ArrayList<>();
     members
         .conflict()
-        .map(conflict -> finding(conflict.reason(), conflict.remedies()))
+        .map(conflict -> finding(FindingKind.ACCESS, conflict.reason(), conflict.remedies()))
         .or(() -> AlarmAdvice.refusal(members.all()).map(this::alarm))
         .ifPresent(findings::add);
-    members.forbidden().ifPresent(why -> findings.add(finding(why.cause(), List.of(why.fix()))));
+    members
+        .forbidden()
+        .ifPresent(
+            why -> findings.add(finding(FindingKind.ACCESS, why.cause(), List.of(why.fix()))));
     return findings;
   }
 
@@ -36,20 +40,21 @@ record AlarmFindings(MemberStates members, List<KnownPi> pis) {
         pis.stream().noneMatch(KnownPi::hasLostEtcd)
             && AlarmAdvice.upgrade(members.all()).isEmpty();
     if (!isOnlyFull || !canRestart) {
-      return finding(alarm.reason(), alarm.remedies());
+      return finding(FindingKind.ETCD_DOWN, alarm.reason(), alarm.remedies());
     }
     List<Remedy> steps = new ArrayList<>(List.of(KnownPi.onAnyMember(pis, AlarmAdvice.COMPACT)));
     pis.stream().filter(KnownPi::isForEtcd).forEach(pi -> steps.add(pi.program("", "defrag")));
     steps.add(Remedy.of(AlarmAdvice.IF_IT_RETURNS));
-    return outage(alarm.reason(), steps.stream());
+    return outage(FindingKind.ETCD_DOWN, alarm.reason(), steps.stream());
   }
 
-  private Finding finding(String cause, List<Remedy> steps) {
-    return outage(cause, steps.stream().map(this::withWayToItsPi));
+  private Finding finding(FindingKind kind, String cause, List<Remedy> steps) {
+    return outage(kind, cause, steps.stream().map(this::withWayToItsPi));
   }
 
-  private static Finding outage(String cause, Stream<Remedy> steps) {
+  private static Finding outage(FindingKind kind, String cause, Stream<Remedy> steps) {
     return new Finding(
+        kind,
         Severity.OUTAGE,
         cause,
         steps.reduce((first, next) -> first.and("\n", next)).orElse(Remedy.of("")));

@@ -4,6 +4,7 @@ import io.github.etcdbootstrap.core.model.SnapshotSchedule;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.status.Finding;
 import io.github.etcdbootstrap.core.status.Finding.Severity;
+import io.github.etcdbootstrap.core.status.FindingKind;
 import io.github.etcdbootstrap.core.status.Overview;
 import io.github.etcdbootstrap.core.status.OverviewScreen;
 import io.github.etcdbootstrap.core.status.OwnersCommands;
@@ -91,11 +92,17 @@ record BackupState(Session session, List<KnownPi> pis, OwnersCommands commands) 
       Remedy take = pi.shell("take one now: ", Layout.SNAPSHOT_SCRIPT.value());
       Optional<String> damaged = damaged(vitals).findFirst();
       if (damaged.isPresent() && schedule().isOn()) {
-        findings.add(Severity.WARNING, "a snapshot on %s is damaged: " + damaged.get(), pi, take);
+        findings.add(
+            FindingKind.DAMAGED_SNAPSHOT,
+            Severity.WARNING,
+            "a snapshot on %s is damaged: " + damaged.get(),
+            pi,
+            take);
       } else if (isLate(vitals) && !hasKnownCause(pi, vitals)) {
         boolean hasJustStarted =
             vitals.uptime().filter(up -> up.compareTo(TIME_TO_CATCH_UP) < 0).isPresent();
         findings.add(
+            FindingKind.SNAPSHOTS,
             hasJustStarted ? Severity.NOTE : Severity.WARNING,
             "the last two snapshots of %s are missing",
             pi,

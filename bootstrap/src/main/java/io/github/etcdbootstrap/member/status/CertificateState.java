@@ -11,6 +11,7 @@ import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.seed.SeedCertificates;
 import io.github.etcdbootstrap.core.status.Finding;
 import io.github.etcdbootstrap.core.status.Finding.Severity;
+import io.github.etcdbootstrap.core.status.FindingKind;
 import io.github.etcdbootstrap.core.status.Overview;
 import io.github.etcdbootstrap.core.status.OwnersCommands;
 import io.github.etcdbootstrap.core.text.Parse;
@@ -104,6 +105,7 @@ final class CertificateState {
     if (inSeed.isEmpty()) {
       return List.of(
           new Finding(
+              FindingKind.UNREAD,
               Severity.UNKNOWN,
               "no certificate in the seed could be read",
               commands.of("certs check")));
@@ -118,19 +120,23 @@ final class CertificateState {
         (pi, end) -> {
           if (isExpiring(end)) {
             String text = "a certificate on %%s %s: %s".formatted(expiry(end), name(end));
-            findings.add(severity(end), text, pi, remedy);
+            findings.add(kind(end), severity(end), text, pi, remedy);
           }
         });
     List<Finding> ofPis = findings.all();
     if (isExpiring(inSeed.get()) && ofPis.isEmpty()) {
       String text = "the certificate %s %s".formatted(name(inSeed.get()), expiry(inSeed.get()));
-      return List.of(new Finding(severity(inSeed.get()), text, remedy));
+      return List.of(new Finding(kind(inSeed.get()), severity(inSeed.get()), text, remedy));
     }
     return ofPis;
   }
 
   private boolean isExpiring(Certificates.End end) {
     return end.time().isBefore(now.plus(Certificates.NOTICE));
+  }
+
+  private FindingKind kind(Certificates.End end) {
+    return end.time().isBefore(now) ? FindingKind.EXPIRED : FindingKind.EXPIRING;
   }
 
   private Severity severity(Certificates.End end) {

@@ -1,16 +1,18 @@
 package io.github.etcdbootstrap.member.status;
 
+import io.github.etcdbootstrap.core.k3s.K3sNode;
 import io.github.etcdbootstrap.core.model.DiskWarning;
 import io.github.etcdbootstrap.core.model.SystemNote;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.seed.SpareCards;
 import io.github.etcdbootstrap.core.status.Finding;
+import io.github.etcdbootstrap.core.status.FindingKind;
 import io.github.etcdbootstrap.core.status.Overview;
 import io.github.etcdbootstrap.core.status.OwnersCommands;
-import io.github.etcdbootstrap.core.status.UpdateReminder;
 import io.github.etcdbootstrap.member.facts.SnapshotAge;
 import io.github.etcdbootstrap.member.k3s.VolumeStatus;
 import io.github.etcdbootstrap.member.plan.Session;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -18,11 +20,16 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The lines about volumes, alerts, spare cards and updates, and what is wrong with them. */
 final class ClusterFacts {
   private static final String UNKNOWN = "unknown";
 
+  /** The nightly copy that a Pi has missed while it was off begins at the next full hour. */
+  private static final Duration TIME_TO_CATCH_UP = Duration.ofHours(3);
+
+  private final List<KnownPi> pis;
   private final OwnersCommands commands;
   private final Instant now;
   private final List<Overview.Fact> facts = new ArrayList<>();
@@ -30,15 +37,15 @@ final class ClusterFacts {
 
   /**
    * @param records empty if etcd gave none
-   * @param isUpRunning true if `up` or a job is at work on the Pis now
    * @param spares the names of the spare cards
    */
   ClusterFacts(
       Session session,
       Optional<ClusterRecords> records,
-      boolean isUpRunning,
+      List<KnownPi> pis,
       List<String> spares,
       OwnersCommands commands) {
+    this.pis = pis;
     this.commands = commands;
     this.now = session.world().clock().now();
     records
@@ -57,7 +64,7 @@ final class ClusterFacts {
       String cards = spares.isEmpty() ? none : String.join(", ", spares);
       facts.add(new Overview.Fact("spareCard", "spare card", cards, Optional.empty()));
     }
-    updates(records.map(ClusterRecords::systems).orElse(List.of()), isUpRunning);
+    updates(records.map(ClusterRecords::systems).orElse(List.of()));
     records.stream().flatMap(all -> all.disks().stream()).forEach(this::wornDisk);
   }
 
@@ -79,7 +86,8 @@ final class ClusterFacts {
 
   private void wornDisk(DiskWarning disk) {
     String replace = commands.of("host replace-card " + disk.member());
-    findings.add(new Finding(Finding.Severity.WARNING, disk.text(), replace));
+    findings.add(
+        new Finding(FindingKind.WORN_CARD, Finding.Severity.WARNING, disk.text(), replace));
   }
 
   private void volumes(VolumeStatus volumes) {
@@ -100,18 +108,39 @@ final class ClusterFacts {
     Finding.Severity severity =
         volumes.isKnown() ? Finding.Severity.WARNING : Finding.Severity.UNKNOWN;
     String remedy = commands.of(volumes.isKnown() ? "volume copy" : "up");
-    volumes.problems().forEach(problem -> findings.add(new Finding(severity, problem, remedy)));
+    boolean isCatchingUp = KnownPi.haveJustBooted(pis, TIME_TO_CATCH_UP);
+    for (VolumeStatus.Finding problem : volumes.findings()) {
+      if (problem.isProblem() && !isOfLeftoverNode(problem, volumes)) {
+        Finding found = new Finding(FindingKind.VOLUMES, severity, problem.text(), remedy);
+        // A Pi has several volumes and stores. The headline names them, and stays the same.
+        found = found.about(Integer.toHexString(found.headline().hashCode()));
+        findings.add(
+            isCatchingUp && problem.isOverdue()
+                ? found.withSeverity(Finding.Severity.NOTE)
+                : found);
+      }
+    }
   }
 
-  private void updates(List<SystemNote> notes, boolean isUpRunning) {
+  /** A node that no Pi has any more needs no copies, unless volumes are bound to it. */
+  private boolean isOfLeftoverNode(VolumeStatus.Finding problem, VolumeStatus volumes) {
+    return !problem.node().isEmpty()
+        && Stream.concat(
+                KnownPi.nodesOf(pis).stream().map(K3sNode::name),
+                volumes.rows().stream().map(VolumeStatus.Row::node))
+            .noneMatch(problem.node()::equals);
+  }
+
+  private void updates(List<SystemNote> stored) {
+    SystemStates states =
+        new SystemStates(stored, pis, LocalDate.ofInstant(now, ZoneOffset.UTC), commands);
+    List<SystemNote> notes = states.current();
     Optional<LocalDate> oldest =
         notes.stream().flatMap(note -> note.updated().stream()).min(Comparator.naturalOrder());
     add(
         "updates",
         oldest.map("the oldest Alpine is of %s"::formatted).orElse(UNKNOWN),
         oldest.map(day -> day.atStartOfDay(ZoneOffset.UTC).toInstant()));
-    findings.addAll(
-        new UpdateReminder(notes, LocalDate.ofInstant(now, ZoneOffset.UTC), commands)
-            .findings(isUpRunning));
+    findings.addAll(states.findings());
   }
 }

@@ -29,6 +29,7 @@ import java.util.stream.Stream;
 public record ClusterRecords(
     List<K3sNode> nodes,
     List<NodeLimits> limits,
+    List<SystemDeployment> withoutPods,
     Map<String, Instant> heard,
     List<DiskWarning> disks,
     List<SystemNote> systems,
@@ -54,12 +55,19 @@ public record ClusterRecords(
     return new ClusterRecords(
         nodes,
         stored.stream().flatMap(value -> NodeLimits.read(value).stream()).toList(),
+        nodes.isEmpty() ? List.of() : withoutPods(keys),
         nodes.isEmpty() ? Map.of() : heard(keys),
         texts(keys, DiskWarning.KEYS, DiskWarning::new)
             .filter(disk -> names.contains(disk.member()))
             .toList(),
         texts(keys, SystemNote.KEYS, SystemNote::read).toList(),
         VolumeStatus.read(keys, session.world(), session.config()));
+  }
+
+  private static List<SystemDeployment> withoutPods(ReadableKeys keys) {
+    return keys.values(SystemDeployment.KEYS).stream()
+        .flatMap(value -> SystemDeployment.readIfWithoutPods(value).stream())
+        .toList();
   }
 
   /** Parses the keys with a prefix, each by the rest of its name and its value. */

@@ -6,6 +6,7 @@ import io.github.etcdbootstrap.core.model.EtcdVersion;
 import io.github.etcdbootstrap.core.port.Cluster.MemberStatus;
 import io.github.etcdbootstrap.core.release.PinnedReleases;
 import io.github.etcdbootstrap.core.status.Finding;
+import io.github.etcdbootstrap.core.status.FindingKind;
 import io.github.etcdbootstrap.core.status.OwnersCommands;
 import io.github.etcdbootstrap.core.status.VersionsInUse;
 import io.github.etcdbootstrap.member.plan.Session;
@@ -37,8 +38,7 @@ record DatabaseNotes(Session session, List<KnownPi> pis, OwnersCommands commands
     long quota = session.config().quota();
     if (!shrinkable.isEmpty()) {
       notes.add(
-          new Finding(
-              Finding.Severity.NOTE,
+          Finding.note(
               "the database of %s is mostly free space".formatted(shrinkable),
               commands.isOnPi()
                   ? "run `etcd-bootstrap defrag` there"
@@ -64,7 +64,7 @@ record DatabaseNotes(Session session, List<KnownPi> pis, OwnersCommands commands
       Optional<DatabaseSize> size = pi.status().map(DatabaseNotes::size);
       if (size.isPresent() && size.get().isNear(quota)) {
         CharSequence remedy = size.get().inUse() < roomy ? pi.program("", "defrag") : raise;
-        findings.add(Finding.Severity.WARNING, text, pi, remedy);
+        findings.add(FindingKind.QUOTA, Finding.Severity.WARNING, text, pi, remedy);
       }
     }
     return findings.all();

@@ -8,6 +8,7 @@ import io.github.etcdbootstrap.core.port.Cluster.MemberStatus;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.status.Finding;
 import io.github.etcdbootstrap.core.status.Finding.Severity;
+import io.github.etcdbootstrap.core.status.FindingKind;
 import io.github.etcdbootstrap.core.status.OwnersCommands;
 import io.github.etcdbootstrap.core.status.Vitals;
 import io.github.etcdbootstrap.core.text.Enumeration;
@@ -45,6 +46,7 @@ record EtcdFindings(
     if (!members.hasMajority() && count.hasMajority()) {
       findings.add(
           new Finding(
+              FindingKind.ETCD_DOWN,
               Severity.OUTAGE,
               "etcd has no leader, so the cluster cannot work now",
               withoutLeader()));
@@ -97,6 +99,7 @@ record EtcdFindings(
   private Finding unreachable(List<KnownPi> silent) {
     String why = silent.isEmpty() ? "" : errors(silent.get(0).status().orElseThrow());
     return new Finding(
+        FindingKind.FROM_OUTSIDE,
         Severity.UNKNOWN,
         "etcd has a leader, but does not answer this machine on %s: %s"
             .formatted(Enumeration.and(KnownPi.names(silent)), why),
@@ -112,9 +115,16 @@ record EtcdFindings(
     String cause = areOn ? "etcd is down on " + Enumeration.and(count.names()) : count.silence();
     String state = cause + ". " + count.consequence();
     if (!count.hasMajority()) {
-      return new Finding(Severity.OUTAGE, "etcd has no quorum. " + state, remedy);
+      return new Finding(
+          FindingKind.ETCD_DOWN, Severity.OUTAGE, "etcd has no quorum. " + state, remedy);
     }
-    return new Finding(Severity.FAILURE, members.hasMajority() ? state : cause, remedy);
+    // The script for alerts asks only the members in cluster.yml.
+    FindingKind kind =
+        silent.stream().allMatch(pi -> pi.member().isPresent())
+            ? FindingKind.ETCD_DOWN
+            : FindingKind.MEMBER;
+    return new Finding(kind, Severity.FAILURE, members.hasMajority() ? state : cause, remedy)
+        .about(count.names());
   }
 
   /** Returns what brings these members back. A repair alone does so only if their Pis work. */
@@ -176,25 +186,40 @@ record EtcdFindings(
     if (pi.isStray()) {
       return Optional.of(
           new Finding(
-              isVoter(pi) ? Severity.FAILURE : Severity.WARNING,
-              pi.name()
-                  + " was added to etcd but never started. It is not in cluster.yml, and keeps others from joining",
-              KnownPi.onAnyMember(pis, "etcdctl member remove " + status.member().id())));
+                  FindingKind.MEMBER,
+                  isVoter(pi) ? Severity.FAILURE : Severity.WARNING,
+                  pi.name()
+                      + " was added to etcd but never started. It is not in cluster.yml, and keeps others from joining",
+                  KnownPi.onAnyMember(pis, "etcdctl member remove " + status.member().id()))
+              .about(pi.name()));
     } else if (pi.keepsExiting(Layout.SERVICE) && !pi.hasSilentEtcd()) {
-      return Optional.of(pi.exiting("etcd", Layout.SERVICE_LOG + " " + Layout.LOG));
+      return Optional.of(
+          pi.exiting(FindingKind.MACHINE, "etcd", Layout.SERVICE_LOG + " " + Layout.LOG));
     } else if (!status.wasAsked()) {
       return Optional.of(
-          new Finding(Severity.UNKNOWN, pi.name() + " " + errors(status), commands.of("up")));
+          new Finding(
+                  FindingKind.MEMBER,
+                  Severity.UNKNOWN,
+                  pi.name() + " " + errors(status),
+                  commands.of("up"))
+              .about(pi.name()));
     } else if (!status.healthy()) {
       String text = "%s is not healthy: %s".formatted(pi.name(), errors(status));
       String first =
           pi.hasLeader() || pi.hasSilentEtcd()
               ? ""
               : "check that it reaches port 2380 of the other Pis, then: ";
-      return Optional.of(new Finding(Severity.FAILURE, text, repair.between(first, "")));
+      FindingKind kind = pi.hasLeader() ? FindingKind.MEMBER : FindingKind.ETCD_DOWN;
+      return Optional.of(
+          new Finding(kind, Severity.FAILURE, text, repair.between(first, "")).about(pi.name()));
     } else if (status.member().learner()) {
       return Optional.of(
-          new Finding(Severity.WARNING, pi.name() + " has not finished joining", repair));
+          new Finding(
+                  FindingKind.MEMBER,
+                  Severity.WARNING,
+                  pi.name() + " has not finished joining",
+                  repair)
+              .about(pi.name()));
     }
     return Optional.empty();
   }
@@ -210,7 +235,9 @@ record EtcdFindings(
                 Enumeration.and(KnownPi.names(absent)),
                 spec.members().size() - absent.size(),
                 spec.members().size());
-    return Optional.of(asCause(new Finding(Severity.FAILURE, text, repair(absent)), absent));
+    return Optional.of(
+        asCause(
+            new Finding(FindingKind.ETCD_DOWN, Severity.FAILURE, text, repair(absent)), absent));
   }
 
   /** Two followers that cannot reach each other are healthy, until their leader fails. */
@@ -223,9 +250,11 @@ record EtcdFindings(
         if (isCutOff(one, other) || isCutOff(other, one)) {
           findings.add(
               new Finding(
-                  Severity.FAILURE,
-                  "%s and %s cannot reach each other".formatted(one.name(), other.name()),
-                  "check the switch, the routes and the firewalls between them, for TCP port 2380"));
+                      FindingKind.LINK,
+                      Severity.FAILURE,
+                      "%s and %s cannot reach each other".formatted(one.name(), other.name()),
+                      "check the switch, the routes and the firewalls between them, for TCP port 2380")
+                  .about(one.name() + "+" + other.name()));
         }
       }
     }
@@ -252,6 +281,8 @@ record EtcdFindings(
     String text =
         "etcd on %s is not the %s that cluster.yml names"
             .formatted(Enumeration.and(names), spec.version());
-    return Optional.of(new Finding(Severity.WARNING, text, commands.repair(names)));
+    return Optional.of(
+        new Finding(FindingKind.ETCD_VERSION, Severity.WARNING, text, commands.repair(names))
+            .about(names));
   }
 }

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.member.status;
 
 import io.github.etcdbootstrap.core.status.Finding;
 import io.github.etcdbootstrap.core.status.Finding.Severity;
+import io.github.etcdbootstrap.core.status.FindingKind;
 import io.github.etcdbootstrap.core.text.Enumeration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -23,9 +24,9 @@ final class Findings {
   /**
    * @param form the cause, whose first `%s` stands for the names of the Pis
    */
-  void add(Severity severity, String form, KnownPi pi, CharSequence remedy) {
+  void add(FindingKind kind, Severity severity, String form, KnownPi pi, CharSequence remedy) {
     names
-        .computeIfAbsent(new Finding(severity, form, remedy), any -> new ArrayList<>())
+        .computeIfAbsent(new Finding(kind, severity, form, remedy), any -> new ArrayList<>())
         .add(pi.name());
   }
 
@@ -38,6 +39,6 @@ final class Findings {
       return form;
     }
     String text = form.text().replaceFirst("%s", Matcher.quoteReplacement(Enumeration.and(pis)));
-    return new Finding(form.severity(), text, form.remedy());
+    return new Finding(form.kind(), pis, form.severity(), text, form.remedy());
   }
 }

@@ -9,6 +9,7 @@ import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.status.Finding;
 import io.github.etcdbootstrap.core.status.Finding.Severity;
+import io.github.etcdbootstrap.core.status.FindingKind;
 import io.github.etcdbootstrap.core.status.OwnersCommands;
 import io.github.etcdbootstrap.core.status.Vitals;
 import io.github.etcdbootstrap.core.status.VitalsFindings;
@@ -42,6 +43,12 @@ record K3sFindings(
 
   private static final HostPath VOLUME_JOB = Layout.SNAPSHOT_SCRIPT.parent().child("k3s-volumes");
 
+  /** The plus signs add to the owner's options. k3s.md has the same line. */
+  static final String LONGER_LEASES =
+      "printf \"kube-%s-arg+: [leader-elect-lease-duration=60s, leader-elect-renew-deadline=40s]\\n\""
+          + " controller-manager scheduler cloud-controller-manager"
+          + " >/etc/rancher/k3s/config.yaml.d/slow-card.yaml && rc-service k3s restart";
+
   List<Finding> all() {
     Findings findings = new Findings();
     List<KnownPi> servers = pis.stream().filter(KnownPi::isK3sServer).toList();
@@ -49,7 +56,9 @@ record K3sFindings(
         && servers.stream()
             .allMatch(pi -> pi.hasLostEtcd() && impact.ofK3s(pi) == Severity.OUTAGE)) {
       String names = Enumeration.and(KnownPi.names(servers));
-      findings.add(new Finding(Severity.OUTAGE, "K3s has no server without " + names, ""));
+      findings.add(
+          new Finding(
+              FindingKind.ETCD_DOWN, Severity.OUTAGE, "K3s has no server without " + names, ""));
     }
     for (KnownPi pi : pis) {
       obstacles(pi).forEach(cause -> findings.add(cause.causing(impact.ofK3s(pi))));
@@ -62,14 +71,17 @@ record K3sFindings(
           .filter(vitals -> vitals.k3sService().isPresent())
           .ifPresent(vitals -> judgeFiles(pi, vitals, findings));
     }
-    UnfinishedUpgrade.of(records.nodes()).map(this::unfinished).ifPresent(findings::add);
+    UnfinishedUpgrade.of(KnownPi.nodesOf(pis)).map(this::unfinished).ifPresent(findings::add);
     return findings.all();
   }
 
   private Finding unfinished(UnfinishedUpgrade upgrade) {
     String up = commands.of("up --k3s --k3s-version " + upgrade.version());
     return new Finding(
-        Severity.WARNING, "an upgrade of K3s is not finished: " + upgrade.versions(), up);
+        FindingKind.K3S_VERSION,
+        Severity.WARNING,
+        "an upgrade of K3s is not finished: " + upgrade.versions(),
+        up);
   }
 
   private void judgeState(KnownPi pi, Findings findings) {
@@ -77,23 +89,47 @@ record K3sFindings(
     String service = pi.vitals().flatMap(Vitals::k3sService).orElse("k3s");
     if (pi.isOff()) {
       findings.add(
+          FindingKind.K3S,
           Severity.FAILURE,
           "no answer from the agent %s",
           pi,
           "check its power, its cable and whether its address has changed, then: " + up);
     } else if (pi.keepsExiting(service)) {
-      findings.add(
-          pi.exiting("K3s", "/var/log/%s.log".formatted(service)).causing(impact.ofK3s(pi)));
+      findings.add(exiting(pi, service).causing(impact.ofK3s(pi)));
     } else if (pi.k3s() == KnownPi.K3s.MISSING) {
       findings.add(
-          impact.ofK3s(pi), "K3s is no longer installed on %s, whose node it lists", pi, up);
+          FindingKind.K3S,
+          impact.ofK3s(pi),
+          "K3s is no longer installed on %s, whose node it lists",
+          pi,
+          up);
     } else if (pi.k3s().isDown()) {
-      findings.add(impact.ofK3s(pi), "K3s is down on %s", pi, cure(pi));
+      findings.add(FindingKind.K3S, impact.ofK3s(pi), "K3s is down on %s", pi, cure(pi));
     } else if (pi.k3s() == KnownPi.K3s.UNKNOWN) {
-      findings.add(Severity.UNKNOWN, "K3s has not heard of %s for minutes", pi, cure(pi));
+      findings.add(
+          FindingKind.K3S, Severity.UNKNOWN, "K3s has not heard of %s for minutes", pi, cure(pi));
     } else if (pi.k3s() == KnownPi.K3s.NONE && pi.member().isPresent() && hasHadK3s()) {
-      findings.add(Severity.NOTE, "K3s has no node on %s", pi, commands.of("up --k3s"));
+      findings.add(
+          FindingKind.ADVICE, Severity.NOTE, "K3s has no node on %s", pi, commands.of("up --k3s"));
     }
+  }
+
+  private Finding exiting(KnownPi pi, String service) {
+    if (!pi.says("k3s-lost-lease")) {
+      return pi.exiting(FindingKind.K3S, "K3s", "/var/log/%s.log".formatted(service));
+    }
+    boolean hasLongerLeases =
+        pi.node().stream()
+            .flatMap(node -> node.arguments().stream())
+            .anyMatch(word -> word.contains("leader-elect-renew-deadline"));
+    String text =
+        "K3s does not stay up on %s: it exits with `leaderelection lost` when etcd answers too slowly, as on a card that stalls"
+            .formatted(pi.name());
+    CharSequence remedy =
+        hasLongerLeases
+            ? "give it a faster card or an SSD: " + commands.of("host replace-card " + pi.name())
+            : pi.shell("let it wait longer, which also slows failover: ", LONGER_LEASES);
+    return new Finding(FindingKind.K3S, Severity.WARNING, text, remedy).about(pi.name());
   }
 
   private boolean hasHadK3s() {
@@ -124,6 +160,7 @@ record K3sFindings(
     String node = Shell.quote(SafeText.text(limits.node()));
     if (!limits.pressures().isEmpty()) {
       findings.add(
+          FindingKind.PRESSURE,
           Severity.FAILURE,
           "the node of %s takes no pods: it has " + Enumeration.and(limits.pressures()),
           pi,
@@ -134,9 +171,15 @@ record K3sFindings(
             .anyMatch(note -> note.isUnfinished() && note.machine().equalsIgnoreCase(pi.name()));
     String uncordon = "kubectl uncordon " + node;
     if (limits.isCordonedByUp() && !isInUpdate) {
-      findings.add(Severity.WARNING, "a restart has left %s cordoned", pi, uncordon);
+      findings.add(
+          FindingKind.CORDON, Severity.WARNING, "a restart has left %s cordoned", pi, uncordon);
     } else if (limits.isCordoned() && !limits.isCordonedByUp()) {
-      findings.add(Severity.NOTE, "you have cordoned %s, so it gets no new pods", pi, uncordon);
+      findings.add(
+          FindingKind.ADVICE,
+          Severity.NOTE,
+          "you have cordoned %s, so it gets no new pods",
+          pi,
+          uncordon);
     }
   }
 
@@ -180,9 +223,11 @@ record K3sFindings(
       Problem why = e.problems().get(0);
       return Optional.of(
           new Finding(
-              Severity.WARNING,
-              "K3s cannot read its settings on %s: %s".formatted(vitals.host(), why.cause()),
-              why.fix().between("in that file on " + vitals.host() + ", ", "")));
+                  FindingKind.K3S_SETTINGS,
+                  Severity.WARNING,
+                  "K3s cannot read its settings on %s: %s".formatted(vitals.host(), why.cause()),
+                  why.fix().between("in that file on " + vitals.host() + ", ", ""))
+              .about(vitals.host()));
     }
   }
 
@@ -191,12 +236,14 @@ record K3sFindings(
       return check.k3sSettings(pi, pis).stream();
     } catch (BadInput e) {
       return e.problems().stream()
-          .map(why -> new Finding(Severity.UNKNOWN, why.cause(), why.fix()));
+          .map(why -> new Finding(FindingKind.UNREAD, Severity.UNKNOWN, why.cause(), why.fix()));
     }
   }
 
   private static Stream<Finding> warnings(Vitals vitals, String kind, CharSequence remedy) {
-    return vitals.texts(kind).map(text -> new Finding(Severity.WARNING, text, remedy));
+    return vitals
+        .texts(kind)
+        .map(text -> new Finding(FindingKind.MACHINE, Severity.WARNING, text, remedy));
   }
 
   /** Finds what K3s starts without, but should have. */
@@ -207,7 +254,12 @@ record K3sFindings(
         .limit(1)
         .forEach(findings::add);
     if (pi.node().isPresent() && VolumeStatus.areCopied(seed) && !files.isProgram(VOLUME_JOB)) {
-      findings.add(Severity.WARNING, "the nightly copy of volumes is not set up on %s", pi, up);
+      findings.add(
+          FindingKind.FILES,
+          Severity.WARNING,
+          "the nightly copy of volumes is not set up on %s",
+          pi,
+          up);
     }
   }
 }

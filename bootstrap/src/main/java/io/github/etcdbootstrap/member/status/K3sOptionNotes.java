@@ -6,7 +6,6 @@ import io.github.etcdbootstrap.core.k3s.K3sOption;
 import io.github.etcdbootstrap.core.k3s.OwnEtcdOptions;
 import io.github.etcdbootstrap.core.model.SharedAddress;
 import io.github.etcdbootstrap.core.status.Finding;
-import io.github.etcdbootstrap.core.status.Finding.Severity;
 import io.github.etcdbootstrap.core.status.OwnersCommands;
 import io.github.etcdbootstrap.core.status.Vitals;
 import io.github.etcdbootstrap.core.text.Enumeration;
@@ -27,13 +26,11 @@ record K3sOptionNotes(List<KnownPi> pis, List<K3sNode> nodes, OwnersCommands com
   List<Finding> all(Optional<SharedAddress> address) {
     List<Finding> notes = new ArrayList<>();
     DifferingOptions.of(nodes, address, this::inServices)
-        .map(
-            found ->
-                new Finding(Severity.NOTE, found.difference(), found.remedy(commands.of("up"))))
+        .map(found -> Finding.note(found.difference(), found.remedy(commands.of("up"))))
         .ifPresent(notes::add);
     List<String> listed = nodes.stream().flatMap(node -> node.options().stream()).toList();
     OwnEtcdOptions.among(K3sOption.parse(listed))
-        .ifPresent(idle -> notes.add(new Finding(Severity.NOTE, idle.cause(), idle.fix())));
+        .ifPresent(idle -> notes.add(Finding.note(idle.cause(), idle.fix())));
     pis.forEach(pi -> pi.vitals().flatMap(vitals -> unread(pi, vitals)).ifPresent(notes::add));
     return notes;
   }
@@ -52,8 +49,7 @@ record K3sOptionNotes(List<KnownPi> pis, List<K3sNode> nodes, OwnersCommands com
     }
     String restart = "rc-service %s restart".formatted(vitals.k3sService().orElse("k3s"));
     return Optional.of(
-        new Finding(
-            Severity.NOTE,
+        Finding.note(
             "%s changed on %s after K3s had started".formatted(Enumeration.and(files), pi.name()),
             "to apply that, on one Pi at a time: " + vitals.shell().of(restart)));
   }

@@ -6,6 +6,7 @@ import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.port.Cluster.MemberStatus;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.status.Finding;
+import io.github.etcdbootstrap.core.status.FindingKind;
 import io.github.etcdbootstrap.core.status.Overview;
 import io.github.etcdbootstrap.core.status.OwnersCommands;
 import io.github.etcdbootstrap.core.status.PiReading;
@@ -13,6 +14,7 @@ import io.github.etcdbootstrap.core.status.PiShell;
 import io.github.etcdbootstrap.core.status.Vitals;
 import io.github.etcdbootstrap.core.status.VitalsFindings;
 import io.github.etcdbootstrap.core.text.Remedy;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -113,12 +115,14 @@ record KnownPi(
    * Returns the finding for a service that keeps exiting. Only its log or the kernel's has the
    * cause.
    */
-  Finding exiting(String service, String logs) {
+  Finding exiting(FindingKind kind, String service, String logs) {
     return new Finding(
-        Finding.Severity.WARNING,
-        "%s does not stay up on %s: it has exited within the last two minutes"
-            .formatted(service, name),
-        shell("see why: ", "dmesg | grep oom-kill; tail -n 20 %s".formatted(logs)));
+            kind,
+            Finding.Severity.WARNING,
+            "%s does not stay up on %s: it has exited repeatedly, the last time within half an hour"
+                .formatted(service, name),
+            shell("see why: ", "dmesg | grep oom-kill; tail -n 20 %s".formatted(logs)))
+        .about(name);
   }
 
   /** Returns words followed by a line for root's shell on this Pi, as the reader has to type it. */
@@ -168,6 +172,24 @@ record KnownPi(
 
   static Stream<Vitals> vitalsOf(List<KnownPi> pis) {
     return pis.stream().flatMap(pi -> pi.vitals().stream());
+  }
+
+  static List<K3sNode> nodesOf(List<KnownPi> pis) {
+    return pis.stream().flatMap(pi -> pi.node().stream()).toList();
+  }
+
+  /** Returns true if `up` or a job is at work on these Pis now. */
+  static boolean isUpRunning(List<KnownPi> pis) {
+    return pis.stream().anyMatch(pi -> pi.says("up"));
+  }
+
+  /** Returns true if all Pis that were asked have booted within this time. */
+  static boolean haveJustBooted(List<KnownPi> pis, Duration within) {
+    return vitalsOf(pis)
+        .flatMap(vitals -> vitals.uptime().stream())
+        .max(Comparator.naturalOrder())
+        .filter(longest -> longest.compareTo(within) < 0)
+        .isPresent();
   }
 
   static List<String> names(List<KnownPi> pis) {

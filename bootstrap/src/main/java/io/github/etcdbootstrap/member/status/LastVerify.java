@@ -13,6 +13,7 @@ import io.github.etcdbootstrap.member.change.ServiceChange;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The problems that only `verify` can find, for the script `pi-status`. What `status` sees by
@@ -49,6 +50,8 @@ public final class LastVerify {
       String text = DIFFERS + change.target();
       if (change instanceof ServiceChange.RestartService) {
         return Optional.of(untilRestart(text));
+      } else if (isHiddenFromStatus(change)) {
+        return Optional.of(untilNextVerify(text));
       }
       boolean isOfContent =
           change instanceof FileChange.WriteFile
@@ -61,6 +64,16 @@ public final class LastVerify {
   }
 
   private LastVerify() {}
+
+  private static boolean isHiddenFromStatus(Change change) {
+    return change instanceof FileChange.RemoveLeftover
+        || change instanceof FileChange.KeepSeed
+        || change instanceof FileChange.NoteDisk
+        || change instanceof ServiceChange.DisableService
+        || change instanceof FileChange.SetOwnership
+            && Stream.of(Layout.MARKS, Layout.CURRENT.parent())
+                .anyMatch(folder -> change.target().startsWith(folder + "/"));
+  }
 
   /**
    * Saves a line for each problem: its text, its file, and the time and size of that, with tabs

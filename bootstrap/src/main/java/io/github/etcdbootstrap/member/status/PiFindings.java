@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.member.status;
 
 import io.github.etcdbootstrap.core.status.Finding;
 import io.github.etcdbootstrap.core.status.Finding.Severity;
+import io.github.etcdbootstrap.core.status.FindingKind;
 import io.github.etcdbootstrap.core.status.OverviewScreen;
 import io.github.etcdbootstrap.core.status.OwnersCommands;
 import io.github.etcdbootstrap.core.status.Vitals;
@@ -35,7 +36,7 @@ record PiFindings(List<KnownPi> pis, FileCheck check, Instant now, OwnersCommand
         if (!service.matches("etcd|k3s.*")) {
           String log =
               service.equals("volume-store") ? "/var/log/volume-store.log" : "/var/log/messages";
-          findings.add(pi.exiting(service, log));
+          findings.add(pi.exiting(FindingKind.MACHINE, service, log));
         }
       }
       judgeInstallation(pi, vitals, findings);
@@ -47,8 +48,7 @@ record PiFindings(List<KnownPi> pis, FileCheck check, Instant now, OwnersCommand
         .filter(pi -> pi.wasNotAsked() && !pi.hasSilentEtcd())
         .flatMap(pi -> pi.reading().problem().stream())
         .findFirst()
-        .ifPresent(
-            why -> findings.add(new Finding(Severity.NOTE, "not asked: " + why.cause(), "")));
+        .ifPresent(why -> findings.add(Finding.note("not asked: " + why.cause(), "")));
     return findings.all();
   }
 
@@ -56,9 +56,15 @@ record PiFindings(List<KnownPi> pis, FileCheck check, Instant now, OwnersCommand
   private void judgeUnanswered(KnownPi pi, Findings findings) {
     if (pi.reading().isOn()) {
       Problem why = pi.reading().problem().orElseThrow();
-      findings.add(Severity.UNKNOWN, "%s could not be asked: " + why.cause(), pi, why.fix());
+      findings.add(
+          FindingKind.UNREAD,
+          Severity.UNKNOWN,
+          "%s could not be asked: " + why.cause(),
+          pi,
+          why.fix());
     } else if (pi.reading().isSilent() && !pi.isOff()) {
       findings.add(
+          FindingKind.FROM_OUTSIDE,
           Severity.UNKNOWN,
           "no answer by ssh from %s",
           pi,
@@ -74,16 +80,23 @@ record PiFindings(List<KnownPi> pis, FileCheck check, Instant now, OwnersCommand
     String repair = commands.repair(List.of(pi.name()));
     try {
       List<Finding> files = check.files(pi, pis);
-      files.forEach(found -> findings.add(found.severity(), found.text(), pi, found.remedy()));
+      files.forEach(
+          found -> findings.add(found.kind(), found.severity(), found.text(), pi, found.remedy()));
       if (files.isEmpty()) {
         vitals
             .texts("refusal")
-            .forEach(text -> findings.add(new Finding(Severity.WARNING, text, repair)));
+            .forEach(
+                text ->
+                    findings.add(new Finding(FindingKind.MACHINE, Severity.WARNING, text, repair)));
       }
     } catch (BadInput e) {
       Problem why = e.problems().get(0);
       findings.add(
-          Severity.UNKNOWN, "the files on %s cannot be checked: " + why.cause(), pi, why.fix());
+          FindingKind.FILES,
+          Severity.UNKNOWN,
+          "the files on %s cannot be checked: " + why.cause(),
+          pi,
+          why.fix());
     }
   }
 
@@ -93,12 +106,14 @@ record PiFindings(List<KnownPi> pis, FileCheck check, Instant now, OwnersCommand
         vitals.texts("verified").filter(line -> !line.startsWith(SnapshotAge.DAMAGED)).toList();
     if (!lines.isEmpty()) {
       String more = lines.size() == 1 ? "" : " (the first of %d problems)".formatted(lines.size());
+      boolean differs = lines.get(0).startsWith(LastVerify.DIFFERS);
       String repair = commands.isOnPi() ? "etcd-bootstrap apply" : commands.of("up");
       findings.add(
+          differs ? FindingKind.FILES : FindingKind.VERIFY,
           Severity.WARNING,
           "the last `verify` on %s found a problem: " + lines.get(0) + more,
           pi,
-          lines.get(0).startsWith(LastVerify.DIFFERS)
+          differs
               ? pi.program(repair + " && ", "verify")
               : pi.program("this says what to do: ", "verify"));
     }
@@ -109,6 +124,7 @@ record PiFindings(List<KnownPi> pis, FileCheck check, Instant now, OwnersCommand
       String user =
           vitals.texts("user").filter(name -> name.matches("[\\w.-]+")).findFirst().orElse("USER");
       findings.add(
+          FindingKind.FROM_OUTSIDE,
           Severity.UNKNOWN,
           "the snapshots and keys on %s cannot be seen: its user is not root",
           pi,
@@ -136,6 +152,7 @@ record PiFindings(List<KnownPi> pis, FileCheck check, Instant now, OwnersCommand
       if (isWrongHere) {
         findings.add(
             new Finding(
+                FindingKind.FROM_OUTSIDE,
                 Severity.WARNING,
                 "this machine's clock differs by %s from the Pis', which NTP sets".formatted(span),
                 "set the clock of this machine"));
@@ -143,6 +160,7 @@ record PiFindings(List<KnownPi> pis, FileCheck check, Instant now, OwnersCommand
       }
       findings.add(
           new Finding(
+              FindingKind.FROM_OUTSIDE,
               isAwaitingNtp(vitals) ? Severity.NOTE : Severity.WARNING,
               "the clock of %s is %s %s"
                   .formatted(vitals.host(), span, offset.isNegative() ? "behind" : "ahead"),

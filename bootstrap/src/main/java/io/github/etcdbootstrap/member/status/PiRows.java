@@ -28,6 +28,7 @@ final class PiRows {
   private final Instant now;
   private final List<K3sNode> nodes;
   private final List<KnownPi> pis = new ArrayList<>();
+  private final List<SecondNode> secondNodes = new ArrayList<>();
 
   private PiRows(Answers answers, boolean hasUsedSsh, Instant now) {
     this.hasUsedSsh = hasUsedSsh;
@@ -39,11 +40,19 @@ final class PiRows {
   /**
    * @param hasUsedSsh true if `up` has used this seed
    */
-  static List<KnownPi> of(ClusterSpec spec, Answers answers, boolean hasUsedSsh, Instant now) {
+  static PiRows of(ClusterSpec spec, Answers answers, boolean hasUsedSsh, Instant now) {
     PiRows rows = new PiRows(answers, hasUsedSsh, now);
     rows.addMembers(spec);
     rows.addAgents(spec);
-    return rows.pis;
+    return rows;
+  }
+
+  List<KnownPi> pis() {
+    return pis;
+  }
+
+  List<SecondNode> secondNodes() {
+    return secondNodes;
   }
 
   private void addMembers(ClusterSpec spec) {
@@ -56,15 +65,11 @@ final class PiRows {
               .or(
                   () ->
                       take(listed, one -> one.member().peerUrls().contains(spec.peerUrl(member))));
-      add(
-          name,
-          Optional.of(member),
-          status,
-          take(nodes, node -> node.isOn(name, member.address().value())));
+      add(name, Optional.of(member), status, takeNode(name, member.address().value()));
     }
     for (MemberStatus status : listed) {
       String name = SafeText.text(status.member().label());
-      add(name, Optional.empty(), Optional.of(status), take(nodes, node -> node.isOn(name, name)));
+      add(name, Optional.empty(), Optional.of(status), takeNode(name, name));
     }
     pis.sort(Comparator.comparing(KnownPi::name));
   }
@@ -75,7 +80,33 @@ final class PiRows {
         .filter(name -> !members.contains(name))
         .sorted()
         .forEach(name -> addAgent(name, take(nodes, node -> node.name().equalsIgnoreCase(name))));
-    nodes.forEach(node -> addAgent(SafeText.text(node.name()), Optional.of(node)));
+    for (K3sNode node : nodes) {
+      // Of two unknown nodes with one address, the one that is ready stands for the Pi.
+      if (piAt(node).isEmpty()) {
+        K3sNode own =
+            K3sNode.find(nodes, "", node.address())
+                .filter(any -> !node.address().isEmpty())
+                .orElse(node);
+        addAgent(SafeText.text(own.name()), Optional.of(own));
+      }
+      piAt(node)
+          .filter(pi -> !pi.node().equals(Optional.of(node)))
+          .ifPresent(pi -> secondNodes.add(new SecondNode(pi, node)));
+    }
+  }
+
+  /** Returns the Pi whose own node has the address of this one. */
+  private Optional<KnownPi> piAt(K3sNode node) {
+    Optional<String> address = Optional.of(node.address());
+    return pis.stream()
+        .filter(pi -> !node.address().isEmpty() && pi.node().map(K3sNode::address).equals(address))
+        .findFirst();
+  }
+
+  private Optional<K3sNode> takeNode(String name, String address) {
+    Optional<K3sNode> found = K3sNode.find(nodes, name, address);
+    found.ifPresent(nodes::remove);
+    return found;
   }
 
   private static <T> Optional<T> take(List<T> all, Predicate<T> which) {

@@ -6,6 +6,7 @@ import io.github.etcdbootstrap.core.port.Daemon;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.status.Finding;
+import io.github.etcdbootstrap.core.status.FindingKind;
 import io.github.etcdbootstrap.core.status.Overview;
 import io.github.etcdbootstrap.core.status.PiReading;
 import io.github.etcdbootstrap.core.text.BadInput;
@@ -162,7 +163,7 @@ public final class StatusWatch {
   }
 
   private static Overview unknown(String why) {
-    Finding finding = new Finding(Finding.Severity.UNKNOWN, why, "");
+    Finding finding = new Finding(FindingKind.UNREAD, Finding.Severity.UNKNOWN, why, "");
     return new Overview("", Optional.empty(), List.of(), List.of(), List.of(finding));
   }
 }

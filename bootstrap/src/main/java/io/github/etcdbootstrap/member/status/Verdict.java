@@ -6,6 +6,7 @@ import io.github.etcdbootstrap.core.model.SharedAddress;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.status.Finding;
 import io.github.etcdbootstrap.core.status.Finding.Severity;
+import io.github.etcdbootstrap.core.status.FindingKind;
 import io.github.etcdbootstrap.core.status.Overview;
 import io.github.etcdbootstrap.core.status.OwnersCommands;
 import io.github.etcdbootstrap.core.status.Vitals;
@@ -40,18 +41,21 @@ final class Verdict {
   private final OwnersCommands commands;
   private final Instant now;
   private final List<KnownPi> pis;
+  private final List<SecondNode> secondNodes;
 
   Verdict(Session session, Answers answers, OwnersCommands commands) {
     this.session = session;
     this.answers = answers;
     this.commands = commands;
     this.now = session.world().clock().now();
-    this.pis =
+    PiRows rows =
         PiRows.of(
             session.config().spec(),
             answers,
             session.world().seed().read(Seed.REVISION).isPresent(),
             now);
+    this.pis = rows.pis();
+    this.secondNodes = rows.secondNodes();
   }
 
   /**
@@ -59,8 +63,7 @@ final class Verdict {
    */
   Overview overview(List<String> spares, FileCheck files) {
     BackupState backups = new BackupState(session, pis, commands);
-    ClusterFacts others =
-        new ClusterFacts(session, answers.records(), isUpRunning(), spares, commands);
+    ClusterFacts others = new ClusterFacts(session, answers.records(), pis, spares, commands);
     CertificateState certificates = new CertificateState(session, pis, answers.network(), commands);
     List<Overview.Fact> facts = new ArrayList<>(List.of(backups.fact()));
     facts.addAll(others.facts());
@@ -102,7 +105,10 @@ final class Verdict {
   private List<Finding> unfinishedJobs() {
     return JOBS.stream()
         .filter(job -> session.world().seed().read(job.file).isPresent())
-        .map(job -> new Finding(Severity.WARNING, job.text, commands.of("up")))
+        .map(
+            job ->
+                new Finding(FindingKind.JOB, Severity.WARNING, job.text, commands.of("up"))
+                    .about(job.file))
         .toList();
   }
 
@@ -111,34 +117,38 @@ final class Verdict {
       String text = "etcd gave no answer about what is stored in it";
       return answers.members().hasMajority()
           ? List.of(
-              new Finding(Severity.UNKNOWN, text, "it may be overloaded: ask again in a minute"))
+              new Finding(
+                  FindingKind.UNREAD,
+                  Severity.UNKNOWN,
+                  text,
+                  "it may be overloaded: ask again in a minute"))
           : List.of();
     }
     Seed seed = session.world().seed();
     ClusterRecords records = answers.records().get();
     List<Finding> findings =
-        new ArrayList<>(new K3sFindings(pis, records, impact, files, seed, commands).all());
+        new ArrayList<>(secondNodes.stream().map(SecondNode::finding).toList());
+    findings.addAll(new K3sFindings(pis, records, impact, files, seed, commands).all());
+    findings.addAll(new PodFindings(pis, records, now).all());
     try {
       Optional<SharedAddress> shared = Seed.k3sAddress(seed);
-      findings.addAll(new K3sOptionNotes(pis, records.nodes(), commands).all(shared));
+      findings.addAll(new K3sOptionNotes(pis, KnownPi.nodesOf(pis), commands).all(shared));
       shared
           .map(address -> new AddressFindings(address, pis, commands))
           .ifPresent(address -> findings.addAll(address.all(answers.network().holder())));
     } catch (BadInput e) {
       e.problems()
-          .forEach(why -> findings.add(new Finding(Severity.UNKNOWN, why.cause(), why.fix())));
+          .forEach(
+              why ->
+                  findings.add(
+                      new Finding(FindingKind.UNREAD, Severity.UNKNOWN, why.cause(), why.fix())));
     }
     return findings;
   }
 
-  private boolean isUpRunning() {
-    return KnownPi.vitalsOf(pis).anyMatch(vitals -> vitals.has("up"));
-  }
-
   private Finding withoutSecondUp(Finding finding) {
-    return isUpRunning() && finding.remedy().text().equals(commands.of("up"))
-        ? new Finding(
-            finding.severity(), finding.text(), "wait for the `up` or job that is running")
+    return KnownPi.isUpRunning(pis) && finding.remedy().text().equals(commands.of("up"))
+        ? finding.withRemedy("wait for the `up` or job that is running")
         : finding;
   }
 
@@ -168,6 +178,7 @@ final class Verdict {
         String reason =
             ssh.cause().replaceFirst("(?s) \\(ssh also said.*", "").replaceFirst(".*: ", "");
         return new Finding(
+            FindingKind.FROM_OUTSIDE,
             Severity.UNKNOWN,
             "no Pi answers from this machine (%s). %s".formatted(reason, ssh.cause()),
             (pi.reading().isOn() ? ssh.fix() : Remedy.of(power)).between(first, ""));
@@ -178,7 +189,10 @@ final class Verdict {
             ? "ssh got no answer within %d s".formatted(StatusReader.PATIENCE.toSeconds())
             : "it has no ssh, and etcd is silent";
     return new Finding(
-        Severity.UNKNOWN, "no Pi answers from this machine (%s)".formatted(reason), first + power);
+        FindingKind.FROM_OUTSIDE,
+        Severity.UNKNOWN,
+        "no Pi answers from this machine (%s)".formatted(reason),
+        first + power);
   }
 
   private String summary() {

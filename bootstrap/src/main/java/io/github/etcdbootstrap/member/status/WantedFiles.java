@@ -9,6 +9,7 @@ import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.program.Program;
 import io.github.etcdbootstrap.core.status.Finding;
+import io.github.etcdbootstrap.core.status.FindingKind;
 import io.github.etcdbootstrap.core.status.OwnersCommands;
 import io.github.etcdbootstrap.core.status.Vitals;
 import io.github.etcdbootstrap.core.text.InputProblems;
@@ -67,6 +68,7 @@ final class WantedFiles implements FileCheck {
       String more = differing.size() == 1 ? "" : " and %d more".formatted(differing.size() - 1);
       return List.of(
           new Finding(
+              FindingKind.FILES,
               Finding.Severity.WARNING,
               "files on %s are missing or differ from the seed: " + differing.get(0) + more,
               commands.isOnPi() && ofMember.isEmpty()
@@ -78,7 +80,8 @@ final class WantedFiles implements FileCheck {
       if (hasFixedMode(file.path()) && !there.hasMode(file.path(), file.ownership().mode())) {
         String text = "a file on %s has the wrong mode: " + file.path();
         String chmod = "chmod %o %s".formatted(file.ownership().mode(), file.path());
-        return List.of(new Finding(Finding.Severity.WARNING, text, pi.shell("", chmod)));
+        return List.of(
+            new Finding(FindingKind.FILES, Finding.Severity.WARNING, text, pi.shell("", chmod)));
       }
     }
     return List.of();
@@ -112,7 +115,7 @@ final class WantedFiles implements FileCheck {
               session.config().spec(),
               vitals,
               pi.node().filter(any -> pi.says("k3s")),
-              pis.stream().flatMap(one -> one.node().stream()).toList()));
+              KnownPi.nodesOf(pis)));
     }
     return files;
   }

@@ -10,6 +10,7 @@ import io.github.etcdbootstrap.core.model.NodeConfig;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.status.Finding;
 import io.github.etcdbootstrap.core.status.Finding.Severity;
+import io.github.etcdbootstrap.core.status.FindingKind;
 import io.github.etcdbootstrap.core.status.OwnersCommands;
 import io.github.etcdbootstrap.core.status.Vitals;
 import io.github.etcdbootstrap.core.text.YamlString;
@@ -57,10 +58,12 @@ record WantedK3sSettings(Seed seed, List<KnownPi> pis, OwnersCommands commands) 
 
   private static Finding differs(Vitals vitals, HostPath file, String remedy) {
     return new Finding(
-        Severity.WARNING,
-        "K3s' settings on %s are missing or differ from the cluster's: %s"
-            .formatted(vitals.host(), file),
-        remedy);
+            FindingKind.K3S_SETTINGS,
+            Severity.WARNING,
+            "K3s' settings on %s are missing or differ from the cluster's: %s"
+                .formatted(vitals.host(), file),
+            remedy)
+        .about(vitals.host());
   }
 
   /** Without this file, the owner's own settings may name the datastore. */

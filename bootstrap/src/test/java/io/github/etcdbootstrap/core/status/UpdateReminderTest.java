@@ -15,7 +15,9 @@ class UpdateReminderTest {
             List.of(SystemNote.read("pi", value)),
             LocalDate.parse("2026-12-31"),
             new OwnersCommands("", false))
-        .findings(false).stream().map(Finding::toString).collect(Collectors.joining());
+        .findings(false, note -> true).stream()
+            .map(Finding::toString)
+            .collect(Collectors.joining());
   }
 
   @Test

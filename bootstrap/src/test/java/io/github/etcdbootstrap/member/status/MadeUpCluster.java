@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.member.status;
 import io.github.etcdbootstrap.core.command.Console;
 import io.github.etcdbootstrap.core.k3s.K3sNode;
 import io.github.etcdbootstrap.core.k3s.K3sVersion;
+import io.github.etcdbootstrap.core.model.DiskWarning;
 import io.github.etcdbootstrap.core.model.EtcdId;
 import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.model.SystemNote;
@@ -17,6 +18,7 @@ import io.github.etcdbootstrap.core.status.OwnersCommands;
 import io.github.etcdbootstrap.core.status.PiReading;
 import io.github.etcdbootstrap.core.status.PiShell;
 import io.github.etcdbootstrap.core.status.Vitals;
+import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.member.k3s.VolumeStatus;
 import io.github.etcdbootstrap.member.plan.ExampleCluster;
 import io.github.etcdbootstrap.member.plan.FakeWorld;
@@ -41,7 +43,13 @@ final class MadeUpCluster {
   final List<NodeLimits> limits = new ArrayList<>();
   final Map<String, Instant> heard = new HashMap<>();
   final Map<Member, Instant> served = new HashMap<>();
+  final List<SystemDeployment> withoutPods = new ArrayList<>();
+  final List<SystemNote> systems = new ArrayList<>();
+  final List<DiskWarning> disks = new ArrayList<>();
+  final List<VolumeStatus.Finding> ofVolumes = new ArrayList<>();
   final FakeWorld world;
+  Optional<Problem> forbidden = Optional.empty();
+  private boolean isOnPi;
   boolean hasRecords = true;
 
   MadeUpCluster(int size, int agents) {
@@ -59,6 +67,22 @@ final class MadeUpCluster {
       addPi(name);
     }
     IntStream.rangeClosed(1, agents).forEach(number -> addPi("x-k3s-a-" + number));
+    noteUpdate("x-k3s-m-1", 9);
+  }
+
+  /** Lets `up` have noted a Pi's last update. */
+  void noteUpdate(String name, int daysAgo) {
+    systems.removeIf(note -> note.machine().equals(name));
+    systems.add(
+        SystemNote.of(name)
+            .updatedOn(LocalDate.ofInstant(world.clock.now(), ZoneOffset.UTC).minusDays(daysAgo)));
+  }
+
+  /** Lets the first member ask, which hears from no other Pi. */
+  MadeUpCluster onFirstMember() {
+    isOnPi = true;
+    readings.keySet().retainAll(List.of("x-k3s-m-1"));
+    return this;
   }
 
   private void addPi(String name) {
@@ -117,7 +141,7 @@ final class MadeUpCluster {
         RunOptions.NONE);
   }
 
-  Overview overview() {
+  private Answers answers() {
     Instant now = world.clock.now();
     VolumeStatus.Row photos =
         new VolumeStatus.Row(
@@ -130,21 +154,26 @@ final class MadeUpCluster {
         new ClusterRecords(
             nodes,
             limits,
+            withoutPods,
             heard,
-            List.of(),
-            List.of(
-                SystemNote.of("x-k3s-m-1")
-                    .updatedOn(LocalDate.ofInstant(now, ZoneOffset.UTC).minusDays(9))),
-            new VolumeStatus(List.of(photos), List.of(), 0, now));
+            disks,
+            systems,
+            new VolumeStatus(List.of(photos), ofVolumes, 0, now));
 
-    MemberStates states = MemberStates.of(members);
-    Answers answers =
-        new Answers(
-            states,
-            Optional.of(records).filter(any -> hasRecords && states.hasMajority()),
-            readings,
-            new NetworkAnswers(served, Optional.empty()));
-    return new Verdict(session(), answers, new OwnersCommands("", false))
+    MemberStates states = new MemberStates(members, forbidden, Optional.empty());
+    return new Answers(
+        states,
+        Optional.of(records).filter(any -> hasRecords && states.hasMajority()),
+        readings,
+        new NetworkAnswers(served, Optional.empty()));
+  }
+
+  List<String> alerts() {
+    return new AlertLines(answers(), overview()).all();
+  }
+
+  Overview overview() {
+    return new Verdict(session(), answers(), new OwnersCommands("", isOnPi))
         .overview(List.of("spare-1"), new NoDifferences());
   }
 

@@ -2,8 +2,6 @@ package io.github.etcdbootstrap.member.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.protobuf.ByteString;
-import com.google.protobuf.UnknownFieldSet;
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.EtcdId;
@@ -308,38 +306,20 @@ class VerdictTest {
 
   @Test
   void aNodeThatTakesNoPodsHasFailedUnlessItsOwnerHasCordonedIt() {
-    UnknownFieldSet.Field yes = UnknownFieldSet.Field.newBuilder().addVarint(1).build();
-    ByteString unschedulable = UnknownFieldSet.newBuilder().addField(4, yes).build().toByteString();
-    storeNode(field(2, unschedulable));
+    storeNode(true);
     assertThat(verdict()).startsWith(Phrases.ALL_IS_WELL);
     assertThat(cluster.overview().findings())
         .anyMatch(note -> note.remedy().text().equals("kubectl uncordon x-k3s-a-1"));
 
-    storeNode(
-        field(3, condition("MemoryPressure", "False").concat(condition("DiskPressure", "True"))));
+    storeNode(false, "DiskPressure");
     assertThat(cluster.overview().worst().orElseThrow().toString())
         .startsWith("error: the node of x-k3s-a-1 takes no pods: it has DiskPressure\n");
   }
 
-  private void storeNode(ByteString fields) {
-    ByteString node = field(1, text(1, "x-k3s-a-1")).concat(fields);
-    byte[] stored = ByteString.copyFromUtf8("k8s\0").concat(field(2, node)).toByteArray();
+  private void storeNode(boolean isCordoned, String... conditions) {
+    byte[] stored = KubernetesObjects.node("x-k3s-a-1", "", isCordoned, conditions);
     cluster.limits.clear();
     cluster.limits.add(NodeLimits.read(stored).orElseThrow());
-  }
-
-  private static ByteString condition(String type, String status) {
-    return field(4, text(1, type).concat(text(2, status)));
-  }
-
-  private static ByteString text(int number, String text) {
-    return field(number, ByteString.copyFromUtf8(text));
-  }
-
-  private static ByteString field(int number, ByteString bytes) {
-    UnknownFieldSet.Field field =
-        UnknownFieldSet.Field.newBuilder().addLengthDelimited(bytes).build();
-    return UnknownFieldSet.newBuilder().addField(number, field).build().toByteString();
   }
 
   @Test

@@ -137,7 +137,7 @@ public record FinalMemberStates(ClusterSpec spec, Map<Member, Vitals> answers) {
         spec.members().stream()
             .filter(answers::containsKey)
             .flatMap(member -> new VitalsFindings(answers.get(member), commands).all().stream())
-            .map(one -> new Finding(Finding.Severity.WARNING, one.text(), one.remedy()).toString());
+            .map(one -> one.withSeverity(Finding.Severity.WARNING).toString());
     return Stream.concat(warnings, note).toList();
   }
 }

@@ -53,7 +53,7 @@ public record K3sNodes(List<K3sNode> all) {
 
   /** Returns the name by which K3s lists a machine, also if that is off. */
   public Optional<String> nodeOn(String hostname, String address) {
-    return all.stream().filter(node -> node.isOn(hostname, address)).map(K3sNode::name).findFirst();
+    return K3sNode.find(all, hostname, address).map(K3sNode::name);
   }
 
   /** Returns the K3s server that runs on this host, or ran on its old card. */
@@ -67,9 +67,8 @@ public record K3sNodes(List<K3sNode> all) {
   }
 
   private static Optional<K3sNode> on(ReachedHost host, Stream<K3sNode> nodes) {
-    return nodes
-        .filter(node -> node.isOn(host.name(), host.address().map(IpAddress::value).orElse("none")))
-        .findFirst();
+    return K3sNode.find(
+        nodes.toList(), host.name(), host.address().map(IpAddress::value).orElse("none"));
   }
 
   /** Returns whether any server has a token for agents that is not that of the servers. */
