@@ -242,7 +242,6 @@ public final class Phrases {
   public static final String NO_ROOM = "no room";
   public static final String NO_SEED_FOUND = "no seed found";
   public static final String NO_SNAPSHOT_IS_COPIED_TO = "no snapshot is copied to";
-  public static final String NO_SNAPSHOT_SINCE = "no snapshot since";
   public static final String OF_UNKNOWN_TIME = "of an unknown time";
   public static final String OLDER_VERSION_SUCH_AS = "an older version such as";
   public static final String OLD_CA_IS_NO_LONGER_TRUSTED = "the old CA is no longer trusted";

@@ -275,17 +275,16 @@ class AlertHostsTest {
 
   @Test
   void reportsTheResultOfVerifyInTheMorning() {
-    String older = "touch -d @$(($(date +%s) - 2 * 86400)) ";
-    laptop.hosts.shell(2, "run-parts /etc/periodic/hourly").expect(0);
-    laptop.hosts.shell(2, older + "/var/lib/etcd-bootstrap/snapshots/*").expect(0);
+    String flipBit =
+        "cd /usr/local/lib/etcd/current; printf x | dd of=etcdutl bs=1 seek=9000000 conv=notrunc; touch -r SHA256SUMS etcdutl";
+    laptop.hosts.shell(2, flipBit).expect(0);
     runOnAll(EVERY_MORNING, 1, 2, 3);
     runOnAll(EVERY_15_MINUTES, 1, 2, 3);
     assertThat(messages.news())
         .singleElement()
         .asString()
-        .startsWith("k3s: x-k3s-m-2: " + Phrases.NO_SNAPSHOT_SINCE + " ");
-    laptop.hosts.shell(2, "run-parts /etc/periodic/hourly").expect(0);
-    runOnAll(EVERY_MORNING, 1, 2, 3);
+        .contains("x-k3s-m-2", "/usr/local/lib/etcd/");
+    laptop.up().expect(0);
     runOnAll(EVERY_15_MINUTES, 1, 2, 3);
     assertThat(messages.news())
         .singleElement()

@@ -8,6 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.etcdbootstrap.Phrases;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -96,7 +98,7 @@ class AlertScriptTest {
   }
 
   @Test
-  void reportsADatabaseNearItsQuotaAndAnEtcdThatKeepsExiting() throws Exception {
+  void reportsAnEtcdThatKeepsExiting() throws Exception {
     Path started = Files.createDirectories(cluster.of(2).resolve("run/openrc/started"));
     Files.createSymbolicLink(started.resolve("cronie"), Path.of("x"));
     Files.createSymbolicLink(started.resolve("etcd"), Path.of("x"));
@@ -104,30 +106,13 @@ class AlertScriptTest {
     cluster.put(2, "proc/77/status", "State:\tS\n");
     cluster.put(2, "run/openrc/options/etcd/child_pid", "77");
     cluster.put(2, "run/openrc/options/etcd/start_count", "9");
-    cluster.sender.command(
-        "wget",
-        "echo etcd_mvcc_db_total_size_in_bytes 9.1e+07; echo etcd_server_quota_backend_bytes 1e+08");
+    Files.setLastModifiedTime(
+        cluster.of(2).resolve("run/openrc/options/etcd/child_pid"),
+        FileTime.from(Instant.ofEpochSecond(cluster.now)));
 
     cluster.runAll(2);
 
-    assertThat(cluster.messages())
-        .containsExactly(
-            "k3s: etcd does not stay up on x-k3s-m-2\nthe database of x-k3s-m-2 is over 90 % of its quota"
-                + ASK);
-  }
-
-  /** The clock of these members says January 2027. */
-  @Test
-  void remindsOfUpdatesAfterTwoMonths() throws Exception {
-    cluster.noteUpdate("x-k3s-m-2", "2026-12-01");
-    cluster.runAll(1, 2, 3);
-    assertThat(cluster.messages()).isEmpty();
-
-    cluster.noteUpdate("x-k3s-a-1", "2026-10-01");
-    cluster.runAll(1, 2, 3);
-    assertThat(cluster.messages())
-        .containsExactly(
-            "k3s: x-k3s-a-1: Alpine has had no updates since 2026-10-01: run `host update`" + ASK);
+    assertThat(cluster.messages()).containsExactly("k3s: etcd does not stay up on x-k3s-m-2" + ASK);
   }
 
   /** Replacing a card may take some weeks. */
@@ -245,8 +230,9 @@ class AlertScriptTest {
   }
 
   @Test
-  void reportsTheDailyResultOfVerify() throws Exception {
-    cluster.put(2, "findings", "client.pem expires soon\n");
+  void reportsTheDailyResultOfVerifyByAnOlderJar() throws Exception {
+    cluster.put(2, "status", "echo 'error: status has no option --unattended' >&2; exit 2");
+    cluster.put(2, "verify", "echo client.pem expires soon");
     cluster.runAll(1, 2, 3);
     cluster.runAll(1, 2, 3);
     assertThat(cluster.messages()).as("later on the same day").isEmpty();
@@ -272,6 +258,7 @@ class AlertScriptTest {
     String line = "a certificate with a long name: expires soon, number ";
     String lines =
         IntStream.range(0, 60).mapToObj(i -> line + (100 + i) + "\n").collect(Collectors.joining());
+    Files.delete(cluster.of(2).resolve(AlertedCluster.JAR));
     cluster.put(2, "var/lib/etcd-bootstrap/verified", lines);
     cluster.runAll(2);
     assertThat(cluster.messages())

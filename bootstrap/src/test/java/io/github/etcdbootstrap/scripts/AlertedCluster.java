@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.scripts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.etcdbootstrap.core.program.Program;
+import io.github.etcdbootstrap.core.text.Shell;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -15,19 +16,23 @@ import java.util.stream.Stream;
  * Three members on which cron runs `etcd-alert`. They share one fake etcd, and send their messages
  * to a server on this machine.
  */
-final class AlertedCluster implements AutoCloseable {
+public final class AlertedCluster implements AutoCloseable {
   static final int QUARTER = 900;
   static final int DAY = 24 * 3600;
+  static final String JAR = "usr/local/lib/etcd-bootstrap/etcd-bootstrap.jar";
   static final String SECRET = "tk-7f3a9";
 
   private final Path root;
   final AlertSender sender;
   final MessageServer server = new MessageServer();
 
+  /** The seconds that a look may take. */
+  int timeout = 50;
+
   /** The current time, which starts at noon. */
   long now = 1_800_000_000 / DAY * DAY + DAY / 2;
 
-  AlertedCluster(Path root) throws Exception {
+  public AlertedCluster(Path root) throws Exception {
     this.root = root;
     Files.createDirectories(root.resolve("keys"));
     Files.createDirectories(root.resolve("up"));
@@ -39,9 +44,10 @@ final class AlertedCluster implements AutoCloseable {
     sender.command("dmesg", "");
     sender.command("df", "echo title; echo card 30000000 0 20000000 33% /");
     sender.command("etcdctl", etcdctl());
-    sender.command("etcd-bootstrap", "cat \"$ETCD_ALERT_ROOT/findings\" 2>/dev/null");
+    sender.command("etcd-bootstrap", "cd \"$ETCD_ALERT_ROOT\"; [ ! -e $1 ] || . ./$1");
     for (int member = 1; member <= 3; member++) {
       put(member, "etc/profile.d/etcd.sh", "");
+      put(member, JAR, "");
       put(member, "etc/runlevels/default/etcd", "");
       put(member, "var/log/etcd-bootstrap.log", "");
       put(member, "proc/mounts", "/dev/mmcblk0p2 / ext4 rw,relatime 0 0\n");
@@ -67,7 +73,6 @@ final class AlertedCluster implements AutoCloseable {
         for key in keys/*; do show "alert/${key##*/}" "$key"; done
         show disk/x-k3s-m-2 disks
         printf '/etcd-bootstrap/lock\\nholder: x-k3s-m-1\\n'
-        for key in systems/*; do show "system/${key##*/}" "$key"; done
         ;;
       *) [ "$(ls up | wc -l)" -gt 1 ] && [ ! -s alarm ] || exit ;;
     esac
@@ -82,10 +87,18 @@ final class AlertedCluster implements AutoCloseable {
         .formatted(root);
   }
 
-  /** Lets `up` have noted when a machine got its last updates. */
-  void noteUpdate(String machine, String day) throws Exception {
-    Files.createDirectories(root.resolve("systems"));
-    Files.writeString(root.resolve("systems").resolve(machine), day + " current\n");
+  /** Sets the lines that `status --unattended` prints on a member. */
+  void finds(int member, String... lines) throws Exception {
+    put(member, "status", "echo " + Shell.quote(String.join("\n", lines)) + "\n");
+  }
+
+  /** Returns the messages for these lines of `status --unattended` on the first member. */
+  public List<String> messagesFor(List<String> lines) throws Exception {
+    setAddress(server.url("/topic"));
+    put(1, "run/etcd-bootstrap/alert/day", "");
+    finds(1, lines.toArray(String[]::new));
+    runAll(1);
+    return messages();
   }
 
   /** Sets the warning that the script `etcd-disk` of the second member has saved in the cluster. */
@@ -166,6 +179,7 @@ final class AlertedCluster implements AutoCloseable {
     builder.command().addAll(List.of(arguments));
     builder.environment().put("PATH", sender.path());
     builder.environment().put("ETCD_ALERT_ROOT", of(member).toString());
+    builder.environment().put("ETCD_ALERT_TIMEOUT", Integer.toString(timeout));
     Path out = of(member).resolve("out");
     Process process = builder.redirectErrorStream(true).redirectOutput(out.toFile()).start();
     assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
