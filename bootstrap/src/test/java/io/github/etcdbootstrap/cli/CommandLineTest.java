@@ -123,6 +123,14 @@ class CommandLineTest {
   }
 
   @Test
+  void aLabDoesNotKillItsOnlyCard() {
+    Ran ran = sessions.run("lab", "--dead-card", "--members", "1", "--dir", root + "/lab");
+
+    assertThat(ran.err()).startsWith("error: --dead-card: ");
+    assertThat(root.resolve("lab")).doesNotExist();
+  }
+
+  @Test
   void versionIsOneLine() {
     Ran ran = sessions.run("--version");
 

@@ -78,7 +78,7 @@ class Aarch64JarTest {
   @Tag("variants")
   void runsARealMember() {
     String out =
-        program("lab --members 1 --for 1 --dir /tmp/lab --etcd " + tarball.getFileName())
+        program("lab --verbose --members 1 --for 1 --dir /tmp/lab --etcd " + tarball.getFileName())
             .expect(0)
             .out();
 

@@ -25,7 +25,7 @@ class LabJarTest {
 
   @Test
   void threeMembersRecoverFromFailures() throws Exception {
-    Process jvm = lab.start();
+    Process jvm = lab.start("--verbose");
     lab.awaitView();
     assertThat(lab.healthyVoters()).hasSize(3);
     assertThat(lab.folder().resolve("etcdctl.env"))
@@ -96,7 +96,7 @@ class LabJarTest {
     RunningLab.signal("KILL", jvm.pid());
     jvm.waitFor();
     assertThat(members).allMatch(pid -> ProcessHandle.of(pid).isPresent());
-    Process next = lab.start("--for", "1");
+    Process next = lab.start("--for", "1", "--verbose");
 
     assertThat(lab.exit(next)).isZero();
     assertThat(members).noneMatch(pid -> ProcessHandle.of(pid).isPresent());
@@ -108,13 +108,16 @@ class LabJarTest {
 
   @Test
   void aDeadCardLosesNoData() throws Exception {
-    assertThat(lab.exit(lab.start("--for", "1", "--dead-card"))).isZero();
+    assertThat(lab.exit(lab.start("--for", "0", "--dead-card"))).isZero();
 
     assertThat(lab.printed())
         .containsSubsequence(
-            "The card of lab-3 " + Phrases.HAS_DIED,
+            lab.folder().toString(),
+            "lab-3 " + Phrases.HAS_DIED,
             "lab-3 " + Phrases.IS_BACK,
-            "It has again: dinner = pizza");
+            "dinner = pizza")
+        .doesNotContain("/usr/local");
+    assertThat(lab.printed().lines().filter(line -> !line.startsWith(" "))).hasSizeLessThan(13);
   }
 
   private List<String> ids() {

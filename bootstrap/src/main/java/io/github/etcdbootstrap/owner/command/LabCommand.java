@@ -67,10 +67,15 @@ public final class LabCommand extends Subcommand implements Callable<Integer> {
           "a lab makes its own seed, so --seed does not apply",
           "leave it out; --dir names the folder of the lab");
     }
+    members.ifPresent(this::requireSurvivors);
     try (LabFolder folder = LabFolder.open(dir, System.getenv())) {
       LabView view = new LabView(new MessageStream(System.out), System.console() != null);
       ClusterSpec spec = folder.makeSeed(members, tarball, clock, view::say);
-      view.say("lab of %d in %s".formatted(spec.members().size(), folder.place()));
+      requireSurvivors(spec.members().size());
+      view.say(
+          "Starting etcd %s on this machine. A folder stands in for each Pi's SD card."
+              .formatted(spec.version()));
+      view.say("All files are in " + folder.place());
       Lab lab = new Lab(folder, spec, view, options.verbose);
       // Ctrl-C is the normal end of a lab, so it exits with success.
       SignalHandler onSignal =
@@ -80,7 +85,7 @@ public final class LabCommand extends Subcommand implements Callable<Integer> {
                 Runtime.getRuntime().halt(ExitCode.OK);
               });
       try {
-        lab.start();
+        lab.start(!deadCard || options.verbose);
         if (deadCard) {
           lab.loseCard();
         }
@@ -90,6 +95,14 @@ public final class LabCommand extends Subcommand implements Callable<Integer> {
         onSignal.disarm();
       }
       return ExitCode.OK;
+    }
+  }
+
+  private void requireSurvivors(int count) {
+    if (deadCard && count == 1) {
+      throw new BadInput(
+          "--dead-card: a cluster of one member cannot survive the loss of its card",
+          "use a lab with three members: --members 3 --dir FOLDER");
     }
   }
 

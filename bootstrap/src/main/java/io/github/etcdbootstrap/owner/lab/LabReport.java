@@ -10,14 +10,6 @@ import java.util.OptionalLong;
 
 /** Prints the progress of the runs on one host of a lab. Each line starts with the host's name. */
 record LabReport(String host, LabView view, boolean verbose) implements Report {
-  /**
-   * Changes that are not printed. A first run makes dozens of them on each host, and the host's own
-   * log lists them all.
-   */
-  private static final String SMALL =
-      "write-file|make-folder|switch-link|set-ownership|enable-service|write-mark|confirm-started"
-          + "|share-mark|keep-seed";
-
   void say(String what) {
     what.lines().forEach(line -> view.say(host + ": " + line));
   }
@@ -31,9 +23,12 @@ record LabReport(String host, LabView view, boolean verbose) implements Report {
     say(MessageText.of(Refusal.stands(refusal.reason(), refusal.evidence(), out)));
   }
 
+  /**
+   * Prints a change only on request: its paths are inside the lab, but look like this machine's.
+   */
   @Override
   public void applying(Step change) {
-    if (verbose || !change.kind().matches(SMALL)) {
+    if (verbose) {
       say(change.describe());
     }
   }

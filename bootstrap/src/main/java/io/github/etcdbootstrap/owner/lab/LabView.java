@@ -8,6 +8,7 @@ import io.github.etcdbootstrap.core.port.Host;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.member.facts.EtcdLog;
 import java.io.PrintStream;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -57,6 +58,11 @@ public final class LabView extends StatusLine {
     private static String cut(String line) {
       return line.length() <= WIDEST ? line : line.substring(0, WIDEST - 1) + "…";
     }
+  }
+
+  /** Shows a wait with its time. A log gets a line for it only every ten seconds. */
+  void waiting(String forWhat, Duration soFar) {
+    show("  waiting " + forWhat, " (%d s)".formatted(soFar.toSeconds()));
   }
 
   void show(List<Row> rows) {
