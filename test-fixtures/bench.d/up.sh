@@ -102,10 +102,10 @@ again_by_up() { first_by_up; }
 again_by_status() { on_laptop java -jar "$jar" status; }
 
 rows_of_measure_up() {
-    row "three bare hosts to healthy, beside loops of ssh" up-first-loops
-    row "the same, beside copies of seed and JAR" up-first-copies
-    row "nothing to do, beside loops of ssh" up-again-loops
-    row "the same, beside a run on each" up-again-copies
-    row "the same, beside \`ssh HOST true\` on all at once" up-again-login
-    row "\`status\`, beside \`ssh HOST true\` on all at once" up-status
+    row "three bare hosts to healthy; the shell loops over ssh" up-first-loops
+    row "the same; the shell copies seed and JAR to each host and runs it" up-first-copies
+    row "nothing to do; the shell loops over ssh" up-again-loops
+    row "the same; the shell runs the JAR on each host" up-again-copies
+    row "the same; the shell runs \`ssh HOST true\` on all at once" up-again-login
+    row "\`status\`; the shell runs \`ssh HOST true\` on all at once" up-status
 }

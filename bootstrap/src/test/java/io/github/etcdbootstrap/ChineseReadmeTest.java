@@ -18,6 +18,9 @@ class ChineseReadmeTest {
   }
 
   private static List<String> code(Path page) throws IOException {
-    return Files.readAllLines(page).stream().filter(line -> line.startsWith("    ")).toList();
+    return Files.readAllLines(page).stream()
+        .filter(line -> line.startsWith("    "))
+        .map(line -> line.replaceFirst(" +# .*", ""))
+        .toList();
   }
 }
