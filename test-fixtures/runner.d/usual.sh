@@ -1,24 +1,40 @@
 # Plain ./test: the part `usual`, arranged for speed. All classes share one JVM and its saved clusters, and no pass is
-# remembered.
-# shellcheck shell=bash disable=SC2154 # work: set by runner
+# remembered. Each step prints one line and its failures, and keeps the rest in a log.
+# shellcheck shell=bash disable=SC2154 # work, results: set by the other files
 
 run_usual() {
-  # Beside the compiler, which takes one processor.
-  beside "shell scripts and format" check_sources
-  timed "build and unit tests" logged unit_tests -Dspotless.check.skip
-  [ -e "$work/built" ] || exit 1
-  classes surefire
-  tell "shell scripts and format"
-  if can_run_hosts; then
-    # It gets what others leave idle: the test hosts measure times.
-    beside "release and images" packaging_usual
-    rm -rf bootstrap/target/failsafe-reports
-    timed "test hosts" logged maven -pl bootstrap failsafe:integration-test failsafe:verify
-    classes failsafe
-    timed "bad input" test-fixtures/bad-input ci
-    tell "release and images"
-  fi
+  logs=$results/usual
+  PATH=$PATH:/usr/local/go/bin
+  rm -rf "$logs" bootstrap/target/{surefire,failsafe}-reports
+  mkdir -p "$logs"
+  echo "The logs are in $logs. A first run also builds the fixtures."
+  step fixtures none ./test prepare_usual
+  if [ ! -s "$work/failed" ]; then run_steps; fi
   conclude
+}
+
+run_steps() {
+  # It runs beside the compiler, which takes one processor.
+  step lint none 'test-fixtures/shellcheck && mvn -pl bootstrap spotless:check' check_sources >"$work/beside" &
+  step unit surefire './test --all unit' unit_tests -Dspotless.check.skip
+  wait
+  cat "$work/beside"
+  if [[ ! -e $work/built || ! -e $work/has-hosts ]]; then
+    printf 'skipped  %s\n' hosts bad-input release
+    echo 0 0 3 >>"$work/counts"
+    return
+  fi
+  # It gets what others leave idle: the test hosts measure times.
+  step release log './test --all release' packaging_usual >"$work/beside" &
+  step hosts failsafe './test --all usual' maven -pl bootstrap failsafe:integration-test failsafe:verify
+  step bad-input log 'test-fixtures/bad-input ci' test-fixtures/bad-input ci
+  wait
+  cat "$work/beside"
+}
+
+prepare_usual() {
+  prepare
+  if can_run_hosts; then touch "$work/has-hosts"; fi
 }
 
 check_sources() {
@@ -26,46 +42,64 @@ check_sources() {
   maven --quiet -pl bootstrap spotless:check
 }
 
-logged() { # COMMAND...
-  "$@" | tee -a "$work/log"
-}
-
-# Goes on after a failure, since the other parts have their own to tell. What fails ends its own shell at once, which
-# it would not do as a condition.
-timed() { # NAME COMMAND...
-  local name=$1 begun=$SECONDS status=0
-  say "$name"
+# Runs a command, and prints its line. The run goes on after a failure, since other steps may have their own.
+step() { # NAME none|log|surefire|failsafe LINE-THAT-REPEATS-IT COMMAND...
+  local name=$1 reports=$2 again=$3 log=$logs/$1.log begun=$SECONDS status passed failed skipped result=passed counts=''
+  if [ -t 1 ]; then printf 'running  %s\r' "$name"; fi
+  # A command in a condition would not stop at its first error.
   set +e
-  (set -e; "${@:2}")
+  (set -e; "${@:4}") >"$log" 2>&1
   status=$?
   set -e
-  if ((status != 0)); then echo "FAILED: $name" >>"$work/failed"; fi
-  printf '%6d s  %s\n' $((SECONDS - begun)) "$name" >>"$work/parts"
+  read -r passed failed skipped < <(count_cases "$reports" "$log")
+  if [ "$reports" != none ] && ((status == 0 && passed + failed == 0)); then
+    echo "No test has run." >>"$log"
+    status=1
+  fi
+  # A failure outside of all cases, such as the compiler's, counts as one.
+  if ((status != 0 && failed == 0)); then failed=1; fi
+  echo "$passed $failed $skipped" >>"$work/counts"
+  if ((failed)); then
+    result=FAILED
+    echo "FAILED: $name. See $log" >>"$work/failed"
+  fi
+  if [ "$reports" != none ]; then counts="  $passed of $((passed + failed + skipped)) cases"; fi
+  printf '%-8s %-10s %4d s%s\n' "$result" "$name" $((SECONDS - begun)) "$counts"
+  if ((failed)); then print_failures "$reports" "$log" "$again"; fi
 }
 
-beside() { # NAME COMMAND...: while others go on
-  timed "$@" >"$work/$1" 2>&1 &
+# Prints how many cases have passed, failed, and were skipped.
+count_cases() { # REPORTS LOG
+  local reports=$1 log=$2
+  if [ "$reports" = log ]; then
+    awk '/^[0-9]+ passed, [0-9]+ failed$/ { passed = $1; failed = $3 } END { print passed + 0, failed + 0, 0 }' "$log"
+  else
+    read_reports "$reports" counts
+  fi
 }
 
-tell() { # NAME: what ran beside others, once all such have ended
-  wait
-  logged cat "$work/$1"
+# Prints the failed cases in Maven's reports. Without any, prints the log except for what went well.
+print_failures() { # REPORTS LOG LINE-THAT-REPEATS-IT
+  local reports=$1 log=$2 again=$3
+  if ! read_reports "$reports" failures | grep -a ''; then
+    awk '/^[^ ]/ { is_fine = /^(ok |\[INFO\])/ } !is_fine { print "    " $0 }' "$log"
+    echo "  To repeat it: $again"
+  fi
 }
 
-# Notes how long each class took, by Maven's reports.
-classes() { # surefire|failsafe
-  find bootstrap/target/"$1"-reports -name 'TEST-*.xml' -exec grep -ho '<testsuite [^>]*>' {} + |
-    sed -E 's/.* name="([^"]*)".* time="([0-9.]*)".*/\2 \1/; s/ .*\./ /' >>"$work/classes" || true
+read_reports() { # REPORTS counts|failures|times
+  local reports=$1 wanted=$2 files
+  mapfile -t files < <(compgen -G "bootstrap/target/$reports-reports/TEST-*.xml")
+  awk -v wanted="$wanted" -f test-fixtures/runner.d/reports.awk "${files[@]}" </dev/null
 }
 
 conclude() {
-  say "Seconds of each part, and of the twenty slowest classes"
-  cat "$work/parts"
-  echo
-  sort -rn "$work/classes" | awk 'NR <= 20 { printf "%6.0f s  %s\n", $1, $2 }'
-  echo "./test --all runs the other tests too, and ./test --changed those that your change touches."
+  { read_reports surefire times; read_reports failsafe times; } | sort -rn >"$logs/seconds"
   note_unchecked_format
-  unlisted_skips "$work/log" >>"$work/skipped" || true
+  unlisted_skips <(cat "$logs"/*.log) >>"$work/skipped" || true
   print_faults
+  if grep -q '^FAILED: CI is set' "$work/failed"; then echo 0 1 0 >>"$work/counts"; fi
+  awk '{ passed += $1; failed += $2; skipped += $3 }
+    END { printf "%d passed, %d failed, %d skipped\n", passed, failed, skipped }' "$work/counts"
   [ ! -s "$work/failed" ]
 }

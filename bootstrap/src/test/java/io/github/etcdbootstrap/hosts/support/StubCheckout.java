@@ -18,7 +18,7 @@ public final class StubCheckout {
       printf '%s() { :; }\\n' say can_run_hosts can_cut_power >test-fixtures/prepare.sh
       echo 'touch ../prepared' >>test-fixtures/prepare.sh
       stubs=(test-fixtures/{etcd/release,shellcheck,bad-input} packaging/selftest)
-      for file in "${stubs[@]}"; do echo '#!/bin/sh' >$file; done
+      for file in "${stubs[@]}"; do printf '#!/bin/sh\\necho 1 passed, 0 failed\\n' >$file; done
       cat >test-fixtures/runner.d/suites.sh <<'END'
       suite shellcheck --all usual test-fixtures/shellcheck
       suite unit --all usual unit_tests
@@ -46,6 +46,12 @@ public final class StubCheckout {
       #!/bin/sh
       case $* in *--version) echo "Java version: ${JDK-17}.0.1"; exit ;; esac
       echo "$*" >>../calls
+      report() { mkdir -p bootstrap/target/$1-reports; cat >bootstrap/target/$1-reports/TEST-$2.xml; }
+      case $* in
+        *skipTests*) ;;
+        *bootstrap*package) echo '<testcase name="a"/>' | report surefire good ;;
+        *failsafe:verify) echo '<testcase name="a"/>' | report failsafe good ;;
+      esac
       for word; do
         if [ -f "../answers/${word##*=}" ]; then . "../answers/${word##*=}"; fi
       done
