@@ -8,6 +8,7 @@ import io.github.etcdbootstrap.core.port.Host;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.release.Elf;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Shell;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -78,7 +79,28 @@ record ImageCheck(HostRoot root, Host image) {
                   .formatted(root, machine.getAsInt()),
               "use Alpine for aarch64 or x86_64"));
     }
-    return Stream.concat(java(machine.getAsInt()).stream(), accounts()).toList();
+    return Stream.of(openRc().stream(), java(machine.getAsInt()).stream(), accounts())
+        .flatMap(some -> some)
+        .toList();
+  }
+
+  private Optional<Problem> openRc() {
+    return image.identity().openRc()
+        ? Optional.empty()
+        : Optional.of(
+            new Problem(
+                name() + " has no OpenRC, which starts etcd at boot",
+                "install it: apk %sadd alpine-base"
+                    .formatted(isEntered() ? "" : "--root " + Shell.quote(root.toString()) + " ")));
+  }
+
+  /** Returns whether this program runs inside the image. */
+  private boolean isEntered() {
+    return root.toString().equals("/");
+  }
+
+  private String name() {
+    return isEntered() ? "this image" : root.toString();
   }
 
   /** Checks the files to which the first boot adds etcd's account. */
@@ -132,11 +154,13 @@ record ImageCheck(HostRoot root, Host image) {
 
   private Problem noJava(String what) {
     return new Problem(
-        "%s %s, and the first boot needs Java %d".formatted(root, what, NEEDED),
-        "install it: apk --root %s --no-scripts add %s (from the community repository; if there is no"
-                .formatted(root, PACKAGE)
-            + " 17, take 21 or 25), and run on the Pi once it has booted: update-ca-certificates,"
-            + " without which Java trusts no download server");
+        "%s %s, and the first boot needs Java %d".formatted(name(), what, NEEDED),
+        isEntered()
+            ? "install it: apk add %s (from the community repository)".formatted(PACKAGE)
+            : "install it: apk --root %s --no-scripts add %s (from the community repository; if there is no"
+                    .formatted(root, PACKAGE)
+                + " 17, take 21 or 25), and run on the Pi once it has booted: update-ca-certificates,"
+                + " without which Java trusts no download server");
   }
 
   /**

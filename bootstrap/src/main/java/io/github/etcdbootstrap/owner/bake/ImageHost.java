@@ -8,6 +8,7 @@ import io.github.etcdbootstrap.core.model.Architecture;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.port.Host;
+import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.seed.OwnersFile;
 import io.github.etcdbootstrap.core.text.BadInput;
@@ -20,6 +21,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 
 /**
  * A machine that is switched off, whose card is in this machine. Its root is a folder here. Nothing
@@ -27,6 +29,7 @@ import java.util.OptionalInt;
  */
 final class ImageHost extends HostOnDisk {
   private static final HostPath TOP = HostPath.of("/");
+  private static final String UNKNOWN = "unknown";
 
   private final Host thisMachine = LiveHost.readOnly();
   private final ImageCheck check = new ImageCheck(root, this);
@@ -36,7 +39,8 @@ final class ImageHost extends HostOnDisk {
    *
    * @param folder the root of the image, on this machine
    * @param time the time of all files that are written, so that the same input gives the same image
-   * @throws BadInput if there is no such folder, or if it is this machine's own root
+   * @throws BadInput if there is no such folder, or if it is this machine's own root and not an
+   *     image that is being built
    */
   ImageHost(String folder, Instant time) {
     super(new HostRoot(path(folder)), time);
@@ -55,7 +59,7 @@ final class ImageHost extends HostOnDisk {
           BadInput.throwIfAny(OwnersFile.explainMissing("--root ", folder).stream().toList());
         }
         throw new BadInput("--root %s: there is no such folder".formatted(folder), remedy);
-      } else if (Files.isSameFile(top, Path.of("/"))) {
+      } else if (Files.isSameFile(top, Path.of("/")) && !isBeingBuilt(top)) {
         throw new BadInput(
             "--root %s: that is this machine's own root".formatted(folder),
             "name the folder where the card is mounted; for this machine itself, run:"
@@ -67,6 +71,21 @@ final class ImageHost extends HostOnDisk {
     } catch (IOException e) {
       throw FileErrors.of("opening", Path.of(folder), e);
     }
+  }
+
+  /**
+   * Returns whether the root of this process is an Alpine that has not booted, as in the chroot or
+   * container of an image builder. A chroot may share /run with the build machine, so the first
+   * process counts too.
+   */
+  static boolean isBeingBuilt(Path top) throws IOException {
+    Path ofInit = top.resolve("proc/1/root");
+    Path booted = Files.isDirectory(ofInit) ? ofInit : top;
+    // OpenRC writes its runlevel there. Builders create an empty file, to use its commands.
+    boolean runs =
+        Files.isSameFile(top, booted)
+            && booted.resolve("run/openrc/softlevel").toFile().length() > 0;
+    return !runs && Files.exists(top.resolve("etc/alpine-release"));
   }
 
   List<Problem> problems() {
@@ -109,17 +128,29 @@ final class ImageHost extends HostOnDisk {
    */
   @Override
   public Mount mount(HostPath path) {
-    HostPath top = HostPath.of(root.at(TOP).toString());
-    Mount mount = thisMachine.mount(HostPath.of(root.nearest(path).toString()));
-    String point = mount.point().value();
-    boolean within = mount.point().isUnder(top) && !mount.point().equals(top);
+    Path nearest = root.nearest(path);
+    Mount mount;
+    try {
+      mount = thisMachine.mount(HostPath.of(nearest.toString()));
+    } catch (HostFailure e) {
+      // In a chroot to a plain folder, the kernel lists no mount for the root.
+      return new Mount(
+          TOP,
+          UNKNOWN,
+          Files.isWritable(nearest),
+          Set.of(),
+          UNKNOWN,
+          UNKNOWN,
+          nearest.toFile().getUsableSpace());
+    }
+    Path point = Path.of(mount.point().value());
     return new Mount(
-        within ? HostPath.of(point.substring(top.value().length())) : TOP,
+        point.startsWith(root.at(TOP)) ? root.pathOf(point) : TOP,
         mount.type(),
         mount.writable(),
         mount.disks(),
-        "unknown",
-        "unknown",
+        UNKNOWN,
+        UNKNOWN,
         mount.freeBytes());
   }
 

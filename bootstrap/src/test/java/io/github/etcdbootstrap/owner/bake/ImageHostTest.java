@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.etcdbootstrap.Phrases;
+import io.github.etcdbootstrap.TestMachine;
 import io.github.etcdbootstrap.core.model.Architecture;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.HostPath;
@@ -22,6 +23,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -135,7 +137,35 @@ class ImageHostTest {
   }
 
   @Test
+  void aMissingOpenRcIsTheImages() throws Exception {
+    Files.delete(image.root.real("sbin/openrc-run"));
+    assertThat(image.host().problems())
+        .singleElement()
+        .asString()
+        .contains(
+            image.root.top + " has no OpenRC", "apk --root " + image.root.top + " add alpine-base");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "true, '', true, true",
+    "true, default, false, true",
+    "true, default, true, false",
+    "false, '', false, false"
+  })
+  void onlyAnAlpineThatHasNotBootedIsBeingBuilt(
+      boolean isAlpine, String runlevel, boolean isRootOfInit, boolean expected) throws Exception {
+    if (isAlpine) {
+      image.root.put("etc/alpine-release", "3.22.1");
+    }
+    image.root.put("run/openrc/softlevel", runlevel);
+    image.root.link("proc/1/root", (isRootOfInit ? image.root.top : outside).toString());
+    assertThat(ImageHost.isBeingBuilt(image.root.top)).isEqualTo(expected);
+  }
+
+  @Test
   void refusesTheRootOfThisMachine() throws Exception {
+    Assumptions.assumeFalse(TestMachine.isAlpine(), "a container of Alpine counts as an image");
     assertThatThrownBy(() -> new ImageHost("/", TestImage.TIME))
         .isInstanceOf(BadInput.class)
         .hasMessageContaining("this machine's " + Phrases.OWN_ROOT);
