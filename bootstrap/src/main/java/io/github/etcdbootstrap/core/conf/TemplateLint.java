@@ -4,6 +4,7 @@ import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.model.EtcdVersion;
 import io.github.etcdbootstrap.core.model.NodeConfig;
 import io.github.etcdbootstrap.core.model.Setting;
+import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.port.SmallFiles;
 import io.github.etcdbootstrap.core.text.BadInput;
@@ -169,7 +170,35 @@ public record TemplateLint(
           "log-level",
           "is debug, which writes a lot and wears out SD cards; info is enough");
     }
-    settings.add(setting);
+    settings.add(setting.key().equals("log-outputs") ? withUsableLog(setting) : setting);
+  }
+
+  /**
+   * Checks the file of a rotated log: etcd runs without any log if it cannot write in that folder.
+   * In /var/log itself it never can.
+   */
+  private Setting withUsableLog(Setting outputs) {
+    Yaml rotation = fields.mapping().entries().get("enable-log-rotation");
+    List<String> usable = new ArrayList<>();
+    for (String file : outputs.values()) {
+      boolean isAtRisk =
+          rotation != null
+              && text(rotation).equals("true")
+              && file.startsWith("/")
+              && !file.startsWith(Layout.LOGS + "/");
+      boolean isUnusable = isAtRisk && file.matches("/var/log/[^/]+");
+      if (isUnusable) {
+        leaveOut(fields, outputs.key(), "etcd cannot write there, and logs to " + Layout.LOG);
+      } else if (isAtRisk) {
+        warn(
+            fields,
+            outputs.key(),
+            "has %s: there is no log unless the user etcd may write in that folder"
+                .formatted(SafeText.text(file)));
+      }
+      usable.add(isUnusable ? Layout.LOG.value() : file);
+    }
+    return new Setting(outputs.key(), outputs.type(), usable);
   }
 
   private void readInSection(YamlFields section, String name, Yaml node) {

@@ -181,6 +181,19 @@ class TemplateLintTest {
   }
 
   @Test
+  void aRotatedLogNeedsAFolderThatEtcdMayWriteIn() {
+    String text = "enable-log-rotation: true\nlog-outputs: [%s]\n";
+    TemplateLint inRootsFolder = lint(text.formatted("/var/log/etcd.log"));
+    assertThat(inRootsFolder.settings().get(1).values()).containsExactly("/var/log/etcd/etcd.log");
+    assertThat(inRootsFolder.leftOutLine().orElseThrow()).contains("log-outputs");
+
+    TemplateLint elsewhere = lint(text.formatted("/ssd/etcd.log"));
+    assertThat(elsewhere.settings().get(1).values()).containsExactly("/ssd/etcd.log");
+    assertThat(elsewhere.warnings()).hasSize(1);
+    assertThat(lint(text.formatted("/var/log/etcd/etcd.log")).warnings()).isEmpty();
+  }
+
+  @Test
   void acceptsUnusualValidYaml() {
     TemplateLint linted = lint("%YAML 1.1\n---\n{\"pre-vote\": yes,\n 'snapshot-count': 5}\n...\n");
 
