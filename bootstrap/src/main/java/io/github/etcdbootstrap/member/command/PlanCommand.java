@@ -35,6 +35,10 @@ public final class PlanCommand extends MemberCommand implements Callable<Integer
         console.json(PlanJson.of(host, plan));
       } else {
         plan.refusal().ifPresentOrElse(console::result, () -> console.result(plan.text()));
+        if (plan.takesOver()) {
+          console.result(
+              "More may follow, such as a restart of etcd and a change of its peer URL.\n");
+        }
       }
       OwnHealth health = session.facts().health();
       if (plan.isEmpty() && health.alarm()) {

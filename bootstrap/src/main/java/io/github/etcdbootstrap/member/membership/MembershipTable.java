@@ -22,6 +22,9 @@ import java.util.function.Supplier;
  * <p>docs/membership.md has the same rows, and names the method that decides and words each.
  */
 public record MembershipTable(Facts facts, NodeConfig config) implements Evidence {
+  /** The number of the row that takes over a cluster. */
+  public static final int TAKE_OVER = 7;
+
   /**
    * @param situation when the row fits, in short
    * @param action what is done then
@@ -75,7 +78,7 @@ public record MembershipTable(Facts facts, NodeConfig config) implements Evidenc
             .when(() -> hasValidData() && isLearner(), own::promote),
         new Row(6, "a voter with valid data", "start it, and tell the others its new address")
             .when(() -> hasValidData() && !isRemoved() || own.restored().isPresent(), own::goOn),
-        new Row(7, "valid data, but the seed knows no cluster", "take the cluster over")
+        new Row(TAKE_OVER, "valid data, but the seed knows no cluster", "take the cluster over")
             .when(
                 () ->
                     data().kind() == Data.Kind.VALID

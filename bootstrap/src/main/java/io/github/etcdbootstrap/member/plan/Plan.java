@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.member.plan;
 import io.github.etcdbootstrap.core.port.MessageText;
 import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.member.change.Change;
+import io.github.etcdbootstrap.member.membership.MembershipTable;
 import java.util.List;
 import java.util.Optional;
 
@@ -34,6 +35,14 @@ public record Plan(
 
   public boolean isEmpty() {
     return changes.isEmpty() && refusal.isEmpty();
+  }
+
+  /**
+   * Returns whether this plan takes over a cluster. The next changes are planned only after that.
+   */
+  public boolean takesOver() {
+    return row.filter(number -> number == MembershipTable.TAKE_OVER).isPresent()
+        && !changes.isEmpty();
   }
 
   /** Returns a line for each change, or the refusal with its remedy. */

@@ -26,7 +26,7 @@ public abstract class TakeOver {
   private final String kind;
   private final List<String> replaced;
   final Map<Integer, DiskSnapshot> takenOver = new TreeMap<>();
-  @AutoClose final TestCluster cluster = TestCluster.ofTable(getClass(), 3);
+  @AutoClose protected final TestCluster cluster = TestCluster.ofTable(getClass(), 3);
   Map<String, String> ids;
   private String clusterId;
 
