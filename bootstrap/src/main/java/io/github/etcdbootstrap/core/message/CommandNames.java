@@ -4,6 +4,7 @@ import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.program.Program;
 import io.github.etcdbootstrap.core.text.Remedy;
 import java.util.Optional;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -60,9 +61,21 @@ public record CommandNames(String run, String command, String login) {
 
   /** Replaces the commands in a text. */
   public String rewrite(String text) {
-    return TYPED
-        .matcher(text)
-        .replaceAll(found -> Matcher.quoteReplacement(found.group(1) == null ? command : run));
+    return TYPED.matcher(text).replaceAll(found -> Matcher.quoteReplacement(nameAt(found, text)));
+  }
+
+  /**
+   * On a Pi, the path of this JAR is of no use on the owner's machine, or once the stick is out.
+   */
+  private String nameAt(MatchResult found, String text) {
+    if (found.group(1) != null) {
+      return run;
+    }
+    boolean isReadOnPi = login.isEmpty() && Program.isOnHost();
+    boolean needsNoJar =
+        text.substring(0, found.start()).endsWith("your own machine: ")
+            || text.startsWith(" status", found.end()) && Program.isInstalled();
+    return isReadOnPi && needsNoJar ? NAME : command;
   }
 
   /**

@@ -105,6 +105,13 @@ public record VersionNotes(List<String> warnings, Optional<String> summary) {
             .map(what -> "%s %s; set it in %s".formatted(newest, what, ClusterSpec.FILE)));
   }
 
+  /** Returns the same notes for a reader who has several copies of cluster.yml. */
+  public VersionNotes naming(String file) {
+    return new VersionNotes(
+        warnings.stream().map(text -> text.replace(ClusterSpec.FILE, file)).toList(),
+        summary.map(text -> text.replace(ClusterSpec.FILE, file)));
+  }
+
   /** Returns whether a bug of this version can lose data in a cluster of this size. */
   public static boolean canLoseData(EtcdVersion version, int members) {
     return LOSSES.stream().anyMatch(bug -> bug.fix(version, members).isPresent());

@@ -168,4 +168,9 @@ public interface Seed extends SmallFiles {
 
   /** Replaces the birth of a cluster that its owner has given up, by one rename. */
   void replaceBirth(Content content);
+
+  /** Returns whether this is a host's own copy, which the owner must not edit. */
+  default boolean isOnCard() {
+    return missingSeed().isPresent() || place().equals(Layout.PRIVATE_SEED.value());
+  }
 }

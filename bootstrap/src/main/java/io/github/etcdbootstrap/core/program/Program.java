@@ -242,6 +242,12 @@ public final class Program {
     return Files.exists(Path.of("/sbin/openrc-run"));
   }
 
+  /** Returns whether this host has the program as a command, which a full card may not. */
+  public static boolean isInstalled() {
+    return Files.isExecutable(Path.of(Layout.LAUNCHER.value()))
+        && Files.exists(Path.of(Layout.JAR.value()));
+  }
+
   public static Path jarFolder() {
     return jarFile().getParent();
   }

@@ -57,7 +57,15 @@ public final class VerifyCommand extends MemberCommand implements Callable<Integ
       Session session = sessions.open(request(), purpose, console);
       Plan plan = session.plan();
       if (!unattended) {
-        session.warnings(plan).forEach(console::warning);
+        List<String> bugs = options.verbose ? List.of() : session.versionNotes().warnings();
+        session.warnings(plan).stream()
+            .filter(warning -> !bugs.contains(warning))
+            .forEach(console::warning);
+        session
+            .versionNotes()
+            .summary()
+            .filter(any -> !options.verbose)
+            .ifPresent(words -> console.note("etcd " + words));
         session.remarks().leftOut().ifPresent(console::note);
         warnOfPowerAndHeat(console, session);
         Agent.on(session.world().host())

@@ -128,8 +128,18 @@ public final class NodeConfigs {
     }
     Release release = pinned.of(spec, architecture, tarballInSeed);
     versionNotes =
-        VersionNotes.of(spec.version(), pinned.newestOf(spec.version()), spec.members().size());
+        VersionNotes.of(spec.version(), pinned.newestOf(spec.version()), spec.members().size())
+            .naming(fileToEdit());
     return release;
+  }
+
+  /** Names the cluster.yml that counts: the next run with the seed overwrites a host's own copy. */
+  private String fileToEdit() {
+    if (!seed.isOnCard()) {
+      return seed.nameOf(ClusterSpec.FILE);
+    }
+    return ClusterSpec.FILE
+        + (seed.read(Seed.REVISION).isPresent() ? " on your own machine" : " on the stick");
   }
 
   /**
