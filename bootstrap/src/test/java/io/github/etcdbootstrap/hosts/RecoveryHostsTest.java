@@ -49,8 +49,10 @@ class RecoveryHostsTest extends Loss {
     String lostCluster = members().clusterId();
     cluster.hosts.newCard(2, 3);
 
-    cluster.run(2, TestCluster.IMPATIENT).expect(REFUSED);
-    Result survivor = cluster.run(SURVIVOR, TestCluster.IMPATIENT).expect(FAILED);
+    // To the survivor, a Pi with a new card looks like a firewall that rejects the port.
+    assertThat(cluster.run(SURVIVOR, TestCluster.IMPATIENT).expect(FAILED).advice())
+        .anyMatch(step -> step.contains(TestCluster.JAR + " on x-k3s-m-2"));
+    Result newCard = cluster.run(2, TestCluster.IMPATIENT).expect(REFUSED);
     cluster.run(SURVIVOR, "status").expect(FAILED);
 
     // K3s also repeats its watch from the last revision that it has seen, which the restored data
@@ -63,7 +65,7 @@ class RecoveryHostsTest extends Loss {
         .expect(0);
 
     String[] restore =
-        (printed(survivor, "  java -jar " + TestCluster.JAR + " restore ") + " --yes").split(" ");
+        (printed(newCard, "  java -jar " + TestCluster.JAR + " restore ") + " --yes").split(" ");
     Result restored = cluster.run(SURVIVOR, restore).expect(0);
     System.out.println(restored.out());
 

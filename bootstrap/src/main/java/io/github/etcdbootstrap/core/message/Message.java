@@ -31,6 +31,8 @@ public record Message(Kind kind, String text, Optional<Remedy.HostCommand> comma
     ADVICE,
     /** A command to run next on this host. */
     COMMAND,
+    /** The data of a `Renumbering`, which is not shown as it is. */
+    ADDRESSES,
     /** Anything that is not a message: the output of the shell, or of an older program. */
     OTHER
   }

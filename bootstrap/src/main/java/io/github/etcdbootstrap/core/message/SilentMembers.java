@@ -10,6 +10,10 @@ import java.util.List;
  * @param members the number of all members
  */
 public record SilentMembers(List<String> names, int members) {
+  /** The last sentence of the advice if no Pi answers. */
+  public static final String AFTER_NEW_ROUTER =
+      ". If a new router has changed their addresses, write those into cluster.yml, and `up` prints the way back; for fixed addresses, see docs/change.md";
+
   private int up() {
     return members - names.size();
   }

@@ -10,6 +10,7 @@ import java.net.URI;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -99,6 +100,13 @@ public interface Cluster extends LocalMember, ChangeLock, MembershipChanges, Fou
    */
   default Optional<Instant> certificateExpiry(Member member) {
     return Optional.empty();
+  }
+
+  /**
+   * Returns the revision of each of these members' data, as far as they tell. This needs no quorum.
+   */
+  default Map<Member, Long> revisions(List<Member> members) {
+    return Map.of();
   }
 
   /** Clears the alarm that a member's database is full. Returns the reason if that fails. */

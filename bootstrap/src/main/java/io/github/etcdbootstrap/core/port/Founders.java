@@ -1,6 +1,7 @@
 package io.github.etcdbootstrap.core.port;
 
 import io.github.etcdbootstrap.core.model.Birth;
+import io.github.etcdbootstrap.core.model.Member;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -23,6 +24,14 @@ public interface Founders {
   interface Meeting {
     /** Asks all other founders for their state now. The answers are in the birth's order. */
     List<Presence> others();
+
+    /** Returns why the absent founders could not be asked, if that is known. */
+    default Optional<Failures> failures() {
+      return Optional.empty();
+    }
+
+    /** The last attempts of this host's member that have failed. */
+    record Failures(Member self, List<Cluster.PeerPage> pages) {}
 
     /** Lets this host answer "met" instead of "unstarted" from now on. */
     void sayMet();

@@ -15,6 +15,8 @@ import java.util.stream.Collectors;
  * @param note a remark for the owner if only the address matched
  */
 public record MemberIdentity(Member member, Optional<String> note) {
+  private static final String AFTER_NEW_ROUTER =
+      ". After a new router, write all new addresses into cluster.yml on the stick or on your own machine: the next run prints the way back";
 
   /**
    * Returns the member with this host's name and one of its addresses. If no member has this name,
@@ -76,6 +78,9 @@ public record MemberIdentity(Member member, Optional<String> note) {
         spec.members().stream()
             .map(m -> m.name() + " " + m.address())
             .collect(Collectors.joining(", "));
+    boolean hasMoved =
+        likeliest(spec, identity).isPresent()
+            && spec.members().stream().noneMatch(member -> isHere(member, identity));
     String correct =
         "correct this host's name or address, or %s, whose members are %s"
             .formatted(ClusterSpec.FILE, inventory);
@@ -85,6 +90,6 @@ public record MemberIdentity(Member member, Optional<String> note) {
         host.isEmpty()
             ? Remedy.here("bring its network up (", "rc-service networking restart")
                 .then("; ip address shows it), or " + correct)
-            : correct);
+            : correct + (hasMoved ? AFTER_NEW_ROUTER : ""));
   }
 }

@@ -53,8 +53,8 @@ public final class EtcdLogCauses {
           rule(
               "certificate has expired or is not yet valid",
               "a certificate has expired, or is not valid yet by this host's clock",
-              "check `date` on both hosts, then `etcd-bootstrap certs check`; renew the certificate"
-                  + " in the seed, then run again"),
+              "check `date` on both hosts, then `etcd-bootstrap certs check`; once the seed has"
+                  + " valid certificates, run again on every host"),
           rule(
               "private key does not match public key",
               "a certificate in /etc/etcd and its key do not match",

@@ -11,7 +11,9 @@ import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.port.RefusedChange;
 import io.github.etcdbootstrap.core.port.World;
+import io.github.etcdbootstrap.member.facts.PeerFault;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -114,7 +116,7 @@ public final class FoundersMeeting {
               : "for "
                   + describe(awaited())
                   + (beforeAdvice.isOver() && !world.report().isForUp()
-                      ? ": run etcd-bootstrap there too"
+                      ? ": run etcd-bootstrap there too, and let port 2380 through its firewall"
                       : "");
       world.report().waiting(reason, deadline);
       boolean isSoon = state == State.WAITING && !beforeAdvice.isOver();
@@ -219,17 +221,34 @@ public final class FoundersMeeting {
   }
 
   private Refusal didNotCome() {
+    List<PeerFault> faults =
+        meeting
+            .failures()
+            .map(last -> PeerFault.among(last.pages(), world.host(), last.self()))
+            .orElse(List.of());
+    List<String> remedies = new ArrayList<>(PeerFault.remedies(faults, world.report().isForUp()));
+    if (remedies.isEmpty() || !world.report().isForUp()) {
+      remedies.add(
+          "the seed is not shared, so no member starts before all are there: run etcd-bootstrap on all of them within the same %d minutes"
+              .formatted(LONGEST.toMinutes()));
+      remedies.add(
+          "or, only if none of them has ever run: use one seed for all hosts"
+              + mountedReadOnly()
+              + "; then they can start one after another");
+    }
     return Refusal.mayPass(
         "the first start needs all members at the same time, but within %s not all were there: %s"
             .formatted(describe(world.clock().patience(LONGEST)), describe(awaited())),
-        names.stream().map(name -> name + ": " + describe(answers.get(name))).toList(),
-        "the seed is not shared, so no member starts before all are there: run etcd-bootstrap on"
-            + " all of them within the same "
-            + LONGEST.toMinutes()
-            + " minutes",
-        "or, only if none of them has ever run: use one seed for all hosts"
-            + mountedReadOnly()
-            + "; then they can start one after another");
+        names.stream().map(name -> evidence(name, faults)).toList(),
+        remedies);
+  }
+
+  private String evidence(String name, List<PeerFault> faults) {
+    return faults.stream()
+        .filter(fault -> fault.peer().name().value().equals(name))
+        .map(PeerFault::words)
+        .findFirst()
+        .orElse(name + ": " + describe(answers.get(name)));
   }
 
   /** Alpine's own line in /etc/fstab mounts a stick read-only. */

@@ -9,6 +9,7 @@ import io.github.etcdbootstrap.core.port.Cluster.MemberStatus;
 import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.MessageText;
 import io.github.etcdbootstrap.core.port.RefusedChange;
+import io.github.etcdbootstrap.member.facts.PeerFault;
 import io.github.etcdbootstrap.member.membership.DisasterRecovery;
 import io.github.etcdbootstrap.member.plan.DesiredState;
 import io.github.etcdbootstrap.member.plan.DiskLatency;
@@ -21,11 +22,13 @@ import io.github.etcdbootstrap.member.plan.Session;
 import io.github.etcdbootstrap.member.status.LastVerify;
 import io.github.etcdbootstrap.member.wiring.Sessions;
 import io.github.etcdbootstrap.member.wiring.Sessions.RunRequest;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -35,7 +38,8 @@ import picocli.CommandLine.Option;
     header = "Set up or repair this member.",
     description =
         "Set up or repair this member: change what differs from the seed, join the cluster, and"
-            + " check that it is healthy.")
+            + " check that it is healthy.",
+    footer = "etcd-bootstrap apply --seed /media/usb/seed")
 public final class ApplyCommand extends MemberCommand implements Callable<Integer> {
   @Mixin private final DecisionOptions decisions = new DecisionOptions();
   @Mixin private final WaitOption wait = new WaitOption();
@@ -170,11 +174,7 @@ public final class ApplyCommand extends MemberCommand implements Callable<Intege
     }
 
     private int nothingToChange(List<String> warnings) {
-      for (Member peer : session.facts().silentPeers()) {
-        console.warning(
-            "%s (%s) does not answer: run etcd-bootstrap there"
-                .formatted(peer.name(), peer.address()));
-      }
+      console.unreachable(session.faults(session.facts().silentPeers()));
       if (console.verbose) {
         warnings.forEach(this::warnOnce);
       }
@@ -193,26 +193,45 @@ public final class ApplyCommand extends MemberCommand implements Callable<Intege
       console.log.note(MemberConsole.healthyWords(config));
       LastVerify.clear(session.world().host());
       List<MemberStatus> statuses = session.world().cluster().statusesToShow();
-      List<Member> slow = slowMembers(statuses);
+      List<Member> late = lateMembers(statuses);
+      List<Member> started = started(late, statuses);
+      List<PeerFault> faults =
+          session.faults(started).stream()
+              .filter(fault -> fault.kind() != PeerFault.Kind.BUSY)
+              .toList();
+      List<Member> slow =
+          new ArrayList<>(late.isEmpty() ? late : session.world().cluster().listening(late));
+      faults.forEach(fault -> slow.remove(fault.peer()));
       console.cluster(statuses, slow);
       recommendVersion();
-      console.healthy(statuses, slow, session.world().clock().sinceStart(), first, !unattended);
+      console.unreachable(faults);
+      List<Member> notNext = Stream.concat(started.stream(), slow.stream()).toList();
+      console.healthy(statuses, notNext, session.world().clock().sinceStart(), first, !unattended);
       finalHint.ifPresent(console::finished);
       return ExitCode.OK;
     }
 
     /**
-     * Returns the members that have sent no status although their peer port is open. The kernel
-     * accepts a connection however busy etcd is, and another run there would change nothing.
+     * Returns the listed members that have sent no status. One whose peer port is open is only
+     * slow: the kernel accepts a connection however busy etcd is.
      */
-    private List<Member> slowMembers(List<MemberStatus> statuses) {
-      List<Member> late =
-          config.members().stream()
-              .filter(
-                  m ->
-                      statuses.stream().anyMatch(s -> s.isAt(m.address()) && s.version().isEmpty()))
-              .toList();
-      return late.isEmpty() ? late : session.world().cluster().listening(late);
+    private List<Member> lateMembers(List<MemberStatus> statuses) {
+      return config.members().stream()
+          .filter(
+              m -> statuses.stream().anyMatch(s -> s.isAt(m.address()) && s.version().isEmpty()))
+          .toList();
+    }
+
+    /** Returns those of the members that have started, according to the cluster or the seed. */
+    private List<Member> started(List<Member> members, List<MemberStatus> statuses) {
+      List<Member> recorded = members.isEmpty() ? members : session.startedMembers();
+      return members.stream()
+          .filter(
+              m ->
+                  recorded.contains(m)
+                      || statuses.stream()
+                          .anyMatch(s -> s.isAt(m.address()) && s.member().published()))
+          .toList();
     }
 
     private int waiting(HealthCheck.Verdict health) {
@@ -221,12 +240,16 @@ public final class ApplyCommand extends MemberCommand implements Callable<Intege
         return cannotWrite(outage.get());
       }
       recommendVersion();
-      int silent = health.silent().size();
+      List<Member> silent = health.silent();
+      // Only a shared seed tells that a member has not started.
+      List<Member> started = session.facts().seed().shared() ? started(silent, List.of()) : silent;
+      List<Member> next = silent.stream().filter(member -> !started.contains(member)).toList();
+      console.unreachable(session.faults(started));
+      String count = "%d of %d up".formatted(health.up(), health.up() + silent.size());
       return console.finished(
-          (console.isForUp()
-                  ? "%d of %d up, not yet: %s"
-                  : "%d of %d up; run etcd-bootstrap on the next: %s")
-              .formatted(health.up(), health.up() + silent, MemberConsole.names(health.silent())));
+          console.isForUp() || next.isEmpty()
+              ? count + ", not yet: " + MemberConsole.names(silent)
+              : count + "; run etcd-bootstrap on the next: " + MemberConsole.names(next));
     }
 
     /**
@@ -234,10 +257,11 @@ public final class ApplyCommand extends MemberCommand implements Callable<Intege
      * run that fails at boot is repeated for ever.
      */
     private int cannotWrite(Outage outage) {
-      console.outage(outage);
-      // The ways out, in case the silent members never come back.
-      List<String> recovery = DisasterRecovery.ofSurvivor(session.facts(), config);
-      console.tell(Message.Kind.ADVICE, MessageText.footer(recovery).stripTrailing());
+      console.outage(session, outage);
+      if (outage.mayBeLost()) {
+        List<String> recovery = DisasterRecovery.ofSurvivor(session.facts(), config);
+        console.tell(Message.Kind.ADVICE, MessageText.footer(recovery).stripTrailing());
+      }
       if (unattended) {
         console.log.note(outage.words());
         return ExitCode.OK;

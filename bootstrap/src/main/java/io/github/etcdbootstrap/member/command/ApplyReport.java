@@ -135,13 +135,13 @@ public final class ApplyReport extends MemberConsole {
   /**
    * Prints the result of a successful run, and what to do next.
    *
-   * @param slow the members that run, but have not answered in time
+   * @param silent the members that have started, but have not answered
    * @param first whether the member has started for the first time
    * @param attended whether somebody is there to run the program on the next host
    */
   void healthy(
       List<MemberStatus> statuses,
-      List<Member> slow,
+      List<Member> silent,
       Duration took,
       boolean first,
       boolean attended) {
@@ -149,8 +149,8 @@ public final class ApplyReport extends MemberConsole {
     String words = "%s is a healthy member (%d s).".formatted(config.self().name(), seconds);
     boolean isAlone = config.others().isEmpty();
     boolean isKnown = isAlone || !statuses.isEmpty();
-    String hosts = isKnown ? nextHosts(statuses, slow) : "";
-    boolean areAllUp = !isAlone && isKnown && hosts.isEmpty() && slow.isEmpty();
+    String hosts = isKnown ? nextHosts(statuses, silent) : "";
+    boolean areAllUp = !isAlone && isKnown && hosts.isEmpty() && silent.isEmpty();
     result(
         painted("green", words)
             + (areAllUp ? " All %d members are up.".formatted(config.members().size()) : ""));
@@ -164,23 +164,23 @@ public final class ApplyReport extends MemberConsole {
   }
 
   /**
-   * Returns the members whose etcd does not run; if all run, those with another version than this
-   * one.
+   * Returns the members that are still to be set up; if there are none, those with another version
+   * than this one.
    */
-  private String nextHosts(List<MemberStatus> statuses, List<Member> slow) {
-    String silent =
+  private String nextHosts(List<MemberStatus> statuses, List<Member> silent) {
+    String missing =
         names(
             config.others().stream()
                 .filter(m -> statuses.stream().noneMatch(s -> s.answersAt(m.address())))
-                .filter(m -> !slow.contains(m))
+                .filter(m -> !silent.contains(m))
                 .toList());
     String wanted = config.release().version().toString();
-    return silent.isEmpty()
+    return missing.isEmpty()
         ? statuses.stream()
             .filter(s -> !s.version().isEmpty() && !s.version().equals(wanted))
             .map(s -> "%s, which runs etcd %s".formatted(name(s), s.version()))
             .collect(Collectors.joining("; "))
-        : silent;
+        : missing;
   }
 
   private void printInstalled() {

@@ -1,6 +1,9 @@
 package io.github.etcdbootstrap.member.command;
 
 import io.github.etcdbootstrap.core.command.Console;
+import io.github.etcdbootstrap.core.message.Message;
+import io.github.etcdbootstrap.core.message.WaysBack;
+import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.model.NodeConfig;
 import io.github.etcdbootstrap.core.port.Cluster.MemberStatus;
@@ -9,10 +12,13 @@ import io.github.etcdbootstrap.core.port.Host;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.MessageText;
 import io.github.etcdbootstrap.core.port.Refusal;
+import io.github.etcdbootstrap.core.port.Renumbering;
+import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.text.Problem;
-import io.github.etcdbootstrap.core.text.Remedy;
+import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.member.change.EtcdLogCauses;
 import io.github.etcdbootstrap.member.facts.EtcdLog;
+import io.github.etcdbootstrap.member.facts.PeerFault;
 import io.github.etcdbootstrap.member.plan.DiskTrouble;
 import io.github.etcdbootstrap.member.plan.HealthCheck;
 import io.github.etcdbootstrap.member.plan.Outage;
@@ -25,6 +31,9 @@ import java.util.stream.Collectors;
 
 /** Prints what a command finds and does on a member's host. */
 public class MemberConsole extends Console {
+  /** The place of the seed in docs/each-pi.md. */
+  private static final String USUAL_SEED = "/media/usb/seed";
+
   /** The host's log of runs; null if this run does not change the host. */
   RunLog log;
 
@@ -58,25 +67,28 @@ public class MemberConsole extends Console {
    */
   void notHealthy(Session session, boolean alarm) {
     if (!alarm || !alarms(session.world().cluster().statuses())) {
-      down(session, session.outage());
+      if (!down(session, session.outage())) {
+        toDo("look at %s and %s".formatted(Layout.LOG, Layout.SERVICE_LOG));
+      }
     }
   }
 
-  /** Prints why the member is down. If it only waits for others, its own log does not help. */
-  void down(Session session, Optional<Outage> outage) {
-    outage.ifPresent(this::outage);
-    if (outage.filter(o -> !o.silent().contains(session.config().self())).isPresent()) {
-      return;
+  /**
+   * Prints why the member is down, and returns false if no cause was found. If it only waits for
+   * others, its own log does not help.
+   */
+  boolean down(Session session, Optional<Outage> outage) {
+    outage.ifPresent(found -> outage(session, found));
+    if (outage.filter(found -> !found.isExplainedByLogOf(session.config().self())).isPresent()) {
+      return true;
     }
     Host host = session.world().host();
     // First, since a log on a full disk ends before the cause.
     Optional<Problem> disk = DiskTrouble.find(host, session.config().dataDir());
     disk.ifPresent(p -> tell(MessageText.evidence(p.cause())));
     Optional<Problem> cause = disk.or(() -> causeInLog(host));
-    toDo(
-        cause
-            .map(Problem::fix)
-            .orElse(Remedy.of("look at %s and %s".formatted(Layout.LOG, Layout.SERVICE_LOG))));
+    cause.map(Problem::fix).ifPresent(this::toDo);
+    return cause.isPresent();
   }
 
   private Optional<Problem> causeInLog(Host host) {
@@ -85,9 +97,53 @@ public class MemberConsole extends Console {
     return cause;
   }
 
-  /** Prints that a cluster which has run before has no majority. */
-  void outage(Outage outage) {
-    tell(new Problem(outage.words(), outage.remedy()));
+  /** Prints why the cluster has no majority, and how to get it back. */
+  void outage(Session session, Outage outage) {
+    tell("error: " + outage.words());
+    if (outage.renumbering().isPresent()) {
+      waysBack(session.world().seed(), outage.renumbering().get());
+      return;
+    }
+    List<PeerFault> others =
+        outage.faults().stream()
+            .filter(fault -> !fault.peer().equals(session.config().self()))
+            .toList();
+    others.forEach(fault -> tell(MessageText.evidence(fault.words())));
+    PeerFault.remedies(others, isForUp()).forEach(this::toDo);
+    if (!outage.neverStarted().isEmpty()) {
+      toDo("start etcd on each member that was added");
+    }
+  }
+
+  private void waysBack(Seed seed, Renumbering moved) {
+    if (isForUp()) {
+      tell(Message.Kind.ADDRESSES, moved.data());
+    } else if (seed.read(Seed.REVISION).isPresent()) {
+      toDo("to see the way back, on your own machine: etcd-bootstrap up");
+    } else {
+      String place = seed.isOnCard() ? USUAL_SEED : Shell.quote(seed.place());
+      String issue =
+          "on your own machine: etcd-bootstrap seed init --seed %s --ca-dir seed-ca"
+              .formatted(place);
+      toDo(
+          "take one of these two ways, with the seed of the stick or share at %s wherever you type"
+              .formatted(place));
+      List<String> ways =
+          new WaysBack(moved)
+              .lines(
+                  place + "/" + ClusterSpec.FILE,
+                  pis ->
+                      List.of(issue, "on %s: etcd-bootstrap apply --seed %s".formatted(pis, place)),
+                  "here: etcd-bootstrap restore --seed " + place);
+      tell(Message.Kind.ADVICE, MessageText.footer(ways).stripTrailing());
+    }
+  }
+
+  /** Warns of members that should be up, but that this host does not reach. */
+  void unreachable(List<PeerFault> faults) {
+    faults.forEach(fault -> warning("cannot reach " + fault.words()));
+    PeerFault.remedies(faults, isForUp())
+        .forEach(remedy -> tell(Message.Kind.WARNING, MessageText.toDo(remedy)));
   }
 
   boolean alarms(List<MemberStatus> statuses) {

@@ -7,9 +7,11 @@ import io.github.etcdbootstrap.core.model.IpAddress;
 import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.model.NodeConfig;
 import io.github.etcdbootstrap.core.port.Cluster.MemberList;
+import io.github.etcdbootstrap.core.port.Cluster.PeerPage;
 import io.github.etcdbootstrap.core.port.Founders.Meeting;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Json;
+import io.github.etcdbootstrap.core.text.NetworkErrors;
 import io.github.etcdbootstrap.core.text.SafeText;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -25,6 +27,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
 
 /** Answers the other founders on this host's port 2380, and asks them on theirs. */
 final class PeerMeeting implements Meeting, AutoCloseable {
@@ -42,6 +45,7 @@ final class PeerMeeting implements Meeting, AutoCloseable {
   private final SSLContext context;
   private final MeetingServer server;
   private final long began;
+  private final Map<Member, PeerPage> failures = new ConcurrentHashMap<>();
   private volatile boolean met;
 
   /** The peer URLs, separated by commas, of a member that joined after the founding. */
@@ -151,6 +155,7 @@ final class PeerMeeting implements Meeting, AutoCloseable {
     if (member.isEmpty()) {
       return Presence.ABSENT;
     }
+    failures.remove(member.get());
     try {
       EtcdPage meeting = port.get(member.get(), PATH);
       if (meeting.isOk()) {
@@ -158,7 +163,14 @@ final class PeerMeeting implements Meeting, AutoCloseable {
       }
       EtcdPage members = port.get(member.get(), "/members");
       return members.isOk() ? ofEtcd(members) : Presence.ABSENT;
-    } catch (IOException | BadInput | IllegalArgumentException e) {
+    } catch (IOException e) {
+      PeerPage.Answer answer =
+          e instanceof SSLException ? PeerPage.Answer.UNREADABLE : PeerPage.Answer.SILENT;
+      failures.put(
+          member.get(),
+          new PeerPage(member.get(), answer, Optional.empty(), NetworkErrors.describe(e)));
+      return Presence.ABSENT;
+    } catch (BadInput | IllegalArgumentException e) {
       return Presence.ABSENT;
     }
   }
@@ -176,6 +188,13 @@ final class PeerMeeting implements Meeting, AutoCloseable {
         own.flatMap(list::member).filter(m -> !m.published()).isPresent()
             || list.members().isEmpty();
     return neverRan ? Presence.STARTED : Presence.KNOWS_US;
+  }
+
+  @Override
+  public Optional<Failures> failures() {
+    List<PeerPage> pages =
+        config.others().stream().flatMap(other -> Stream.ofNullable(failures.get(other))).toList();
+    return Optional.of(new Failures(config.self(), pages));
   }
 
   @Override

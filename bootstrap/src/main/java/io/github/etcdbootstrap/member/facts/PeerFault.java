@@ -100,9 +100,7 @@ public record PeerFault(Member peer, Kind kind, String seen) {
       case BLOCKED -> OPEN_PORTS;
       case REFUSED -> (isForUp ? "" : run + "; ") + "if etcd runs there, " + OPEN_PORTS;
       case EXPIRED ->
-          isForUp
-              ? "check `date` on each Pi"
-              : run + ", with the seed that has the renewed certificates";
+          isForUp ? "check `date` on each Pi" : run + ", with renewed certificates in the seed";
       case UNTRUSTED ->
           "check `date` on each Pi" + (isForUp ? "" : ", then " + run + " with the same seed");
       case BUSY -> "if that lasts, look at %s on %s".formatted(Layout.LOG, names);

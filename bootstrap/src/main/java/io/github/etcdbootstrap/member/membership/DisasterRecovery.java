@@ -5,6 +5,7 @@ import io.github.etcdbootstrap.core.model.NodeConfig;
 import io.github.etcdbootstrap.core.port.Cluster.ListedMember;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.Refusal;
+import io.github.etcdbootstrap.core.port.Renumbering;
 import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.member.facts.Facts;
@@ -18,22 +19,18 @@ import java.util.stream.Collectors;
  * so the owner must choose.
  */
 public record DisasterRecovery(Facts facts, NodeConfig config) implements Evidence {
-  /**
-   * The remedy if all addresses have changed at once. etcd listens at the address in cluster.yml,
-   * and its peers accept it only from an address that its certificate names.
-   */
+  /** The remedy if all addresses have changed at once. `WaysBack` has the commands. */
   public static final String RENUMBERED =
-      "put the old addresses back into cluster.yml and run `seed init`; give each host its old"
-          + " address (ip address add OLD/24 dev eth0; if both are in one network, replace the new"
-          + " one, in one line since ssh breaks off: ip address del NEW/24 dev eth0; ip address"
-          + " add OLD/24 dev eth0), and run etcd-bootstrap on each until all are healthy; then"
-          + " change ONE member at a time: cluster.yml, `seed init`, its address, and a run there";
+      "go back to the old ones, then change one member at a time; on a host that has its data, `etcd-bootstrap status` prints the commands";
 
   /** The words before a command that changes the seed. */
   static final String IN_EACH_SEED = "in the seed (in each copy, if hosts have their own): ";
 
   Refusal refusal(String reason) {
-    if (isMajorityRunning()) {
+    if (Renumbering.of(config, facts.identity(), pages().toList()).isPresent()) {
+      return Refusal.mayPass(
+          reason, describeMarksAndPeers(), "the members' addresses have changed: " + RENUMBERED);
+    } else if (isMajorityRunning()) {
       return Refusal.mayPass(
           reason,
           describeMarksAndPeers(),
@@ -47,7 +44,7 @@ public record DisasterRecovery(Facts facts, NodeConfig config) implements Eviden
     }
     List<String> commands = new ArrayList<>();
     commands.add(
-        "start the other members (check power and cables), so that they form a quorum; then run"
+        "start the other members (check power, cables and firewalls), so that they form a quorum; then run"
             + " etcd-bootstrap on each that is not healthy");
     commands.add("is a disk not mounted? Mount it, then run again");
     if (!seed().shared()) {
@@ -139,7 +136,7 @@ public record DisasterRecovery(Facts facts, NodeConfig config) implements Eviden
   }
 
   /** Returns the command that restores the cluster without these members. */
-  static String restore(String file, List<Member> lost) {
+  public static String restore(String file, List<Member> lost) {
     return "etcd-bootstrap restore"
         + file
         + lost.stream().map(m -> " --lost " + m.name()).collect(Collectors.joining());

@@ -7,6 +7,7 @@ import io.github.etcdbootstrap.core.model.MemberName;
 import io.github.etcdbootstrap.core.model.NodeConfig;
 import io.github.etcdbootstrap.core.port.Cluster.MemberList;
 import io.github.etcdbootstrap.core.port.Refusal;
+import io.github.etcdbootstrap.core.port.Renumbering;
 import io.github.etcdbootstrap.member.facts.Facts;
 import java.util.List;
 import java.util.Optional;
@@ -113,6 +114,15 @@ public record RestoreCheck(Facts facts, NodeConfig config, Set<MemberName> lost)
               "then, on one of them: etcd-bootstrap restore FILE",
               Refusal.SEE_STATUS));
     }
+    if (isMajorityRunning()
+        && Renumbering.of(config, facts.identity(), pages().toList()).isPresent()) {
+      return Optional.of(
+          Refusal.stands(
+              Renumbering.CAUSE,
+              describePeers(),
+              "to lose nothing, " + DisasterRecovery.RENUMBERED,
+              "or type on every other host: rc-service etcd stop; then run again"));
+    }
     return isMajorityRunning()
         ? Optional.of(
             Refusal.mayPass(
@@ -148,7 +158,7 @@ public record RestoreCheck(Facts facts, NodeConfig config, Set<MemberName> lost)
                 "%s cannot be reached, but may still run the cluster"
                     .formatted(String.join(", ", names)),
                 describePeers(),
-                "check their power, cables and cards, and run etcd-bootstrap on each",
+                "check their power, cables, firewalls and cards, and run etcd-bootstrap on each",
                 "only if they are gone for good: " + DisasterRecovery.restore("", unreachable())));
   }
 }

@@ -97,6 +97,9 @@ public final class ClusterRestore {
     if (isBegun()) {
       return Optional.empty();
     }
+    if (file.isEmpty()) {
+      refuse(new RenumberedRestore(world, session.facts(), config, lost).refusal());
+    }
     refuse();
     file.ifPresent(named -> requireFit(named, world.host().databaseState(named)));
     // Restoring needs programs and accounts, which a new card does not have yet.

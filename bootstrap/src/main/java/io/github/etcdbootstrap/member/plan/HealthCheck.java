@@ -3,9 +3,11 @@ package io.github.etcdbootstrap.member.plan;
 import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.model.NodeConfig;
 import io.github.etcdbootstrap.core.port.Cluster;
+import io.github.etcdbootstrap.core.port.Cluster.PeerPage;
 import io.github.etcdbootstrap.core.port.Deadline;
 import io.github.etcdbootstrap.core.port.Host;
 import io.github.etcdbootstrap.core.port.Layout;
+import io.github.etcdbootstrap.core.port.Renumbering;
 import io.github.etcdbootstrap.core.port.World;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.member.facts.EtcdLog;
@@ -38,7 +40,7 @@ public record HealthCheck(World world, NodeConfig config, boolean voter) {
    * The result of waiting.
    *
    * @param up how many members answer on their peer port (2380), including this one
-   * @param silent the members that do not answer: the next to run etcd-bootstrap on
+   * @param silent the members that do not answer
    * @param alarm whether the member is not healthy because of an etcd alarm
    */
   public record Verdict(Result result, int up, List<Member> silent, boolean alarm, String reason) {
@@ -47,7 +49,7 @@ public record HealthCheck(World world, NodeConfig config, boolean voter) {
 
     public enum Result {
       HEALTHY,
-      /** This member is up, but too few others are: etcd-bootstrap has not run on them yet. */
+      /** This member is up, but reaches too few others. */
       WAITING_FOR_OTHERS,
       /**
        * Something came up that needs a new plan: for example, etcd has found that its data is
@@ -65,6 +67,7 @@ public record HealthCheck(World world, NodeConfig config, boolean voter) {
     Duration lastMajority = start;
     Duration logRead = start;
     Optional<Voters> voters = Optional.empty();
+    boolean haveAllMoved = false;
     while (true) {
       Cluster.OwnHealth health = world.cluster().ownHealth(config.endpoints().metrics());
       if (health.healthy() && voter) {
@@ -74,7 +77,8 @@ public record HealthCheck(World world, NodeConfig config, boolean voter) {
       List<Member> silent = silent(expected);
       Duration now = world.clock().sinceStart();
       int up = expected.size() - silent.size();
-      boolean enough = up >= voters.map(Voters::majority).orElse(config.majority());
+      boolean enough =
+          !haveAllMoved && up >= voters.map(Voters::majority).orElse(config.majority());
       if (enough || !health.answers()) {
         lastMajority = now;
       }
@@ -95,7 +99,12 @@ public record HealthCheck(World world, NodeConfig config, boolean voter) {
         }
       }
       if (health.answers() && (due || voters.isEmpty() && !enough)) {
-        voters = askForVoters();
+        List<PeerPage> own = world.cluster().pages(List.of(config.self()));
+        voters = votersOn(own);
+        haveAllMoved =
+            Renumbering.of(config, world.host().identity(), own)
+                .filter(Renumbering::haveAllMoved)
+                .isPresent();
       }
       world.report().waiting(progress(up, silent), new Deadline(world.clock(), start, longest));
       world.clock().sleep(STEP);
@@ -137,8 +146,8 @@ public record HealthCheck(World world, NodeConfig config, boolean voter) {
   }
 
   /** Returns the voters as etcd itself lists them. It can do that without a quorum. */
-  private Optional<Voters> askForVoters() {
-    return Optional.of(Voters.of(config, world.cluster().pages(List.of(config.self())).stream()))
+  private Optional<Voters> votersOn(List<PeerPage> own) {
+    return Optional.of(Voters.of(config, own.stream()))
         .filter(listed -> listed.inInventory().contains(config.self()));
   }
 

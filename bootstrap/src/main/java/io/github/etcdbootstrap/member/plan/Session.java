@@ -1,6 +1,7 @@
 package io.github.etcdbootstrap.member.plan;
 
 import io.github.etcdbootstrap.core.model.EtcdId;
+import io.github.etcdbootstrap.core.model.Mark;
 import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.model.NodeConfig;
 import io.github.etcdbootstrap.core.model.ServiceFiles;
@@ -18,6 +19,7 @@ import io.github.etcdbootstrap.member.change.Change;
 import io.github.etcdbootstrap.member.change.FirstStartChange;
 import io.github.etcdbootstrap.member.facts.Facts;
 import io.github.etcdbootstrap.member.facts.Observer;
+import io.github.etcdbootstrap.member.facts.PeerFault;
 import io.github.etcdbootstrap.member.facts.SnapshotAge;
 import io.github.etcdbootstrap.member.facts.Voters;
 import io.github.etcdbootstrap.member.membership.TwoClusters;
@@ -99,9 +101,32 @@ public final class Session {
     return world.cluster().accessProblem(world.cluster().ownMetrics());
   }
 
-  /** Returns which members are missing if the cluster has run before and has no majority now. */
+  /** Returns which members are missing if the cluster should work, but has no majority. */
   public Optional<Outage> outage() {
-    return Outage.look(world.cluster(), config);
+    return Outage.look(world, config, startedMembers());
+  }
+
+  /** Returns the members whose first start in this cluster the seed records now. */
+  public List<Member> startedMembers() {
+    Facts.SeedFacts seed = observer.expectSeedCluster();
+    List<String> names =
+        seed.marks().stream()
+            .filter(
+                mark ->
+                    mark.state() == Mark.State.STARTED
+                        && seed.birth().filter(mark::belongsTo).isPresent())
+            .map(Mark::name)
+            .toList();
+    return config.members().stream()
+        .filter(member -> names.contains(member.name().value()))
+        .toList();
+  }
+
+  /** Asks these members on their peer ports, and returns why some cannot be reached. */
+  public List<PeerFault> faults(List<Member> members) {
+    return members.isEmpty()
+        ? List.of()
+        : PeerFault.among(world.cluster().pages(members), world.host(), config.self());
   }
 
   /** Returns the members that count for a majority, as this host's etcd lists them. */

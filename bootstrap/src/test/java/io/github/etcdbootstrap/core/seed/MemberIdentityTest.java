@@ -62,7 +62,7 @@ class MemberIdentityTest {
 
     assertThatThrownBy(() -> MemberIdentity.of(ExampleCluster.spec(), identity))
         .isInstanceOf(BadInput.class)
-        .hasMessage(
+        .hasMessageStartingWith(
             ("this host, %s with %s, matches no single member: %s\n  correct this host's name or address, or cluster.yml, "
                         + Phrases.WHOSE_MEMBERS_ARE
                         + " ")

@@ -145,6 +145,13 @@ public final class TestHosts implements AutoCloseable {
     return List.of("ip", "netns", "exec", netns);
   }
 
+  /** Runs a program of this machine in the network namespace of a host. */
+  Result inNetworkOf(int host, String... command) {
+    List<String> arguments = new ArrayList<>(List.of("ip", "netns", "exec", netns + "." + host));
+    arguments.addAll(List.of(command));
+    return LocalCommand.run(Map.of(), TIMEOUT, arguments);
+  }
+
   /** Cuts the power. Everything that was not flushed to the cards is lost. */
   public void powerCut(Integer... hosts) {
     onEach("power-cut", hosts);

@@ -216,7 +216,10 @@ class FoundersMeetingTest {
     assertThat(world.clock.sinceStart()).isBetween(Duration.ofMinutes(10), Duration.ofSeconds(602));
     assertThat(happened).doesNotContain("say met");
     assertThat(world.host.look(CARD)).isEqualTo(FileState.ABSENT);
-    assertThat(world.report.waits).last().asString().endsWith(": run etcd-bootstrap there too");
+    assertThat(world.report.waits)
+        .last()
+        .asString()
+        .endsWith(": run etcd-bootstrap there too, and let port 2380 through its firewall");
   }
 
   /** Alpine mounts sticks read-only by a line of its own in /etc/fstab. */

@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.message.MembersTableTest;
+import io.github.etcdbootstrap.core.model.Birth;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.EtcdVersion;
+import io.github.etcdbootstrap.core.model.Founder;
 import io.github.etcdbootstrap.core.model.HostPath;
+import io.github.etcdbootstrap.core.model.Mark;
 import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.model.NodeFile;
 import io.github.etcdbootstrap.core.model.Ownership;
@@ -17,6 +20,7 @@ import io.github.etcdbootstrap.core.port.Cluster.PeerPage;
 import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.LocalMember.OwnHealth;
+import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.member.command.FakeSessions.Ran;
 import io.github.etcdbootstrap.member.plan.ExampleCluster;
@@ -89,18 +93,15 @@ class ApplyCommandTest {
     FakeSessions sessions = on(3);
     sessions.world.cluster.health = () -> new OwnHealth(true, true, "");
     sessions.world.cluster.statuses.addAll(
-        List.of(
-            MembersTableTest.status(1, true),
-            MembersTableTest.status(2, false),
-            MembersTableTest.silent(3)));
+        List.of(MembersTableTest.status(1, true), MembersTableTest.status(2, false)));
     assertThat(sessions.run("apply").out())
         .endsWith(
             """
-              cluster       x-k3s-m-1 leader, x-k3s-m-2 follower, x-k3s-m-3 down
+              cluster       x-k3s-m-1 leader, x-k3s-m-2 follower, x-k3s-m-3 not started yet
             x-k3s-m-1 is a healthy member (1 s). Next: run the same command on x-k3s-m-3.
             """);
 
-    sessions.world.cluster.statuses.set(2, MembersTableTest.status(3, false));
+    sessions.world.cluster.statuses.add(MembersTableTest.status(3, false));
     sessions.world.host.setOwnership(ExampleCluster.DATA, Ownership.root(0755));
     assertThat(sessions.run("apply").out()).endsWith(" (1 s). All 3 members are up.\n");
   }
@@ -123,9 +124,11 @@ class ApplyCommandTest {
                 slow, Cluster.PeerPage.Answer.UNREADABLE, Optional.empty(), "no answer in time"));
     sessions.world.host.setOwnership(ExampleCluster.DATA, Ownership.root(0755));
 
-    assertThat(sessions.run("apply").out())
+    Ran ran = sessions.run("apply");
+    assertThat(ran.out())
         .contains("x-k3s-m-2 slow to answer, x-k3s-m-3 down\n")
-        .endsWith(Phrases.RUN_SAME_COMMAND_ON + " x-k3s-m-3.\n");
+        .doesNotContain(Phrases.RUN_SAME_COMMAND_ON);
+    assertThat(ran.err()).contains("cannot reach x-k3s-m-3").doesNotContain("x-k3s-m-2");
   }
 
   @Test
@@ -200,6 +203,9 @@ class ApplyCommandTest {
     assertThat(ran.out())
         .contains("\n  newer etcd    3.5.33 fixes bugs that can lose data; set it in cluster.yml");
     assertThat(sessions.run("plan").err()).contains(notes.warnings());
+    assertThat(sessions.run("verify").err())
+        .contains(notes.summary().orElseThrow())
+        .doesNotContain(notes.warnings());
     assertThat(sessions.run().out()).doesNotContain("warnings");
   }
 
@@ -274,11 +280,54 @@ class ApplyCommandTest {
     assertThat(ran.err())
         .contains(
             "error: the cluster cannot be written to: 1 of 3 members up, silent: x-k3s-m-2"
-                + " (192.168.7.12), x-k3s-m-3 (192.168.7.13)\n"
-                + "  do: look at their power, cable and card; then run etcd-bootstrap on each")
+                + " (192.168.7.12), x-k3s-m-3 (192.168.7.13)\n",
+            "  do: check power, cable, address and card of x-k3s-m-2, x-k3s-m-3; then run")
         .doesNotContain("/var/log/etcd/etcd.log");
     assertThat(ran.err().contains("\n \n  Only if too many members are gone for good"))
         .isEqualTo(command.startsWith("apply"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "SILENT, no answer in time, do: let TCP ports 2379 and 2380",
+    "SILENT, no connection: No route to host, do: let TCP ports 2379 and 2380",
+    "SILENT, no connection: Connection refused, a firewall rejects the port",
+    "UNREADABLE, TLS: PKIX path validation failed: validity check failed, do: run etcd-bootstrap on x-k3s-m-2",
+    "UNREADABLE, TLS: Received fatal alert: bad_certificate, do: check `date`"
+  })
+  void pisThatAreOnNeedNoRestore(PeerPage.Answer answer, String seen, String advice) {
+    FakeSessions sessions = on(3);
+    sessions.run();
+    addRunningCluster(sessions.world);
+    for (Member other : sessions.world.config.others()) {
+      sessions.world.host.neighbours.add(other.address());
+      sessions.world.cluster.pages.put(
+          other, () -> new PeerPage(other, answer, Optional.empty(), seen));
+    }
+
+    Ran ran = sessions.run();
+
+    assertThat(ran.exit()).isOne();
+    assertThat(ran.err()).contains("port 2380: " + seen, advice).doesNotContain("restore");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, apply, 0", "2, apply, 1", "2, apply --unattended, 0"})
+  void aMemberThatHasStartedIsNotTheNext(int started, String command, int exit) {
+    FakeSessions sessions = on(3);
+    sessions.run();
+    Birth birth = Birth.read(Birth.FILE, sessions.world.seed.files.get(Birth.FILE));
+    for (Founder other : birth.founders().subList(1, 1 + started)) {
+      sessions.world.seed.files.put(
+          Seed.MARKS + "/" + Mark.fileName(other.name().value(), other.id(), Mark.State.STARTED),
+          Content.of(""));
+    }
+
+    Ran ran = sessions.run(command.split(" "));
+
+    assertThat(ran.exit()).isEqualTo(exit);
+    assertThat(ran.out()).doesNotContain("x-k3s-m-2");
+    assertThat(ran.err()).contains("x-k3s-m-2 (192.168.7.12), port 2380").doesNotContain("restore");
   }
 
   private static PeerPage addRunningCluster(FakeWorld world) {
@@ -306,8 +355,7 @@ class ApplyCommandTest {
     Ran ran = sessions.run();
 
     assertThat(ran.out()).startsWith("nothing to change: x-k3s-m-1 is a healthy member");
-    assertThat(ran.err())
-        .contains("warning: x-k3s-m-2 (192.168.7.12) does not answer: run etcd-bootstrap there\n");
+    assertThat(ran.err()).contains("warning: cannot reach x-k3s-m-2 (192.168.7.12), port 2380: ");
   }
 
   @Test

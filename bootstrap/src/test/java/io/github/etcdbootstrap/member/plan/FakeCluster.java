@@ -92,7 +92,7 @@ public class FakeCluster implements Cluster {
   }
 
   protected static PeerPage silent(Member member) {
-    return new PeerPage(member, PeerPage.Answer.SILENT, Optional.empty(), "connection refused");
+    return new PeerPage(member, PeerPage.Answer.SILENT, Optional.empty(), "no answer in time");
   }
 
   /** The lineages that running members report. */

@@ -143,7 +143,7 @@ class HealthCheckTest {
 
     assertThat(prove().result()).isEqualTo(Result.WAITING_FOR_OTHERS);
     assertThat(world.clock.sinceStart()).isLessThan(Duration.ofSeconds(20));
-    assertThat(Outage.look(world.cluster, world.config).orElseThrow().words())
+    assertThat(Outage.look(world.world(), world.config, List.of()).orElseThrow().words())
         .isEqualTo(
             Phrases.CLUSTER_CANNOT_BE_WRITTEN_TO
                 + ": 2 of 4 members up, silent: x-k3s-m-3 (192.168.7.13),"

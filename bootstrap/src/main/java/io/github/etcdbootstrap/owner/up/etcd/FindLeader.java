@@ -59,9 +59,8 @@ public record FindLeader(UpContext context) implements FleetStep {
             .toList();
     SilentMembers others = new SilentMembers(silent, context.members().size());
     return silent.isEmpty() || others.hasMajority()
-        ? "error: no member of etcd is the leader, so the cluster cannot work now\n  do: run again in a"
-            + " minute, and check the network between the Pis if this stays: "
-            + context.next()
+        ? "error: no member of etcd is the leader, so the cluster cannot work now\n  do: check the network between the Pis, and their firewalls for TCP port 2380; then see: "
+            + context.next().status()
         : "error: etcd has no leader. %s\n%s"
             .formatted(others.state(), context.next().remedies(others, context.cardAdvice()));
   }

@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.owner.up.host;
 import io.github.etcdbootstrap.core.message.Message;
 import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.HostFailure;
+import io.github.etcdbootstrap.core.port.Renumbering;
 import io.github.etcdbootstrap.core.text.Problem;
 import java.util.List;
 import java.util.Optional;
@@ -50,6 +51,11 @@ public record HostResult(
         .filter(message -> message.kind() == kind)
         .map(Message::text)
         .collect(Collectors.joining());
+  }
+
+  /** Returns the members' old and new addresses, if their change has cost the quorum. */
+  public Optional<Renumbering> renumbering() {
+    return Renumbering.read(text(Message.Kind.ADDRESSES));
   }
 
   /** Returns what the command has found or done. */

@@ -5,11 +5,15 @@ import io.github.etcdbootstrap.core.message.CardAdvice;
 import io.github.etcdbootstrap.core.message.CommandNames;
 import io.github.etcdbootstrap.core.message.Message;
 import io.github.etcdbootstrap.core.message.SilentMembers;
+import io.github.etcdbootstrap.core.message.WaysBack;
+import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.MessageText;
+import io.github.etcdbootstrap.core.port.Renumbering;
 import io.github.etcdbootstrap.core.text.Remedy;
+import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import java.time.Duration;
@@ -65,6 +69,11 @@ public record UpOutcome(
    * @param cards how Pis get new cards
    */
   public String advice(SuggestedCommand next, CardAdvice cards) {
+    Optional<Renumbering> moved =
+        results.stream().flatMap(end -> end.renumbering().stream()).findFirst();
+    if (moved.isPresent()) {
+      return waysBack(moved.get(), next);
+    }
     Stream<Destination> unknown =
         missing.stream()
             .map(HostSurvey.Missing::destination)
@@ -76,6 +85,28 @@ public record UpOutcome(
             () ->
                 "Some hosts need attention, see above. Once that is fixed:\n  "
                     + next.again(unknown));
+  }
+
+  /** The commands name the hosts, since this machine does not reach their old addresses. */
+  private String waysBack(Renumbering moved, SuggestedCommand next) {
+    String logins =
+        Stream.concat(
+                results.stream().map(end -> end.host().destination()),
+                missing.stream().map(HostSurvey.Missing::destination))
+            .map(
+                to ->
+                    Shell.quote(
+                        new Destination(Optional.empty(), to.user(), to.host(), to.port())
+                            .toString()))
+            .sorted()
+            .collect(Collectors.joining(" "));
+    return String.join(
+        "\n",
+        new WaysBack(moved)
+            .lines(
+                place + "/" + ClusterSpec.FILE,
+                any -> List.of("here: " + next.with(logins)),
+                "here: " + next.of(Job.RestoreJob.NEWEST)));
   }
 
   /** Returns the members that were not reached, if that is the only problem. */

@@ -5,11 +5,14 @@ import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.Job.RestoreJob;
 import io.github.etcdbootstrap.owner.up.host.Progress;
+import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Asks the owner to confirm a restore. If the cluster may be running, the answer is its name, which
@@ -39,7 +42,7 @@ record RestorePrompt(
 
   /** Returns true if the program has chosen the data without hearing from every member. */
   private boolean mayMissNewerData() {
-    return file.isEmpty() && !silent.expected().isEmpty();
+    return file.isEmpty() && !missing().isEmpty();
   }
 
   /** The reason why this restore is refused without a question. */
@@ -50,8 +53,7 @@ record RestorePrompt(
               missing() + " cannot be reached, and would continue with the old data",
               "make sure that they are on and connected, then run it again"));
     }
-    long withData = survey.hosts().stream().filter(RestoreChoice::hasData).count();
-    return source.own() && withData > spec.members().size() / 2
+    return source.own() && hasQuorumData() && !isRenumbered()
         ? Optional.of(
             Refusal.stands(
                 "a quorum of members has its data, so nothing is lost",
@@ -60,8 +62,38 @@ record RestorePrompt(
         : Optional.empty();
   }
 
+  private List<ReachedHost> withData() {
+    return survey.hosts().stream().filter(RestoreChoice::hasData).toList();
+  }
+
+  private boolean hasQuorumData() {
+    return withData().size() > spec.members().size() / 2;
+  }
+
+  /** Asks a running member whether new addresses keep the others from finding it. */
+  private boolean isRenumbered() {
+    ReachedHost host = RestoreChoice.furthest(survey.hosts());
+    return host.report().dataRevision() > 0
+        && host.program().ask("status").renumbering().isPresent();
+  }
+
+  /** Returns the hosts among whose data the program has chosen although none of it is lost. */
+  private List<ReachedHost> compared() {
+    return file.isEmpty() && !runs() && hasQuorumData() ? withData() : List.of();
+  }
+
+  private List<String> withUnknownRevision() {
+    return compared().stream()
+        .filter(host -> host.report().dataRevision() == 0)
+        .map(ReachedHost::name)
+        .toList();
+  }
+
   private String missing() {
-    return silent.expectedNames();
+    return Stream.concat(
+            silent.expected().stream().map(member -> member.name().value()),
+            withUnknownRevision().stream())
+        .collect(Collectors.joining(", "));
   }
 
   /** Describes the state of the cluster and what the restore does. */
@@ -89,6 +121,13 @@ record RestorePrompt(
   boolean isConfirmed(Progress view, boolean yes, boolean terminal) {
     boolean byName = runs() || mayRunElsewhere();
     view.say(description());
+    for (ReachedHost host : compared()) {
+      long revision = host.report().dataRevision();
+      view.say(
+          "  "
+              + host.name()
+              + (revision > 0 ? " has revision " + revision : " does not tell its revision"));
+    }
     source.database().stream()
         .flatMap(read -> read.state().notes().stream())
         .forEach(note -> view.say("  " + note));
@@ -123,7 +162,12 @@ record RestorePrompt(
       return Refusal.stands(reason, "run the same command on a terminal, or add --yes");
     }
     List<String> remedies =
-        new ArrayList<>(List.of(silent.switchOn(), silent.declareGone(file, next)));
+        new ArrayList<>(
+            silent.expected().isEmpty()
+                ? List.of(
+                    "start etcd there, so that it tells its revision: " + next,
+                    "or decide on a terminal")
+                : List.of(silent.switchOn(), silent.declareGone(file, next)));
     if (!mayRunElsewhere()) {
       remedies.add("or name the snapshot: " + next.withoutQuestion(RestoreJob.of("FILE")));
     }

@@ -47,7 +47,11 @@ record RestoreSteps(SeedSnapshots here, ClusterSpec spec, Progress view, Instant
     }
     PendingRestore kept = pending.isDataKept() ? pending : keepSnapshot(pending, hosts);
     onEach(hosts, HostReport::runsK3s, this::stopK3s);
-    onEach(hosts, look -> look.runsEtcd() && !pending.own(), this::stopEtcd);
+    // The host whose own data is used needs its etcd to read the log.
+    onEach(
+        hosts.stream().filter(host -> !pending.own() || host != chosen).toList(),
+        HostReport::runsEtcd,
+        this::stopEtcd);
     if (!kept.isDataKept()) {
       keepDatabase(kept, chosen);
     }

@@ -1,0 +1,100 @@
+package io.github.etcdbootstrap.core.message;
+
+import io.github.etcdbootstrap.core.model.IpAddress;
+import io.github.etcdbootstrap.core.port.Renumbering;
+import io.github.etcdbootstrap.core.port.Renumbering.Move;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The steps after a new router. Only a quorum can change a member's address, so the members get
+ * their old ones back for a while.
+ */
+public record WaysBack(Renumbering change) {
+  private static final String COMMAND = "     ";
+
+  /**
+   * Returns the two ways back, the one that loses nothing first.
+   *
+   * @param file the cluster.yml that the owner has to edit
+   * @param apply returns the lines that bring an edit to the named Pis
+   * @param restore the line that restores a member's own data
+   */
+  public List<String> lines(String file, Function<String, List<String>> apply, String restore) {
+    List<Move> moved = change.moved();
+    List<String> lines = new ArrayList<>();
+    if (moved.stream()
+        .anyMatch(
+            move -> change.members().stream().anyMatch(other -> other.from().equals(move.to())))) {
+      lines.add(
+          "To lose nothing, give each Pi its old address again, in the router or in /etc/network/interfaces. Then:");
+      addEdit(lines, file, moved, Move::from, apply.apply("each Pi"));
+    } else {
+      lines.add(
+          "This way loses nothing, and needs no old router. Keep this text, be root on the Pis, and reboot none until the end.");
+      lines.add(
+          "1. Add the old addresses. The quorum returns once most Pis have taken the change.");
+      moved.forEach(move -> lines.add(addOldAddress(move)));
+      addEdit(lines, file, moved, Move::from, apply.apply("each Pi"));
+      for (int i = 0; i < moved.size(); i++) {
+        Move move = moved.get(i);
+        List<Move> later = moved.subList(i + 1, moved.size());
+        lines.add("%d. Once all are healthy, move %s.".formatted(i + 2, move.name()));
+        // The kernel deletes the routes of step 1 together with their source address.
+        lines.add(address(move, "del") + routes(later.stream().map(Move::from), ""));
+        addEdit(
+            lines,
+            file,
+            List.of(move),
+            Move::to,
+            apply.apply(later.isEmpty() ? move.name() + ", then on the others" : move.name()));
+      }
+    }
+    lines.add(
+        "Or restore the newest data that a member has. That is quicker, but may lose the last writes:");
+    lines.add(COMMAND + restore);
+    return lines;
+  }
+
+  /** etcd accepts a peer only from the address in its certificate, so the routes set the source. */
+  private String addOldAddress(Move own) {
+    Stream<IpAddress> others =
+        change.members().stream()
+            .filter(move -> !move.equals(own))
+            .flatMap(move -> Stream.of(move.from(), move.to()));
+    return address(own, "add") + routes(others, " src " + own.from());
+  }
+
+  private String address(Move move, String verb) {
+    return COMMAND
+        + "on %s: ip address %s %s/%d dev %s"
+            .formatted(
+                move.name(), verb, move.from(), move.from().isV4() ? 32 : 128, change.device());
+  }
+
+  private String routes(Stream<IpAddress> to, String source) {
+    String addresses = to.distinct().map(IpAddress::value).collect(Collectors.joining(" "));
+    return addresses.isEmpty()
+        ? ""
+        : "; for a in %s; do ip route replace $a dev %s%s; done"
+            .formatted(addresses, change.device(), source);
+  }
+
+  private static void addEdit(
+      List<String> lines,
+      String file,
+      List<Move> moves,
+      Function<Move, IpAddress> address,
+      List<String> apply) {
+    lines.add(
+        COMMAND
+            + "in %s, write ".formatted(file)
+            + moves.stream()
+                .map(move -> move.name() + ": " + address.apply(move))
+                .collect(Collectors.joining(", ")));
+    apply.forEach(line -> lines.add(COMMAND + line));
+  }
+}
