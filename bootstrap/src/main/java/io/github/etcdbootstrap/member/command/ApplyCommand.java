@@ -19,6 +19,7 @@ import io.github.etcdbootstrap.member.plan.Outage;
 import io.github.etcdbootstrap.member.plan.Plan;
 import io.github.etcdbootstrap.member.plan.Reconciler;
 import io.github.etcdbootstrap.member.plan.Session;
+import io.github.etcdbootstrap.member.plan.VolatileRoot;
 import io.github.etcdbootstrap.member.status.LastVerify;
 import io.github.etcdbootstrap.member.wiring.Sessions;
 import io.github.etcdbootstrap.member.wiring.Sessions.RunRequest;
@@ -160,6 +161,7 @@ public final class ApplyCommand extends MemberCommand implements Callable<Intege
     private int finish(Reconciler.Outcome outcome) {
       session.facts().certificates().expiring().forEach(this::warnOnce);
       session.remarks().addressWarning().ifPresent(this::warnOnce);
+      VolatileRoot.of(session.world().host()).map(VolatileRoot::warning).ifPresent(this::warnOnce);
       DesiredState.chrony(session.facts()).warning().ifPresent(this::warnOnce);
       if (outcome.firstRun()) {
         // The disk's speed is printed once in a member's life: all members' settings depend on it.

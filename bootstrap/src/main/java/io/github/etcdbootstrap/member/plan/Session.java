@@ -218,6 +218,10 @@ public final class Session {
    */
   private Plan observeAndPlan(BiFunction<Facts, DesiredState, Plan> planner) {
     facts = observer.observe();
+    Optional<Refusal> diskless = VolatileRoot.of(world.host()).flatMap(root -> root.refusal(facts));
+    if (diskless.isPresent()) {
+      return Plan.refused(diskless.get(), List.of());
+    }
     if (!facts.environment().mounts().isEmpty()) {
       return plan(planner);
     }
@@ -286,6 +290,10 @@ public final class Session {
     warnings.addAll(remarks.warnings());
     remarks.addressWarning().ifPresent(warnings::add);
     warnings.addAll(ReplacedSettings.warnings(world.host(), facts, config));
+    VolatileRoot.of(world.host())
+        .filter(root -> root.refusal(facts).isEmpty())
+        .map(VolatileRoot::warning)
+        .ifPresent(warnings::add);
     warnings.addAll(plan.warnings());
     return warnings;
   }
