@@ -172,7 +172,7 @@ class RestoreStepsTest {
     ModelFleet fleet = withBackup(ModelFleets.etcd(2));
     fleet.pi(1).answer(ON_HOST, 0, "");
 
-    fleet.type(RESTORE, "k3s").expect(ExitCode.FAILED).says("no host shows the restored cluster");
+    fleet.type(RESTORE, "k3s").expect(ExitCode.FAILED).says("do not report one founding record");
     assertThat(pending(fleet)).contains(PendingRestore.Stage.CONFIRMED);
   }
 
