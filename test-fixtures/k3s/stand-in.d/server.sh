@@ -21,8 +21,16 @@ check_audit_policy() { # ARGUMENT...
   done
 }
 
+# The API of K3s itself is part of its process. Here it is another one, which a killed server leaves behind.
+free_port() {
+  local owner api
+  { read -r owner api </run/k3s-api; } 2>/dev/null || return 0
+  grep -qs '^State:.[^Z]' "/proc/$owner/status" || { kill -KILL "$api" 2>/dev/null; rm /run/k3s-api; }
+}
+
 serve() {
   check_arguments "$@"
+  free_port
   log info "Starting k3s $version"
   ip route | grep -q '^default' || fail 'no default routes found in "/proc/net/route" or "/proc/net/ipv6_route"'
   [ -s "$config" ] || fail "no datastore"
@@ -47,6 +55,7 @@ serve() {
   # shellcheck disable=SC3038 # It runs in the shell of busybox.
   (exec -a nc /run/k3s-server -ll -p 6443 -e "$0" api) &
   api=$!
+  [ -e /run/k3s-api ] || echo $$ $api >/run/k3s-api
   trap 'kill $api $! 2>/dev/null' EXIT
   trap exit TERM
   note_password

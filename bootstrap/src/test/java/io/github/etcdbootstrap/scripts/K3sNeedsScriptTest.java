@@ -218,4 +218,46 @@ class K3sNeedsScriptTest {
     assertThat(log).isEmptyFile();
     assertThat(host.root.resolve(LOG + ".old.gz")).doesNotExist();
   }
+
+  @ParameterizedTest
+  @CsvSource({
+    "meet, '', '', nft",
+    "start, :KUBE-SERVICES, '', legacy",
+    "meet, '', export IPTABLES_MODE=\"legacy\", legacy",
+    "start, :KUBE-SERVICES, IPTABLES_MODE=nft, nft",
+    "start, '', # IPTABLES_MODE=legacy, nft"
+  })
+  void tellsEachCommandOfK3sTheKindOfIptables(
+      String action, String rules, String setting, String kind) throws IOException {
+    host.put("rules", rules + "\n");
+    host.put("etc/conf.d/k3s", setting + "\n");
+
+    run(action);
+
+    assertThat(link("etc/alternatives/iptables")).isEqualTo("xtables-%s-multi", kind);
+  }
+
+  @Test
+  void keepsTheOwnersLinkForIptables() throws IOException {
+    Path folder = Files.createDirectories(host.root.resolve("etc/alternatives"));
+    Files.createSymbolicLink(folder.resolve("iptables"), Path.of("/sbin/iptables-legacy"));
+
+    run("meet");
+
+    assertThat(link("etc/alternatives/iptables")).isEqualTo("/sbin/iptables-legacy");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"stop, true, killed -KILL 20", "start, true, killed -KILL 20", "stop, gone, ''"})
+  void killsOnlyAK3sThatOutlivesItsService(String action, String eachSecond, String killed)
+      throws IOException {
+    host.put("run/openrc/options/k3s/child_pid", "20");
+    Path status = host.put("proc/20/status", "State:\tT (stopped)\n");
+    Path stopping = Files.createDirectories(host.root.resolve("run/openrc/stopping"));
+    Files.createSymbolicLink(stopping.resolve("k3s"), Path.of("/etc/init.d/k3s"));
+    String service =
+        "gone() { rm -f %s; }; sleep() { %s; }; kill() { echo killed \"$@\"; gone; }\n%s\nstop_post";
+
+    assertThat(host.run(service.formatted(status, eachSecond, run(action)))).isEqualTo(killed);
+  }
 }

@@ -100,20 +100,6 @@ class K3sScriptTest {
     assertThat(ended.out()).contains("waiting for its node to be ready (");
   }
 
-  @Test
-  void givesKubectlTheKindOfIptablesThatTheServiceHas() throws IOException {
-    nodeAt("127.0.0.1");
-    Path k3s = host.resolve("bin/k3s");
-    Files.writeString(k3s, Files.readString(k3s) + there("echo \"$IPTABLES_MODE\" >@/kind\n"));
-    String started = "until [ -s @/run/openrc/options/k3s/child_pid ]; do sleep 0.1; done";
-
-    Commands.Outcome ended =
-        run(INSTALL + "export IPTABLES_MODE=nft; " + supervising(RUNS) + started);
-
-    assertThat(ended.exit()).as(ended.out()).isZero();
-    assertThat(host.resolve("kind")).hasContent("nft");
-  }
-
   /** K3s still lists the node of a dead card as ready for a while. */
   @Test
   void waitsUntilThisMachineItselfHasReported() throws IOException {

@@ -37,6 +37,7 @@ record PathRules(Map<String, String> aliases) {
         "K3s or this program writes it",
         "etc/(etcd|etcd-bootstrap|etcd-bootstrap[.]yml|profile[.]d/etcd[.]sh)",
         "etc/((conf|init)[.]d/(etcd|etcd-bootstrap|volume-store)|rc[.]conf[.]d/k3s-needs[.]conf)",
+        "etc/alternatives/iptables",
         "etc/periodic/(15min/(etcd-alert|k3s-needs|pi-heat)|daily/etcd-classes|weekly/etcd-defrag)",
         "etc/periodic/hourly/(etcd-disk|etcd-snapshot|k3s-volumes|volume-store)",
         "usr/local/((bin|lib)/etcd(-bootstrap)?|bin/(etcdctl|etcdutl))",
