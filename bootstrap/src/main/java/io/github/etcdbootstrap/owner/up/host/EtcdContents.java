@@ -21,6 +21,7 @@ public final class EtcdContents {
 
   private final List<ReachedHost> members;
   private Optional<String> answer = Optional.empty();
+  private Optional<K3sNodes> nodes = Optional.empty();
 
   /**
    * @param members asked in turn until one answers. Without any there is no cluster, and nothing in
@@ -64,8 +65,13 @@ public final class EtcdContents {
                     "run the same command again"));
   }
 
-  public K3sNodes nodes() {
-    return new K3sNodes(part(0, "nodes", json -> StoredObjects.parse(json, K3sNode::read)));
+  public synchronized K3sNodes nodes() {
+    if (nodes.isEmpty()) {
+      nodes =
+          Optional.of(
+              new K3sNodes(part(0, "nodes", json -> StoredObjects.parse(json, K3sNode::read))));
+    }
+    return nodes.get();
   }
 
   /**
