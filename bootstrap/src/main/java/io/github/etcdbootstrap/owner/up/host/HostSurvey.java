@@ -166,7 +166,8 @@ public record HostSurvey(List<ReachedHost> hosts, List<Missing> missing) {
           "no Pi answers from this machine: " + first.problem().cause(),
           SilentMembers.checkThisMachine()
               + ". If so, check their power and their switch, and that this works: ssh "
-              + first.destination().login());
+              + first.destination().login()
+              + SilentMembers.AFTER_NEW_ROUTER);
     }
   }
 
