@@ -1,13 +1,14 @@
 package io.github.etcdbootstrap.owner.up;
 
-import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.status.Finding;
 import io.github.etcdbootstrap.core.status.OverviewScreen;
 import io.github.etcdbootstrap.core.status.OwnersCommands;
 import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.core.text.Enumeration;
 import io.github.etcdbootstrap.owner.up.host.FinalMemberStates;
 import io.github.etcdbootstrap.owner.up.host.HostResult;
+import io.github.etcdbootstrap.owner.up.host.Job;
 import io.github.etcdbootstrap.owner.up.host.K3sNodes;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
@@ -16,6 +17,7 @@ import io.github.etcdbootstrap.owner.up.host.Summary;
 import io.github.etcdbootstrap.owner.up.host.UpOutcome;
 import io.github.etcdbootstrap.owner.up.ssh.HostTasks;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
+import io.github.etcdbootstrap.owner.up.step.Subject;
 import io.github.etcdbootstrap.owner.up.step.UnplannedStep;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 import io.github.etcdbootstrap.owner.up.system.SystemRequest;
@@ -31,32 +33,54 @@ import java.util.function.Supplier;
  *
  * @param status asks the Pis as `status` does
  */
-record ShowSummary(UpContext context, Supplier<OverviewScreen> status) implements UnplannedStep {
+record ShowSummary(UpContext context, List<Job> jobs, Supplier<OverviewScreen> status)
+    implements UnplannedStep {
 
   @Override
   public Fleet run(Fleet fleet) {
-    if (fleet.results().isEmpty() && fleet.exit() == ExitCode.REFUSED) {
+    if (fleet.results().isEmpty() && fleet.failures().includeRefusal()) {
       return fleet;
     }
     Progress view = context.view();
-    SuggestedCommand next = context.next();
-
+    SuggestedCommand next =
+        fleet.hasDone(jobs) ? new SuggestedCommand(context.next().seed()) : context.next();
     UpOutcome outcome = context.outcome(fleet.survey(), fleet.results());
     CompletableFuture<List<String>> suggestions =
-        HostTasks.start(() -> fleet.exit() == ExitCode.OK ? suggestions(fleet) : List.of());
+        HostTasks.start(() -> fleet.failures().isEmpty() ? suggestions(fleet) : List.of());
     boolean isUp = view.isTerminal() ? showStatus(fleet, outcome) : logMembers(fleet, outcome);
     view.summary().show(view::say);
     String restart =
         "K3s gets this at the next restart (%s):".formatted(next.of(SystemRequest.RESTART_ALL));
     Summary.list(restart, view.summary().deferred()).ifPresent(view::say);
+    if (!fleet.failures().isEmpty() && (outcome.succeeded() || fleet.hasDone(jobs))) {
+      view.say(conclusion(fleet));
+    }
     if (!outcome.succeeded()) {
       view.say(outcome.advice(next, context.cardAdvice()));
-    } else if (fleet.exit() != ExitCode.OK) {
-      view.say("Not everything was done: see above.");
-    } else if (isUp) {
+    } else if (isUp && fleet.failures().isEmpty()) {
       Summary.list("Next:", suggestions.join()).ifPresent(view::say);
     }
     return fleet;
+  }
+
+  /** Says whether the work is done in spite of a failure, and names the Pis that are at fault. */
+  private String conclusion(Fleet fleet) {
+    List<String> sick = fleet.failures().hosts();
+    String attention =
+        sick.isEmpty()
+            ? "something else needs attention"
+            : Enumeration.and(sick) + (sick.size() == 1 ? " needs attention" : " need attention");
+    if (fleet.hasDone(jobs)) {
+      return "`%s` is done, but %s: see above.".formatted(jobs.get(0).command(), attention);
+    } else if (sick.isEmpty()) {
+      return "Not everything was done: see above.";
+    }
+    boolean isRestDone =
+        jobs.isEmpty() && fleet.failures().areAllOf(Subject.HEALTH) && !fleet.isCancelled();
+    return (isRestDone
+            ? "%s: see above. Nothing else has failed."
+            : "Not everything was done, and %s: see above.")
+        .formatted(attention);
   }
 
   /**
@@ -68,7 +92,7 @@ record ShowSummary(UpContext context, Supplier<OverviewScreen> status) implement
     Optional<OverviewScreen> screen =
         context.seed().hasBegun(fleet.hosts()) ? readStatus() : Optional.empty();
 
-    if (fleet.exit() == ExitCode.OK && !view.summary().hasDoneAnything()) {
+    if (fleet.failures().isEmpty() && !view.summary().hasDoneAnything()) {
       view.say("\netcd: nothing to change");
     }
     view.summary().showWork(list -> view.say("\n" + list));

@@ -2,8 +2,8 @@ package io.github.etcdbootstrap.owner.up;
 
 import static io.github.etcdbootstrap.owner.up.step.HostRole.AGENT;
 import static io.github.etcdbootstrap.owner.up.step.HostRole.MEMBER;
+import static java.util.function.Predicate.not;
 
-import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.status.OverviewScreen;
 import io.github.etcdbootstrap.owner.up.agent.CheckAgents;
@@ -28,6 +28,7 @@ import io.github.etcdbootstrap.owner.up.etcd.ShrinkDatabases;
 import io.github.etcdbootstrap.owner.up.fleet.CheckHosts;
 import io.github.etcdbootstrap.owner.up.fleet.LockHosts;
 import io.github.etcdbootstrap.owner.up.fleet.LookAtHosts;
+import io.github.etcdbootstrap.owner.up.fleet.NameFailingDisks;
 import io.github.etcdbootstrap.owner.up.fleet.ShareSeed;
 import io.github.etcdbootstrap.owner.up.fleet.TakeNewerSeed;
 import io.github.etcdbootstrap.owner.up.fleet.UpdateSeed;
@@ -73,7 +74,9 @@ import io.github.etcdbootstrap.owner.up.spare.AdoptSpareCards;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.FleetStep;
+import io.github.etcdbootstrap.owner.up.step.HostRole;
 import io.github.etcdbootstrap.owner.up.step.Stage;
+import io.github.etcdbootstrap.owner.up.step.Subject;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 import io.github.etcdbootstrap.owner.up.stolen.AdmitReturnedHosts;
 import io.github.etcdbootstrap.owner.up.stolen.FinishLockout;
@@ -95,6 +98,7 @@ import io.github.etcdbootstrap.owner.up.volumes.RestoreVolume;
 import io.github.etcdbootstrap.owner.up.volumes.SaveVolumeSettings;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -190,89 +194,149 @@ record UpSteps(
             new ShrinkDatabases(context, options.job(Job.DefragJob.class).isPresent()),
             new FindAgents(context, options.agents(), fleet -> !fleet.usable().isEmpty())),
         Stage.of(
+            Subject.K3S_SERVERS,
             "restoring K3s' volumes and starting K3s",
             new RestoreMissingVolumes(context),
             new FinishRestore(context, options.snapshot())),
-        Stage.of("sending a first message", new SendFirstMessage(context)));
+        Stage.of(Subject.OTHER, "sending a first message", new SendFirstMessage(context)));
   }
 
   /**
    * Typed options and the seed's files may be the cure for a server that is down, so no step waits
-   * for one before them.
+   * for one before them. Certificates that are still valid are renewed last, when the most servers
+   * are ready.
    */
   private List<Stage> servers() {
     FleetStep upgradeAgents =
         fleet ->
-            new CheckAgents(context, k3s()).changes(fleet).then(new SetUpAgents(context, k3s()));
+            new CheckAgents(context, k3s(), options.agents())
+                .changes(fleet)
+                .then(SetUpAgents.together(context, k3s()))
+                .then(SetUpAgents.inTurn(context, k3s()));
+    Predicate<Fleet> areOptionsAccepted = fleet -> !fleet.failures().include(Subject.TYPED_OPTIONS);
     return List.of(
+        Stage.of(Subject.K3S_NEEDS, "preparing Alpine for K3s", new MeetK3sNeeds(MEMBER)),
         Stage.of(
+            Subject.K3S_SERVERS,
             "preparing K3s",
-            new MeetK3sNeeds(MEMBER),
             new UndoK3sTrials(context, MEMBER),
-            new RenewK3sCertificates(context, MEMBER)),
+            new RenewK3sCertificates(context, MEMBER)::expired),
         Stage.of(
-            "checking K3s",
-            new CheckK3sOptions(context, k3s(), !options.agents().isEmpty()),
-            Lockout.admitting(seed(), new RepairAgentToken(context)),
-            new BringBackK3s(context, k3s())),
-        Stage.of("checking registries.yaml", new ShareRegistries(context, MEMBER)),
+            Subject.TYPED_OPTIONS,
+            "checking K3s' options",
+            new CheckK3sOptions(context, k3s(), !options.agents().isEmpty())),
         Stage.of(
+                Subject.K3S_SERVERS,
+                "checking K3s",
+                Lockout.admitting(seed(), new RepairAgentToken(context)),
+                new BringBackK3s(context, k3s()))
+            .when(areOptionsAccepted),
+        Stage.of(
+            Subject.K3S_SERVERS, "checking registries.yaml", new ShareRegistries(context, MEMBER)),
+        Stage.of(
+                Subject.K3S_SERVERS,
                 "changing K3s",
                 new UpgradeK3s(context, k3s(), upgradeAgents),
                 new ChangeK3sOptions(context, k3s()),
                 new InstallK3s(
                     context, k3s(), fleet -> RestoreFinisher.isForK3s(seed(), fleet.healthy())),
                 new ForgetRestore(context))
-            .when(fleet -> !fleet.usable().isEmpty() && fleet.exit() != ExitCode.REFUSED),
+            .when(areOptionsAccepted.and(fleet -> !fleet.usable().isEmpty())),
         Stage.of(
-            "sharing K3s' address", new ShareK3sAddress(context, options.edits().k3sAddress())),
-        Stage.of("replacing K3s' keys", new ReplaceK3sKeys(context)),
+                Subject.K3S_SERVERS,
+                "sharing K3s' address",
+                new ShareK3sAddress(context, options.edits().k3sAddress()))
+            .when(not(Fleet::isCancelled)),
+        Stage.of(Subject.K3S_SERVERS, "replacing K3s' keys", new ReplaceK3sKeys(context)),
+        Stage.of(Subject.HEALTH, "waiting for K3s", awaitK3s(MEMBER)),
         Stage.of(
-            "waiting for K3s", new AwaitK3s(context, MEMBER), new Kubeconfig(seed().folder())));
+            Subject.K3S_SERVERS,
+            "renewing K3s' certificates",
+            new RenewK3sCertificates(context, MEMBER)),
+        Stage.of(Subject.OTHER, "updating the kubeconfig", new Kubeconfig(seed().folder())));
+  }
+
+  /** The Pi that a job takes down is only judged after that, since the job may be its cure. */
+  private AwaitK3s awaitK3s(HostRole role) {
+    return new AwaitK3s(
+        context, fleet -> fleet.usable(role).stream().filter(not(system()::isOnlyAbout)));
   }
 
   private List<Stage> agents() {
+    String work = "checking K3s' agents";
+    RequireK3sServer server = new RequireK3sServer(context, k3s());
+    RenewK3sCertificates renewal = new RenewK3sCertificates(context, AGENT);
+    Predicate<Fleet> hasAgents =
+        fleet -> !fleet.survey(AGENT).hosts().isEmpty() && !fleet.usable().isEmpty();
+    Predicate<Fleet> canJoin =
+        hasAgents
+            .and(server::isMet)
+            .and(fleet -> !Lockout.isReplacingKeysOfK3s(seed(), fleet.usable().get(0)));
+    Predicate<Fleet> areAdmitted =
+        canJoin.and(fleet -> !fleet.failures().include(Subject.ADMISSION));
     return List.of(
+        Stage.of(Subject.ADMISSION, work, server)
+            .when(hasAgents.and(any -> !options.agents().isEmpty())),
         Stage.of(
-                "checking K3s' agents",
-                new RequireK3sServer(context, k3s()),
+                Subject.K3S_AGENTS,
+                work,
                 new LockHosts(context, AGENT),
-                new InstallAlpine(alpine, AGENT),
-                new CheckAgents(context, k3s()),
+                new InstallAlpine(alpine, AGENT))
+            .when(canJoin),
+        Stage.of(
+                Subject.ADMISSION,
+                work,
+                new CheckAgents(context, k3s(), options.agents()),
                 new RestoreSettings(context, AGENT),
-                new RemoveStolenKeys(context, AGENT),
-                new MeetK3sNeeds(AGENT),
+                new RemoveStolenKeys(context, AGENT))
+            .when(canJoin),
+        Stage.of(Subject.K3S_NEEDS, work, new MeetK3sNeeds(AGENT)).when(areAdmitted),
+        Stage.of(
+                Subject.K3S_AGENTS,
+                work,
                 new UndoK3sTrials(context, AGENT),
-                new SetUpAgents(context, k3s()),
-                new RenewK3sCertificates(context, AGENT),
-                new ShareRegistries(context, AGENT),
-                new AwaitK3s(context, AGENT))
-            .when(fleet -> !fleet.survey(AGENT).hosts().isEmpty() && !fleet.usable().isEmpty())
-            .when(fleet -> fleet.isAnyServerUp() || !options.agents().isEmpty())
-            .when(fleet -> !Lockout.isReplacingKeysOfK3s(seed(), fleet.usable().get(0))));
+                SetUpAgents.together(context, k3s()),
+                renewal::expired,
+                SetUpAgents.inTurn(context, k3s()),
+                new ShareRegistries(context, AGENT))
+            .when(areAdmitted),
+        Stage.of(Subject.HEALTH, work, awaitK3s(AGENT)).when(areAdmitted),
+        Stage.of(Subject.K3S_AGENTS, work, renewal).when(areAdmitted));
   }
 
   /** Updates come last, since the connections of earlier steps end with a restart. */
   private List<Stage> finish() {
-    SystemRequest system = options.job(SystemRequest.class).orElse(SystemRequest.NONE);
+
     return List.of(
         Stage.of(
+            Subject.VOLUMES,
             "setting up the copies of volumes",
             new ReportK3sNeeds(view()),
             new ShareTimeZone(OwnersTimeZone.ofThisMachine()),
             new EnableVolumeBackups(context, /* isForStores= */ false),
             new EnableVolumeBackups(context, /* isForStores= */ true),
             new NoteVolumeDisks(context)),
+        Stage.of(
+                Subject.VOLUMES,
+                "restoring the volume",
+                new RestoreVolume(context, options.job(Job.VolumeRestoreJob.class), options.yes()))
+            .when(not(Fleet::isCancelled)),
         Stage.essential(
-            new RestoreVolume(context, options.job(Job.VolumeRestoreJob.class), options.yes()),
             new ShareSeed(context),
             new NameExpiringCertificates(seed(), view()),
             new FetchSettings(context)),
         Stage.of(
-            "finishing updates and restarts",
-            new NoteSystemStates(),
-            new UpdateSystems(
-                context, system, options.yes(), new FetchSettings(context)::afterRestarts)),
+                Subject.SYSTEM,
+                "finishing updates and restarts",
+                new NoteSystemStates(),
+                new UpdateSystems(
+                    context, system(), options.yes(), new FetchSettings(context)::afterRestarts))
+            .when(not(Fleet::isCancelled)),
+        Stage.of(
+            Subject.HEALTH,
+            "waiting for K3s",
+            new AwaitK3s(
+                context, fleet -> fleet.allUsable().stream().filter(system()::isOnlyAbout))),
         Stage.essential(new NoteAlpineRelease(seed().folder())));
   }
 
@@ -280,15 +344,21 @@ record UpSteps(
   List<Stage> atEnd() {
     return List.of(
         Stage.of(
+            Subject.OTHER,
             "finishing the lockout",
             new TellOfOldAuthority(seed().maker(), view()),
             new FinishLockout(context)),
-        Stage.of("checking K3s' agents", new NameMissingAgents(context, options.agents()))
+        Stage.of(
+                Subject.HEALTH,
+                "checking disks and agents",
+                new NameFailingDisks(context),
+                new NameMissingAgents(context, options.agents()))
             .when(fleet -> !fleet.usable().isEmpty()),
         Stage.of(
+            Subject.OTHER,
             "checking registries.yaml",
             new NameWrongRegistries(seed().folder(), !options.jobs().isEmpty(), view())),
-        Stage.essential(new ShowSummary(context, status)));
+        Stage.essential(new ShowSummary(context, options.jobs(), status)));
   }
 
   /** Returns the steps of a job that runs in place of all others, and so repairs nothing. */
@@ -325,6 +395,10 @@ record UpSteps(
 
   private Progress view() {
     return context.view();
+  }
+
+  private SystemRequest system() {
+    return options.job(SystemRequest.class).orElse(SystemRequest.NONE);
   }
 
   private K3sRequest k3s() {

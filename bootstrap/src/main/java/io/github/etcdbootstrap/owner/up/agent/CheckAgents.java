@@ -1,5 +1,6 @@
 package io.github.etcdbootstrap.owner.up.agent;
 
+import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.owner.up.host.HostProblems;
@@ -10,36 +11,66 @@ import io.github.etcdbootstrap.owner.up.k3s.NetworkCheck;
 import io.github.etcdbootstrap.owner.up.seed.AgentList;
 import io.github.etcdbootstrap.owner.up.seed.Inventory;
 import io.github.etcdbootstrap.owner.up.seed.MacAddresses;
+import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import io.github.etcdbootstrap.owner.up.step.Changes;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.FleetStep;
 import io.github.etcdbootstrap.owner.up.step.HostRole;
+import io.github.etcdbootstrap.owner.up.step.Subject;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
 /**
  * Checks K3s agents, and hosts that become agents, before anything is changed there. Then it puts
- * them on the list of agents.
+ * them on the list of agents. The run goes on without a host that fails.
+ *
+ * @param typed the hosts that become agents
  */
-public record CheckAgents(UpContext context, K3sRequest request) implements FleetStep {
+public record CheckAgents(UpContext context, K3sRequest request, List<Destination> typed)
+    implements FleetStep {
   @Override
-  public Changes changes(Fleet fleet) {
-    List<ReachedHost> agents =
-        fleet.survey(HostRole.AGENT).hosts().stream()
-            .filter(host -> !host.report().isInMemory())
-            .toList();
+  public Changes changes(Fleet before) {
+    Fleet fleet = before;
     NetworkCheck networks =
         new NetworkCheck(
             fleet.isAnyServerUp() ? List.of() : request.line().options(), fleet.nodes());
-    BadInput.throwIfAny(agents.stream().flatMap(host -> problems(host, networks)).toList());
-    Inventory.newMembers(agents);
-    return Changes.NONE.thenRun(
-        () -> {
-          agents.forEach(
-              host -> new AgentList(context.seed().folder()).add(host.name(), host.destination()));
-          new MacAddresses(context.seed().folder()).saveAgents(agents);
-        });
+    List<ReachedHost> agents = new ArrayList<>();
+    for (ReachedHost host : installed(before)) {
+      Destination login = host.destination();
+      try {
+        BadInput.throwIfAny(problems(host, networks).toList());
+        Inventory.newMembers(Stream.concat(agents.stream(), Stream.of(host)).toList());
+        agents.add(host);
+      } catch (BadInput e) {
+        e.problems().forEach(context.view()::say);
+        fleet =
+            fleet
+                .with(HostRole.AGENT, fleet.survey(HostRole.AGENT).only(to -> !to.equals(login)))
+                .withFailure(
+                    Subject.K3S_AGENTS,
+                    login,
+                    typed.contains(login) ? ExitCode.WRONG_INPUT : ExitCode.FAILED);
+      }
+    }
+    return Changes.found(fleet)
+        .thenRun(
+            () -> {
+              agents.forEach(
+                  host ->
+                      new AgentList(context.seed().folder()).add(host.name(), host.destination()));
+              new MacAddresses(context.seed().folder()).saveAgents(agents);
+            });
+  }
+
+  /** Lists the new hosts last, so that of two with the same name the new one fails. */
+  private List<ReachedHost> installed(Fleet fleet) {
+    return fleet.survey(HostRole.AGENT).hosts().stream()
+        .filter(host -> !host.report().isInMemory())
+        .sorted(Comparator.comparing(host -> typed.contains(host.destination())))
+        .toList();
   }
 
   /** An agent that has K3s already has its networks, too. */

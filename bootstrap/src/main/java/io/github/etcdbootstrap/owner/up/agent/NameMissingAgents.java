@@ -3,17 +3,16 @@ package io.github.etcdbootstrap.owner.up.agent;
 import io.github.etcdbootstrap.core.message.CardAdvice;
 import io.github.etcdbootstrap.core.message.SilentMembers;
 import io.github.etcdbootstrap.core.port.ExitCode;
-import io.github.etcdbootstrap.core.port.MessageText;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
-import io.github.etcdbootstrap.owner.up.host.StepFailure;
 import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import io.github.etcdbootstrap.owner.up.seed.AgentList;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
-import io.github.etcdbootstrap.owner.up.step.Check;
+import io.github.etcdbootstrap.owner.up.step.Changes;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
+import io.github.etcdbootstrap.owner.up.step.FleetStep;
 import io.github.etcdbootstrap.owner.up.step.HostRole;
+import io.github.etcdbootstrap.owner.up.step.Subject;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -22,15 +21,17 @@ import java.util.Map;
  *
  * @param typed the hosts that become agents; if there are any, the others are not needed
  */
-public record NameMissingAgents(UpContext context, List<Destination> typed) implements Check {
+public record NameMissingAgents(UpContext context, List<Destination> typed) implements FleetStep {
   @Override
-  public void check(Fleet fleet) {
+  public Changes changes(Fleet before) {
+    Fleet fleet = before;
     List<HostSurvey.Missing> missing = fleet.survey(HostRole.AGENT).missing();
-    List<String> lines = new ArrayList<>();
-    missing.stream()
-        .filter(agent -> typed.isEmpty() || typed.contains(agent.destination()))
-        .forEach(agent -> lines.add(MessageText.of(agent.problem())));
-    int exit = lines.isEmpty() ? ExitCode.OK : ExitCode.FAILED;
+    for (HostSurvey.Missing agent : missing) {
+      if (typed.isEmpty() || typed.contains(agent.destination())) {
+        context.view().say(agent.problem());
+        fleet = fleet.withFailure(Subject.HEALTH, agent.destination(), ExitCode.FAILED);
+      }
+    }
     List<Destination> logins = missing.stream().map(HostSurvey.Missing::destination).toList();
     List<String> names =
         new AgentList(context.seed().folder())
@@ -39,11 +40,9 @@ public record NameMissingAgents(UpContext context, List<Destination> typed) impl
                 .map(Map.Entry::getKey)
                 .toList();
     if (!names.isEmpty()) {
-      lines.add(advice(names));
+      context.view().say(advice(names));
     }
-    if (!lines.isEmpty()) {
-      throw new StepFailure(exit, String.join("\n", lines));
-    }
+    return Changes.found(fleet);
   }
 
   /**

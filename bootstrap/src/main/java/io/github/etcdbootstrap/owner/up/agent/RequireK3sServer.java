@@ -14,10 +14,13 @@ import io.github.etcdbootstrap.owner.up.step.UpContext;
  * one may be about to be installed.
  */
 public record RequireK3sServer(UpContext context, K3sRequest request) implements Check {
+  public boolean isMet(Fleet fleet) {
+    return fleet.isAnyServerUp() || request.isWanted() && fleet.isForecast();
+  }
+
   @Override
   public void check(Fleet fleet) {
-    if (!fleet.isAnyServerUp()
-        && !(request.isWanted() && fleet.exit() == ExitCode.CHANGES_PENDING)) {
+    if (!isMet(fleet)) {
       throw new StepFailure(
           ExitCode.WRONG_INPUT,
           MessageText.of(

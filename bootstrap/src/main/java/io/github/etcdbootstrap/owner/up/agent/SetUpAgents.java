@@ -16,6 +16,7 @@ import io.github.etcdbootstrap.core.program.Program;
 import io.github.etcdbootstrap.core.seed.KubeconfigFile;
 import io.github.etcdbootstrap.owner.up.gate.K3sAction;
 import io.github.etcdbootstrap.owner.up.gate.K3sGate;
+import io.github.etcdbootstrap.owner.up.gate.K3sState;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.k3s.AgentToken;
 import io.github.etcdbootstrap.owner.up.k3s.K3sRequest;
@@ -31,6 +32,7 @@ import io.github.etcdbootstrap.owner.up.step.HostChange;
 import io.github.etcdbootstrap.owner.up.step.HostRole;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -38,8 +40,11 @@ import java.util.stream.Stream;
 /**
  * Installs K3s on agents that lack it or are older than the servers, and restarts those that need
  * other settings.
+ *
+ * @param isRollout false for the changes that take down no working agent
  */
-public record SetUpAgents(UpContext context, K3sRequest request) implements FleetStep {
+public record SetUpAgents(UpContext context, K3sRequest request, boolean isRollout)
+    implements FleetStep {
   /** K3s reads these settings by itself, so that the token is in no command line. */
   static final HostPath SETTINGS = ServerSettings.MORE.child("agent.yaml");
 
@@ -49,17 +54,34 @@ public record SetUpAgents(UpContext context, K3sRequest request) implements Flee
    */
   private static final HostPath UNREAD = Layout.RUN.child("agent-unread");
 
+  /** Sets up all agents at once that are down or new, or need no restart. */
+  public static SetUpAgents together(UpContext context, K3sRequest request) {
+    return new SetUpAgents(context, request, false);
+  }
+
+  /** Upgrades or restarts the rest, one at a time. */
+  public static SetUpAgents inTurn(UpContext context, K3sRequest request) {
+    return new SetUpAgents(context, request, true);
+  }
+
   @Override
   public Changes changes(Fleet fleet) {
     List<ReachedHost> agents =
         fleet.survey(HostRole.AGENT).hosts().stream()
-            .filter(host -> !fleet.hasFailed(host))
+            .filter(
+                host ->
+                    !fleet.hasK3sFailed(host)
+                        && (fleet.isForecast() || !host.report().isInMemory()))
             .toList();
-    for (ReachedHost host : agents) {
-      chrony(host).warning().ifPresent(text -> context.view().warning(host.label() + ": " + text));
-    }
+    List<ReachedHost> restarting =
+        agents.stream()
+            .filter(host -> needsInstallation(host, fleet) || !hasSettings(host, fleet))
+            .toList();
     Changes changes =
-        Changes.together(agents.stream().flatMap(host -> change(host, fleet).stream()))
+        (isRollout
+                ? gate(fleet)
+                    .rollout(restarting.stream(), host -> change(host, fleet).orElseThrow())
+                : repairs(agents, restarting, fleet))
             .ifFailed(
                 any ->
                     "Some agents of K3s need attention. Once that is fixed:\n  " + context.next());
@@ -68,14 +90,35 @@ public record SetUpAgents(UpContext context, K3sRequest request) implements Flee
         : changes.leadingToMore();
   }
 
+  private Changes repairs(List<ReachedHost> agents, List<ReachedHost> restarting, Fleet fleet) {
+    for (ReachedHost host : agents) {
+      chrony(host).warning().ifPresent(text -> context.view().warning(host.label() + ": " + text));
+    }
+    Map<ReachedHost, K3sState> states = gate(fleet).states(restarting);
+    return Changes.together(
+        agents.stream()
+            .filter(host -> !restarting.contains(host) || states.get(host) == K3sState.DOWN)
+            .flatMap(host -> change(host, fleet).stream()));
+  }
+
+  /** The owner has asked for the version, the address or the keys that an agent lacks. */
+  private K3sGate gate(Fleet fleet) {
+    return K3sGate.of(context, fleet).exempt(K3sGate.Exemption.AGREED);
+  }
+
   /**
    * An upgrade of the servers that was interrupted may have left a newer agent on a host, which
    * stays.
    */
-  private Optional<HostChange> change(ReachedHost host, Fleet fleet) {
-    Optional<K3sVersion> wanted = fleet.nodes().oldestVersion();
+  private static boolean needsInstallation(ReachedHost host, Fleet fleet) {
     Optional<K3sVersion> running = host.report().value("k3s-agent-runs").flatMap(K3sVersion::in);
-    if (running.isEmpty() || wanted.filter(running.get()::isOlderThan).isPresent()) {
+    return running.isEmpty()
+        || fleet.nodes().oldestVersion().filter(running.get()::isOlderThan).isPresent();
+  }
+
+  private Optional<HostChange> change(ReachedHost host, Fleet fleet) {
+    if (needsInstallation(host, fleet)) {
+      Optional<K3sVersion> wanted = fleet.nodes().oldestVersion();
       String words = "install the K3s agent" + wanted.map(" (%s)"::formatted).orElse("");
       return Optional.of(
           new HostChange(host, words, () -> install(host, fleet))
@@ -85,7 +128,7 @@ public record SetUpAgents(UpContext context, K3sRequest request) implements Flee
           new HostChange(
                   host,
                   "restart the K3s agent with new settings",
-                  () -> start(host, fleet, K3sAction.RESTART))
+                  () -> start(host, fleet, gate(fleet).permit(host), K3sAction.RESTART))
               .shownAs("restarting K3s with new settings", "restarted K3s with new settings"));
     }
     List<NodeFile> files = missingFiles(host);
@@ -101,6 +144,7 @@ public record SetUpAgents(UpContext context, K3sRequest request) implements Flee
   private void install(ReachedHost host, Fleet fleet) {
     K3sVersion version = fleet.nodes().oldestVersion().orElseThrow(this::noServer);
     K3sSettings.requireReadable(host);
+    K3sGate.Permit permit = gate(fleet).permit(host);
     new ShareRegistries(context, HostRole.AGENT).beforeInstallation(host);
     MeetK3sNeeds.meet(host);
     // After a new card, the options are those that K3s lists and its settings lack.
@@ -115,17 +159,17 @@ public record SetUpAgents(UpContext context, K3sRequest request) implements Flee
         .files()
         .ifPresent(files -> files.copyToAgent(host, request.line(), version, context.view()));
     context.view().step(host.destination(), "installing the K3s agent");
-    start(host, fleet, K3sAction.installAgent(request.line().upgrade(version, options)));
+    start(host, fleet, permit, K3sAction.installAgent(request.line().upgrade(version, options)));
   }
 
-  private void start(ReachedHost host, Fleet fleet, K3sAction action) {
+  private void start(ReachedHost host, Fleet fleet, K3sGate.Permit permit, K3sAction action) {
     Content settings = Content.of(settings(fleet).findFirst().orElseThrow(this::noServer) + "\n");
     Stream<NodeFile> own =
         Stream.of(
             new NodeFile(UNREAD, Content.of(""), Ownership.root(0600)),
             new NodeFile(SETTINGS, settings, Ownership.root(0600)));
     host.receive(Stream.concat(missingFiles(host).stream(), own).toList());
-    K3sGate.of(context, fleet.hosts()).permit(host).run(action);
+    permit.run(action);
     host.delete(UNREAD);
   }
 
@@ -183,8 +227,7 @@ public record SetUpAgents(UpContext context, K3sRequest request) implements Flee
     String known = host.report().text("server-ca.crt");
     boolean trustsServers =
         known.isEmpty()
-            || fleet.usable().stream()
-                .filter(server -> server.report().answersAsK3s())
+            || fleet.workingServers().stream()
                 .limit(1)
                 .map(server -> server.report().text("server-ca.crt"))
                 .allMatch(used -> used.isEmpty() || used.equals(known));

@@ -1,6 +1,7 @@
 package io.github.etcdbootstrap.owner.up.alert;
 
 import io.github.etcdbootstrap.owner.up.step.Fleet;
+import io.github.etcdbootstrap.owner.up.step.Subject;
 import io.github.etcdbootstrap.owner.up.step.UnplannedStep;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 
@@ -9,7 +10,8 @@ public record SendFirstMessage(UpContext context) implements UnplannedStep {
 
   @Override
   public Fleet run(Fleet fleet) {
-    return fleet.withExit(
+    return fleet.withFailure(
+        Subject.OTHER,
         new FirstMessage(context.seed().folder())
             .send(
                 context.outcome(fleet.survey(), fleet.results()), context.view(), context.next()));

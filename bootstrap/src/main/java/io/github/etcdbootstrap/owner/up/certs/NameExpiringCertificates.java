@@ -1,6 +1,5 @@
 package io.github.etcdbootstrap.owner.up.certs;
 
-import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
 import io.github.etcdbootstrap.owner.up.step.Changes;
@@ -14,9 +13,9 @@ public record NameExpiringCertificates(UpSeed seed, Progress view) implements Fl
   @Override
   public Changes changes(Fleet fleet) {
     // The seed of a plan may lack certificates that an earlier step issues.
-    List<String> known = fleet.exit() == ExitCode.OK ? warnings() : List.of();
+    List<String> known = fleet.isForecast() ? List.of() : warnings();
     return Changes.NONE
-        .thenRun(() -> (fleet.exit() == ExitCode.OK ? known : warnings()).forEach(view::say))
+        .thenRun(() -> known.forEach(view::say))
         .describedAs(known)
         .reaching(Changes.Reach.ROUTINE);
   }

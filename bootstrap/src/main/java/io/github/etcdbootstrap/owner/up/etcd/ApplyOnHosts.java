@@ -54,7 +54,7 @@ public record ApplyOnHosts(UpContext context) implements FleetStep {
         context
             .seed()
             .spec()
-            .filter(spec -> fleet.exit() == ExitCode.OK && host.report().hasRelease(spec.version()))
+            .filter(spec -> !fleet.isForecast() && host.report().hasRelease(spec.version()))
             .map(spec -> context.files(host, spec));
     if (files.filter(HostFiles::isIrrelevantToEtcd).isEmpty()
         || fleet.isChanged() && !host.report().isHealthy()) {

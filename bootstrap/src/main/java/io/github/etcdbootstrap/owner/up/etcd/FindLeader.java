@@ -4,12 +4,14 @@ import io.github.etcdbootstrap.core.message.SilentMembers;
 import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.MessageText;
+import io.github.etcdbootstrap.owner.up.host.HostResult;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.host.UpOutcome;
 import io.github.etcdbootstrap.owner.up.step.Changes;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.FleetStep;
+import io.github.etcdbootstrap.owner.up.step.Subject;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.util.List;
 import java.util.Optional;
@@ -23,8 +25,7 @@ public record FindLeader(UpContext context) implements FleetStep {
   @Override
   public Changes changes(Fleet before) {
     UpOutcome outcome = context.outcome(before.survey(), before.results());
-    Fleet fleet =
-        (outcome.succeeded() ? before : before.withNext(Optional.empty())).withExit(outcome.exit());
+    Fleet fleet = outcome.succeeded() ? before : withFailures(before, outcome);
     showHostsThatAreOff(fleet.survey().missing());
     outcome.showProblems(context.view());
     // The second try is for a leader that is just being elected.
@@ -34,7 +35,20 @@ public record FindLeader(UpContext context) implements FleetStep {
     if (outcome.succeeded()) {
       context.view().say(problem(fleet.succeeded()));
     }
-    return Changes.found(fleet.withoutLeader().withExit(ExitCode.FAILED));
+    return Changes.found(fleet.withoutLeader().withFailure(Subject.ETCD, ExitCode.FAILED));
+  }
+
+  private static Fleet withFailures(Fleet before, UpOutcome outcome) {
+    Fleet fleet = before.withNext(Optional.empty());
+    for (HostSurvey.Missing host : outcome.missing()) {
+      fleet = fleet.withFailure(Subject.ETCD, host.destination(), ExitCode.FAILED);
+    }
+    for (HostResult end : outcome.results()) {
+      if (end.exit() != ExitCode.CHANGES_PENDING) {
+        fleet = fleet.withFailure(Subject.ETCD, end.host().destination(), end.exit());
+      }
+    }
+    return fleet;
   }
 
   /** Names the members that were not reached but are not needed for what was typed. */

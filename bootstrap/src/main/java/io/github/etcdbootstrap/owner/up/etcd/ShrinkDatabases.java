@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.owner.up.etcd;
 
 import io.github.etcdbootstrap.core.message.MembersTable;
 import io.github.etcdbootstrap.core.model.DatabaseSize;
+import io.github.etcdbootstrap.owner.up.host.Job;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.step.Changes;
@@ -47,7 +48,8 @@ public record ShrinkDatabases(UpContext context, boolean isWanted) implements Fl
                         new HostChange(
                                 host, "shrink its database: " + size(host), () -> shrink(host))
                             .shownAs("shrinking its database", "")))
-        .ifFailed(host -> host.label() + ": its database was not shrunk");
+        .ifFailed(host -> host.label() + ": its database was not shrunk")
+        .finishing(Job.DefragJob.class);
   }
 
   private void shrink(ReachedHost host) {

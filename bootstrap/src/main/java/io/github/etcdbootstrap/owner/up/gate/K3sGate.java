@@ -1,63 +1,82 @@
 package io.github.etcdbootstrap.owner.up.gate;
 
 import io.github.etcdbootstrap.core.k3s.K3sNode;
-import io.github.etcdbootstrap.core.port.Deadline;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.Refusal;
-import io.github.etcdbootstrap.core.text.Enumeration;
-import io.github.etcdbootstrap.owner.up.host.K3sNodes;
 import io.github.etcdbootstrap.owner.up.host.K3sService;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.host.RemoteService;
 import io.github.etcdbootstrap.owner.up.host.StepFailure;
 import io.github.etcdbootstrap.owner.up.ssh.HostScript;
+import io.github.etcdbootstrap.owner.up.ssh.HostTasks;
+import io.github.etcdbootstrap.owner.up.step.Changes;
+import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.HostChange;
+import io.github.etcdbootstrap.owner.up.step.HostRole;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
-import java.time.Duration;
-import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The only way in which `up` starts, restarts or stops K3s. A working server may go down only while
- * all other servers are ready. One that is down already, and any agent, always may. The servers
- * come from K3s' own list, and each is asked just before the action: its node looks ready for a
- * minute after it has died.
+ * The only way in which `up` starts, restarts or stops K3s.
+ *
+ * <ul>
+ *   <li>A node that is down may always go down.
+ *   <li>A working server restarts only while all other servers are ready, and a working agent while
+ *       all other agents that answer are. So a bad start costs one node, however often it is tried.
+ *   <li>A reboot moves pods, so it also needs the nodes of the other kind that answer.
+ *   <li>A node that does not answer counts as working, and goes down only if the owner has agreed.
+ * </ul>
  *
  * @param members the members that were reached
- * @param exemption the reason why the other servers do not count
+ * @param agents the agents that were reached; they do not matter for the restart of a server
  */
-public record K3sGate(UpContext context, List<ReachedHost> members, Optional<Exemption> exemption) {
-  /** A server may need some seconds to find its etcd again, if that has just restarted. */
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
-
-  private static final Duration PAUSE = Duration.ofSeconds(5);
+public record K3sGate(
+    UpContext context,
+    List<ReachedHost> members,
+    List<ReachedHost> agents,
+    Optional<Exemption> exemption) {
 
   /**
-   * The jobs that may stop a working server while another one is down. So may `cluster shutdown`
-   * and `cluster destroy`, which take down whole hosts with a permit of {@link MemberGate}.
+   * The exceptions to those rules. `cluster shutdown` and `cluster destroy` need none: they take
+   * down whole hosts with a permit of {@link MemberGate}.
    */
   public enum Exemption {
+    /** The owner has asked for a change, so a node that does not answer may restart for it. */
+    AGREED,
+    /** Certificates expire within days, so servers whose Pi does not answer are ignored. */
+    EXPIRING_CERTIFICATES,
     /** No server may write while its data is replaced. */
     RESTORE,
     /** All servers have to change their keys at once. */
     LOCKOUT,
     /** The servers that are down cannot start before the others have restarted. */
     TOKEN_REPAIR,
-    /** The working server would go down too once its certificates expire. */
-    EXPIRING_CERTIFICATES
+    /** The node is down already, whatever it answers. */
+    EXPIRED_CERTIFICATES;
+
+    private boolean liftsAllRules() {
+      return this != AGREED && this != EXPIRING_CERTIFICATES;
+    }
+  }
+
+  public static K3sGate of(UpContext context, Fleet fleet) {
+    return new K3sGate(
+        context, fleet.hosts(), fleet.survey(HostRole.AGENT).hosts(), Optional.empty());
   }
 
   public static K3sGate of(UpContext context, List<ReachedHost> members) {
-    return new K3sGate(context, members, Optional.empty());
+    return new K3sGate(context, members, List.of(), Optional.empty());
   }
 
   public K3sGate exempt(Exemption reason) {
-    return new K3sGate(context, members, Optional.of(reason));
+    return new K3sGate(context, members, agents, Optional.of(reason));
   }
 
   /** The permit to restart K3s on one host, also a second time to undo a change. */
@@ -76,79 +95,97 @@ public record K3sGate(UpContext context, List<ReachedHost> members, Optional<Exe
    * @throws HostFailure if it is needed, or if that cannot be found out
    */
   public Permit permit(ReachedHost host) {
-    if (exemption.isEmpty() && !isAgent(host) && host.report().hasK3s() && isReady(host)) {
-      List<K3sNode> others = otherServers(host);
-      List<String> down = new ArrayList<>();
-      Deadline.in(context.clock(), PATIENCE)
-          .await(
-              PAUSE,
-              () -> {
-                down.clear();
-                others.stream()
-                    .filter(node -> !isReady(node))
-                    .map(K3sNode::name)
-                    .forEach(down::add);
-                return down.isEmpty()
-                    || others.stream().anyMatch(node -> hostOf(node).isEmpty() && !isReady(node));
-              });
-      if (!down.isEmpty()) {
-        throw refusal(host, Enumeration.and(down));
-      }
-    }
+    StepFailure.refuseIfAny(objection(host).stream());
     return script(host)::run;
   }
 
-  private StepFailure refusal(ReachedHost host, String down) {
-    return StepFailure.refused(
-        Refusal.stands(
-            "K3s keeps running on %s, since it may only stop while all other servers are ready"
-                .formatted(host.label()),
-            List.of("not ready: " + down),
-            "switch on or repair %s, then run the same command again".formatted(down)));
-  }
-
-  private List<K3sNode> otherServers(ReachedHost host) {
-    K3sNodes nodes = K3sNodes.of(host);
-    return nodes.servers().filter(node -> !nodes.server(host).equals(Optional.of(node))).toList();
-  }
-
-  private Optional<ReachedHost> hostOf(K3sNode node) {
-    return members.stream()
-        .filter(host -> new K3sNodes(List.of(node)).server(host).isPresent())
-        .findFirst();
+  /** Returns why K3s must not restart on a host now. */
+  public Optional<Refusal> objection(ReachedHost host) {
+    return exemption.filter(Exemption::liftsAllRules).isPresent()
+        ? Optional.empty()
+        : objection(
+            host,
+            state(host),
+            isAgent(host) ? "agents" : "servers",
+            node -> node.isServer() != isAgent(host));
   }
 
   /**
-   * A member that does not answer is not ready. Of a server that is no member, only its node is
-   * known.
-   */
-  private boolean isReady(K3sNode node) {
-    try {
-      return hostOf(node)
-          .map(this::isReady)
-          .orElseGet(() -> node.isReady() && !context.isMember(node));
-    } catch (HostFailure e) {
-      return false;
-    }
-  }
-
-  /**
-   * Asks whether K3s works on a host now.
+   * Permits the Pi of a node to reboot or switch off, and returns the state of its K3s.
    *
-   * @throws HostFailure if that is unknown
+   * @throws HostFailure if it is needed, or if that cannot be found out
    */
-  public boolean isReady(ReachedHost host) {
-    return script(host).isReady();
+  public K3sState permitReboot(ReachedHost host) {
+    K3sState state = state(host);
+    StepFailure.refuseIfAny(objection(host, state, "nodes", any -> true).stream());
+    return state;
+  }
+
+  private Optional<Refusal> objection(
+      ReachedHost host, K3sState state, String others, Predicate<K3sNode> which) {
+    if (state == K3sState.DOWN) {
+      return Optional.empty();
+    } else if (state == K3sState.SILENT && !isExempt(Exemption.AGREED)) {
+      return Optional.of(
+          Refusal.stands(
+              "K3s is not restarted on %s, since it may only be slow".formatted(host.label()),
+              List.of("it does not answer"),
+              restartAdvice(host)));
+    }
+    return OtherNodes.of(
+            this, host, which, !isAgent(host) && !isExempt(Exemption.EXPIRING_CERTIFICATES))
+        .objection(
+            "K3s keeps running on %s, since it may only stop while all other %s are ready"
+                .formatted(host.label(), others));
+  }
+
+  private boolean isExempt(Exemption reason) {
+    return exemption.equals(Optional.of(reason));
   }
 
   /**
-   * Puts the hosts first whose K3s is down: the change may be their cure, and the others have to
-   * wait for them.
+   * Asks for the state of K3s on a host. A silent server whose etcd is down is not just slow.
+   *
+   * @throws HostFailure if the host gives no answer
    */
-  public Stream<ReachedHost> downFirst(Stream<ReachedHost> hosts) {
-    Map<Boolean, List<ReachedHost>> areReady =
-        hosts.collect(Collectors.partitioningBy(host -> host.report().hasK3s() && isReady(host)));
-    return Stream.concat(areReady.get(false).stream(), areReady.get(true).stream());
+  public K3sState state(ReachedHost host) {
+    K3sState state = host.report().hasK3s() ? script(host).state() : K3sState.DOWN;
+    return state == K3sState.SILENT && !isAgent(host) && !host.report().isHealthy()
+        ? K3sState.DOWN
+        : state;
+  }
+
+  /** Asks several hosts at once. */
+  public Map<ReachedHost, K3sState> states(List<ReachedHost> hosts) {
+    Map<ReachedHost, K3sState> states = new ConcurrentHashMap<>();
+    HostTasks.forEach(hosts, host -> states.put(host, state(host)));
+    return states;
+  }
+
+  /**
+   * Returns a change for one host after the other. Those whose K3s does not work come first: the
+   * change may be their cure, and the others have to wait for them.
+   */
+  public Changes rollout(Stream<ReachedHost> hosts, Function<ReachedHost, HostChange> change) {
+    List<ReachedHost> all = hosts.toList();
+    Map<ReachedHost, K3sState> states = states(all);
+    return Changes.inTurn(
+        all.stream()
+            .sorted(Comparator.comparing(states::get))
+            .map(
+                host ->
+                    states.get(host) == K3sState.DOWN
+                        ? change.apply(host).asCure()
+                        : change.apply(host)));
+  }
+
+  /** Returns the command with which the owner restarts K3s on a host. */
+  public String restartCommand(ReachedHost host) {
+    return script(host).restartCommand();
+  }
+
+  public String restartAdvice(ReachedHost host) {
+    return "if K3s hangs on %s, restart it: %s".formatted(host.label(), restartCommand(host));
   }
 
   /** Returns the change that restarts K3s on a host. */

@@ -12,6 +12,7 @@ import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.host.StepFailure;
 import io.github.etcdbootstrap.owner.up.ssh.HostCall;
+import io.github.etcdbootstrap.owner.up.ssh.HostQuery;
 import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import io.github.etcdbootstrap.owner.up.ssh.NoAnswer;
 import java.time.Duration;
@@ -37,6 +38,9 @@ record K3sScript(ReachedHost host, String service, Progress view) {
   /** The exit code of the script if K3s is installed but its node is not ready. */
   private static final int NOT_READY = 3;
 
+  /** The exit code of its check if K3s does not answer in time. */
+  private static final int SILENT = 1;
+
   private static final int LONGEST_LINE = 1000;
   private static final int LAST_LINES = 5;
 
@@ -47,6 +51,9 @@ record K3sScript(ReachedHost host, String service, Progress view) {
   private static final List<Map.Entry<String, String>> REMEDIES =
       List.of(
           Map.entry("[Nn]o space left", "make room on its card, then run the same command again"),
+          Map.entry(
+              "[Rr]ead-only file system",
+              "its card is failing: try `host reboot` for it, and replace the card if that does not help"),
           Map.entry(
               "Download failed",
               "check that it can reach github.com and that this version of K3s exists, then run the"
@@ -92,19 +99,25 @@ record K3sScript(ReachedHost host, String service, Progress view) {
   }
 
   /**
-   * Returns whether K3s works there now.
+   * Asks for the state of K3s.
    *
-   * @throws HostFailure if that is unknown
+   * @throws HostFailure if the script itself gives no answer
    */
-  boolean isReady() {
-    int exit =
-        host.question("the state of its K3s", call(K3sAction.CHECK).within(CHECK_TIMEOUT))
-            .exitCode();
-    if (exit != 0 && exit != NOT_READY) {
-      throw new NoAnswer(
-          host.label() + ": the state of its K3s is unknown", "run the same command again");
-    }
-    return exit == 0;
+  K3sState state() {
+    HostQuery check =
+        host.question("the state of its K3s", call(K3sAction.CHECK).within(CHECK_TIMEOUT));
+    return switch (check.exitCode()) {
+      case 0 -> K3sState.READY;
+      case SILENT -> K3sState.SILENT;
+      case NOT_READY -> K3sState.DOWN;
+      default ->
+          throw new NoAnswer(host.label() + ": the state of its K3s is unknown", check.remedy());
+    };
+  }
+
+  /** Returns the command with which the owner restarts it from this machine. */
+  String restartCommand() {
+    return "%s rc-service %s restart".formatted(host.remote().rootCommand(), service);
   }
 
   /**
@@ -120,7 +133,8 @@ record K3sScript(ReachedHost host, String service, Progress view) {
                 .within(LONGEST)
                 .withListener(new OutputListener(text -> hear(text, output), text -> {})));
     if (!ended.succeeded()) {
-      throw failure(ended.exit() == NOT_READY, output.isEmpty() ? List.of(ended.reason()) : output);
+      throw failure(
+          action, ended.exit() == NOT_READY, output.isEmpty() ? List.of(ended.reason()) : output);
     }
     view.finish(host.destination(), "its node is ready");
   }
@@ -137,10 +151,13 @@ record K3sScript(ReachedHost host, String service, Progress view) {
   /**
    * @param isInstalled true if only the node is not ready; the last line then gives the reason
    */
-  private StepFailure failure(boolean isInstalled, List<String> output) {
+  private StepFailure failure(K3sAction action, boolean isInstalled, List<String> output) {
     List<String> last =
         output.subList(Math.max(0, output.size() - (isInstalled ? 1 : LAST_LINES)), output.size());
     String remedy = remedy(isInstalled, String.join("\n", output), String.join("\n", last));
+    if (action == K3sAction.AWAIT && last.get(0).startsWith("its node is not ready")) {
+      remedy += "\n" + MessageText.toDo("if it hangs, restart it: " + restartCommand());
+    }
     String text =
         "%s: error: %s\n%s\n%s"
             .formatted(
@@ -156,7 +173,7 @@ record K3sScript(ReachedHost host, String service, Progress view) {
 
   private String remedy(boolean isInstalled, String all, String last) {
     Optional<String> known = KnownReasons.remedy(all);
-    if (known.isPresent() && !isInstalled && !last.contains("No space left")) {
+    if (known.isPresent() && !isInstalled && !last.matches("(?s).*(No space left|Read-only).*")) {
       return known.get() + "; or copy the files of K3s to it: --k3s-airgap FOLDER";
     }
     return REMEDIES.stream()

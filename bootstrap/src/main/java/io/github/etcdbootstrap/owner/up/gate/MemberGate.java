@@ -9,6 +9,7 @@ import io.github.etcdbootstrap.owner.up.host.HostReport;
 import io.github.etcdbootstrap.owner.up.host.ListedMembers;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.ssh.HostScript;
+import io.github.etcdbootstrap.owner.up.ssh.HostTasks;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -59,6 +60,25 @@ public final class MemberGate {
       requireNotNeeded(host, announced);
     }
     return new StopPermit(host);
+  }
+
+  /**
+   * Checks that no volumes are being copied or restored, for which any of these hosts may be a
+   * store.
+   *
+   * @throws HostFailure if some are
+   */
+  public static void requireNoCopying(List<ReachedHost> hosts) {
+    HostTasks.forEach(
+        hosts,
+        host -> {
+          if (!host.ask("the state of its volumes", HostScript.UPDATE.call("copying")).isBlank()) {
+            throw new HostFailure(
+                host.problem(
+                    "volumes of K3s are being copied or restored there",
+                    "run the same command again when that has finished"));
+          }
+        });
   }
 
   /**

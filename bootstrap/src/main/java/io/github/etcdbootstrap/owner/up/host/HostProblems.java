@@ -54,7 +54,8 @@ public record HostProblems(ReachedHost host, HostReport report) {
         .orElseGet(
             () ->
                 Stream.concat(
-                        Stream.of(userProblem(), diskProblem()).flatMap(Optional::stream),
+                        Stream.of(userProblem(), diskProblem().filter(any -> !report.isK3sAgent()))
+                            .flatMap(Optional::stream),
                         report.k3sAgentProblem().isPresent() ? Stream.empty() : missingForAgent())
                     .map(host::forOwner)
                     .toList());

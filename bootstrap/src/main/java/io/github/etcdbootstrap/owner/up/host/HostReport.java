@@ -18,6 +18,7 @@ import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Json;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.SafeText;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -149,6 +150,15 @@ public final class HostReport {
 
   public boolean isInMemory() {
     return value("root").filter(type -> type.equals("tmpfs") || type.equals("ramfs")).isPresent();
+  }
+
+  /** Returns a problem for each disk of etcd or K3s that is full or read-only. */
+  public List<Problem> diskFaults() {
+    return values("disk-fault").stream()
+        .map(line -> SafeText.text(line, 300).split(": ", 3))
+        .filter(parts -> parts.length == 3 && !isInMemory())
+        .map(parts -> new Problem(parts[1], parts[2]))
+        .toList();
   }
 
   long freeBytes() {

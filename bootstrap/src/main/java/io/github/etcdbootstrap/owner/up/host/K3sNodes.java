@@ -71,6 +71,13 @@ public record K3sNodes(List<K3sNode> all) {
         nodes.toList(), host.name(), host.address().map(IpAddress::value).orElse("none"));
   }
 
+  /** Sorts hosts so that those whose node is ready come first. */
+  public List<ReachedHost> readyFirst(List<ReachedHost> hosts) {
+    return hosts.stream()
+        .sorted(Comparator.comparing(host -> node(host).filter(K3sNode::isReady).isEmpty()))
+        .toList();
+  }
+
   /** Returns whether any server has a token for agents that is not that of the servers. */
   public boolean haveAgentToken() {
     return all.stream().anyMatch(K3sNode::hasAgentToken);

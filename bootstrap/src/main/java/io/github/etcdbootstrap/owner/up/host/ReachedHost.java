@@ -240,7 +240,8 @@ public record ReachedHost(Destination destination, RemoteHost remote, HostReport
         remote,
         call,
         "%s: %s cannot be read".formatted(label(), subject),
-        "run the same command again");
+        "run the same command again. If it fails again, check its card and memory: %s dmesg"
+            .formatted(remote.rootCommand()));
   }
 
   /** Returns whether a folder exists, or a file that is not empty. */

@@ -4,6 +4,7 @@ import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.MessageText;
 import io.github.etcdbootstrap.core.port.Refusal;
+import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Problem;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -16,11 +17,17 @@ public final class StepFailure extends HostFailure {
 
   private final int exit;
   private final String text;
+  private final boolean cancels;
 
   public StepFailure(int exit, Problem problem, String text) {
+    this(exit, problem, text, false);
+  }
+
+  private StepFailure(int exit, Problem problem, String text, boolean cancels) {
     super(problem);
     this.exit = exit;
     this.text = text;
+    this.cancels = cancels;
   }
 
   /**
@@ -36,12 +43,33 @@ public final class StepFailure extends HostFailure {
         : new StepFailure(ExitCode.FAILED, failure.problem(), MessageText.of(failure.problem()));
   }
 
+  /** Returns the failure of a single host whose files or setup are wrong. */
+  public static StepFailure of(BadInput wrong) {
+    return new StepFailure(
+        ExitCode.FAILED,
+        wrong.problems().get(0),
+        wrong.problems().stream().map(MessageText::of).collect(Collectors.joining("\n")));
+  }
+
   public static StepFailure refused(Refusal... refusals) {
     return new StepFailure(
         ExitCode.REFUSED,
         Stream.of(refusals)
             .map(one -> MessageText.of(one).stripTrailing())
             .collect(Collectors.joining("\n")));
+  }
+
+  /**
+   * Ends a job that was not confirmed. An owner who says no has what was asked for, but a script
+   * must not take it for success.
+   *
+   * @param result such as `No machine was touched.`
+   */
+  public static StepFailure declined(String result, boolean wasAsked) {
+    return (wasAsked
+            ? new StepFailure(ExitCode.OK, result)
+            : new StepFailure(ExitCode.REFUSED, result + " To do it, add --yes."))
+        .cancelling();
   }
 
   public static void refuseIfAny(Stream<Refusal> refusals) {
@@ -56,6 +84,15 @@ public final class StepFailure extends HostFailure {
     if (!mayGoOn) {
       throw new StepFailure(ExitCode.REFUSED, "");
     }
+  }
+
+  /** Returns the same failure, after which nothing else that was typed is done. */
+  public StepFailure cancelling() {
+    return new StepFailure(exit, problem(), text, true);
+  }
+
+  public boolean cancels() {
+    return cancels;
   }
 
   public int exit() {

@@ -1,48 +1,81 @@
 package io.github.etcdbootstrap.owner.up.k3s;
 
+import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.owner.up.gate.K3sGate;
+import io.github.etcdbootstrap.owner.up.gate.K3sState;
 import io.github.etcdbootstrap.owner.up.host.HostReport;
+import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.ssh.HostTasks;
 import io.github.etcdbootstrap.owner.up.step.Changes;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.FleetStep;
 import io.github.etcdbootstrap.owner.up.step.HostChange;
-import io.github.etcdbootstrap.owner.up.step.HostRole;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Waits for each K3s that runs but does not work, and says why if it stays so. It follows all steps
- * that may cure one.
+ * that may cure one. It restarts none, since a K3s that does not answer may only be slow.
+ *
+ * @param hosts selects the hosts to look at
  */
-public record AwaitK3s(UpContext context, HostRole role) implements FleetStep {
+public record AwaitK3s(UpContext context, Function<Fleet, Stream<ReachedHost>> hosts)
+    implements FleetStep {
   @Override
   public Changes changes(Fleet fleet) {
-    return Changes.NONE.then(now -> await(now, K3sGate.of(context, now.hosts())));
+    return Changes.NONE.then(now -> await(now, K3sGate.of(context, now)));
   }
 
   private Changes await(Fleet fleet, K3sGate gate) {
+    List<ReachedHost> inDoubt =
+        hosts
+            .apply(fleet)
+            .filter(host -> !fleet.hasK3sFailed(host) && isInDoubt(host, fleet))
+            .toList();
     return Changes.together(
-        fleet.usable(role).stream()
-            .filter(host -> !fleet.hasFailed(host) && isInDoubt(host, fleet))
-            .map(host -> new HostChange(host, "", () -> await(host, gate))));
+        HostTasks.map(
+                inDoubt, host -> check(host, gate).map(wait -> new HostChange(host, "", wait)))
+            .stream()
+            .flatMap(Optional::stream));
   }
 
-  private void await(ReachedHost host, K3sGate gate) {
-    context.view().detail(host.destination(), "checking K3s");
-    if (gate.isReady(host)) {
-      context.view().finish(host.destination(), "its node is ready");
-    } else {
-      context.view().step(host.destination(), "waiting for K3s");
-      gate.await(host);
+  /** Returns the wait that a host needs. A server whose report is out of date gets a new look. */
+  private Optional<Runnable> check(ReachedHost host, K3sGate gate) {
+    Progress view = context.view();
+    view.detail(host.destination(), "checking K3s");
+    try {
+      K3sState state = gate.state(host);
+      if (state == K3sState.SILENT) {
+        throw new HostFailure(
+            host.problem(
+                "K3s does not answer: it hangs, or is very slow", gate.restartAdvice(host)));
+      } else if (state == K3sState.READY) {
+        view.finish(host.destination(), "its node is ready");
+        return host.report().isK3sAgent() ? Optional.empty() : Optional.of(() -> {});
+      }
+    } catch (HostFailure e) {
+      return Optional.of(
+          () -> {
+            throw e;
+          });
     }
+    return Optional.of(
+        () -> {
+          view.step(host.destination(), "waiting for K3s");
+          gate.await(host);
+        });
   }
 
   /**
    * The node of an agent is all that shows of it, and looks ready for a minute after it has died.
    */
-  private boolean isInDoubt(ReachedHost host, Fleet fleet) {
+  private static boolean isInDoubt(ReachedHost host, Fleet fleet) {
     HostReport report = host.report();
-    if (role == HostRole.AGENT) {
+    if (!fleet.hosts().contains(host)) {
       return report.hasK3s();
     }
     return report.isK3sRespawning()

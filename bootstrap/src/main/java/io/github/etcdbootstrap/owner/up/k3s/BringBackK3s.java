@@ -25,6 +25,7 @@ public record BringBackK3s(UpContext context, K3sRequest request) implements Fle
     List<ReachedHost> down =
         fleet.usable().stream()
             .filter(host -> !host.report().runsK3s() && fleet.nodes().server(host).isPresent())
+            .filter(host -> !fleet.hasK3sFailed(host))
             .toList();
     ServerInstallation installation = new ServerInstallation(context, request, fleet);
     return down.isEmpty()
@@ -38,7 +39,7 @@ public record BringBackK3s(UpContext context, K3sRequest request) implements Fle
       if (host.report().hasStoppedK3s()) {
         throw new NoAnswer(
             host.label() + ": it is unknown whether the volumes of its K3s are complete",
-            "run the same command again");
+            "fix the problem above, then run the same command again");
       }
     }
     if (view.hasAsked(InstallK3s.QUESTION) && !view.confirmOnce(InstallK3s.QUESTION)) {
@@ -53,12 +54,22 @@ public record BringBackK3s(UpContext context, K3sRequest request) implements Fle
     List<HostResult> prepared =
         installation.prepare(
             Stream.concat(withToken, down.stream()).toList(), request.agreed(down));
-    installation.requirePrepared(prepared);
+    List<ReachedHost> ready =
+        prepared.stream()
+            .filter(HostResult::succeeded)
+            .map(HostResult::host)
+            .filter(down::contains)
+            .toList();
+    if (ready.isEmpty()) {
+      installation.requirePrepared(prepared);
+    }
     Map<ReachedHost, String> commands = installation.commands(prepared);
     // K3s' keys exist, so no server has to wait for another.
     Stream<HostChange> changes =
-        down.stream().map(host -> installation.change(host, commands)).map(this::curable);
-    return installation.completing(Changes.together(changes));
+        ready.stream().map(host -> installation.change(host, commands)).map(this::curable);
+    return installation
+        .completing(Changes.together(changes))
+        .thenRun(() -> installation.requirePrepared(prepared));
   }
 
   /**
@@ -76,6 +87,7 @@ public record BringBackK3s(UpContext context, K3sRequest request) implements Fle
             }
           }
         };
-    return new HostChange(change.host(), change.words(), action, change.doing(), change.done());
+    return new HostChange(change.host(), change.words(), action)
+        .shownAs(change.doing(), change.done());
   }
 }

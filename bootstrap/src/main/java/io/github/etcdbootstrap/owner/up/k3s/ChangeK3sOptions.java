@@ -18,6 +18,7 @@ import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.FleetStep;
 import io.github.etcdbootstrap.owner.up.step.HostChange;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -55,22 +56,27 @@ public record ChangeK3sOptions(UpContext context, K3sRequest request) implements
     if (servers.isEmpty()) {
       return Changes.NONE.thenRun(() -> context.view().say("K3s has these options already"));
     }
-    K3sGate gate = K3sGate.of(context, fleet.hosts());
-    List<ReachedHost> hosts = gate.downFirst(servers.keySet().stream()).toList();
+    K3sGate gate = K3sGate.of(context, fleet).exempt(K3sGate.Exemption.AGREED);
+    List<ReachedHost> left = new ArrayList<>(servers.keySet());
+    Changes rollout =
+        gate.rollout(
+            servers.keySet().stream(),
+            host -> change(gate, servers.get(host), () -> left.remove(host)));
+    List<ReachedHost> hosts = rollout.onHosts().stream().map(HostChange::host).toList();
     // The gate is asked again before each restart. This spares the owner a needless question.
     gate.permit(hosts.get(0));
     String description = String.join("\n", plan.lines());
-    return Changes.inTurn(hosts.stream().map(host -> change(gate, servers.get(host))))
-        .ifFailed(host -> advice(plan, hosts, host))
+    return rollout
+        .ifFailed(host -> advice(plan, left, host))
         .thenRun(() -> context.view().say("K3s has the new options on " + names(hosts)))
         .describedAs(
             List.of(
                 description,
                 "save a snapshot, and restart K3s with these options on one Pi at a time"))
-        .onlyIf(() -> begin(description, hosts.get(0)));
+        .onlyIf(() -> begin(description, fleet.usable()));
   }
 
-  private static HostChange change(K3sGate gate, OptionPlan.Server server) {
+  private static HostChange change(K3sGate gate, OptionPlan.Server server, Runnable onSuccess) {
     ReachedHost host = server.host();
     Problem notInstalled =
         host.problem("K3s is not installed there", "repair that, then run the same command again");
@@ -79,30 +85,32 @@ public record ChangeK3sOptions(UpContext context, K3sRequest request) implements
           ServiceScript script =
               server.changedScript().orElseThrow(() -> new HostFailure(notInstalled));
           new K3sTrial(gate, host, ServerSettings.SERVICE).run(Optional.of(script.file()));
+          onSuccess.run();
         };
     return new HostChange(host, "change K3s' options", action)
         .shownAs("changing K3s' options", "changed K3s' options");
   }
 
-  private boolean begin(String description, ReachedHost member) {
+  private boolean begin(String description, List<ReachedHost> members) {
     context.view().say(description);
     if (!request.agreed()
         && !context.view().confirm("Restart K3s with these options, on one Pi at a time?")) {
       throw StepFailure.refused(
-          Refusal.stands(
-              "K3s' options were not changed, since that needs a yes",
-              "to change them: " + context.next().again(Stream.of()) + " --yes"));
+              Refusal.stands(
+                  "K3s' options were not changed, since that needs a yes",
+                  "to change them: " + context.next().again(Stream.of()) + " --yes"))
+          .cancelling();
     }
-    context.saveSnapshot("the change", member);
+    context.saveSnapshot("the change", members);
     return true;
   }
 
   /** Names the way on, and the way back to the options that the failed server has kept. */
-  private String advice(OptionPlan plan, List<ReachedHost> order, ReachedHost failed) {
+  private String advice(OptionPlan plan, List<ReachedHost> left, ReachedHost failed) {
     List<ReachedHost> changed =
         plan.servers().stream()
             .map(OptionPlan.Server::host)
-            .filter(host -> order.indexOf(host) < order.indexOf(failed))
+            .filter(host -> !left.contains(host))
             .toList();
     List<K3sOption> before =
         plan.servers().stream()

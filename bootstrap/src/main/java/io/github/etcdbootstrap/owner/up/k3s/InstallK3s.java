@@ -35,7 +35,7 @@ public record InstallK3s(UpContext context, K3sRequest request, Predicate<Fleet>
   public Changes changes(Fleet fleet) {
     K3sNodes nodes = fleet.nodes();
     boolean hasK3s = fleet.hosts().stream().anyMatch(host -> nodes.server(host).isPresent());
-    if (!fleet.isGoingWell() || !request.isWanted() && (hasK3s || !isRestored.test(fleet))) {
+    if (fleet.hasMemberFailed() || !request.isWanted() && (hasK3s || !isRestored.test(fleet))) {
       return Changes.NONE;
     }
     ServerInstallation installation = new ServerInstallation(context, request, fleet);
@@ -123,8 +123,7 @@ public record InstallK3s(UpContext context, K3sRequest request, Predicate<Fleet>
   }
 
   private Changes showNodes(Fleet fleet, String again) {
-    fleet.usable().stream()
-        .filter(host -> host.report().answersAsK3s())
+    fleet.nodes().readyFirst(fleet.workingServers()).stream()
         .findFirst()
         .ifPresentOrElse(
             new NodeTable(context.seed().folder(), context.view())::show,

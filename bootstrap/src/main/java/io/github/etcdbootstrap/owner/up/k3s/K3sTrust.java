@@ -4,6 +4,7 @@ import io.github.etcdbootstrap.core.model.IpAddress;
 import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.owner.up.gate.K3sAction;
 import io.github.etcdbootstrap.owner.up.gate.K3sGate;
+import io.github.etcdbootstrap.owner.up.gate.K3sState;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.seed.TrustUpdate;
@@ -13,6 +14,7 @@ import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Makes sure that the K3s servers trust a new CA before etcd uses its certificates. A server that
@@ -36,14 +38,27 @@ public record K3sTrust(UpContext context, boolean agreed, boolean isLockout) {
     if (!usesOurFiles(members) || !older.isEmpty() && !mayRestart(older)) {
       return Changes.NONE;
     }
-    K3sGate usual = K3sGate.of(context, members.stream().map(TrustUpdate::host).toList());
-    K3sGate gate = isLockout ? usual.exempt(K3sGate.Exemption.LOCKOUT) : usual;
-    return Changes.inTurn(
-            gate.downFirst(older.stream())
-                .map(host -> gate.restart(host, "", any -> K3sAction.RESTART)))
+    K3sGate gate =
+        K3sGate.of(context, members.stream().map(TrustUpdate::host).toList())
+            .exempt(isLockout ? K3sGate.Exemption.LOCKOUT : K3sGate.Exemption.AGREED);
+    // A lockout does not wait for a server that is down, but tries that one first.
+    Stream<ReachedHost> due =
+        gate.members().stream()
+            .filter(
+                host ->
+                    older.contains(host)
+                        || isLockout && !older.isEmpty() && hasFailedToStart(gate, host));
+    return gate.rollout(due, host -> gate.restart(host, "", any -> K3sAction.RESTART))
         .then(
             fleet ->
                 hasEnded(older) && areOthersReady(members) ? next.changes(fleet) : Changes.NONE);
+  }
+
+  /** Leaves out a server that {@link RepairAgentToken} has to repair. */
+  private static boolean hasFailedToStart(K3sGate gate, ReachedHost host) {
+    return host.report().runsK3s()
+        && !host.report().hasEndedK3s()
+        && gate.state(host) == K3sState.DOWN;
   }
 
   private Progress view() {

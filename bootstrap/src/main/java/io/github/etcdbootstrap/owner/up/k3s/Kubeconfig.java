@@ -31,7 +31,10 @@ public record Kubeconfig(OwnersFolder seed) implements FleetStep {
   /** A plan names only the move to a shared address, since the agents then restart with it. */
   @Override
   public Changes changes(Fleet fleet) {
-    List<ReachedHost> hosts = fleet.usable();
+    List<ReachedHost> hosts =
+        fleet.usable().stream()
+            .filter(host -> fleet.workingServers().isEmpty() || !fleet.hasK3sFailed(host))
+            .toList();
     Changes update = Changes.NONE.thenRun(() -> update(hosts));
     Optional<String> current = KubeconfigFile.serverIn(seed);
     return Seed.k3sAddress(seed)

@@ -3,6 +3,8 @@ package io.github.etcdbootstrap.owner.up.k3s;
 import io.github.etcdbootstrap.core.k3s.K3sNode;
 import io.github.etcdbootstrap.core.pki.K3sCertificate;
 import io.github.etcdbootstrap.core.port.HostFailure;
+import io.github.etcdbootstrap.core.port.MessageText;
+import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.owner.up.gate.K3sAction;
 import io.github.etcdbootstrap.owner.up.gate.K3sGate;
@@ -23,6 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -36,14 +39,77 @@ import java.util.stream.Stream;
 public record RenewK3sCertificates(UpContext context, HostRole role) implements FleetStep {
   private static final String PURPOSE = " K3s to renew its certificates";
 
-  /**
-   * Where they have expired K3s is down already, so none of those hosts has to wait for another.
-   */
+  /** Within this time of their end, a server whose Pi is off no longer postpones a renewal. */
+  private static final Duration URGENT = Duration.ofDays(7);
+
+  /** Renews those that have expired. K3s is down there, so no host has to wait for another. */
+  public Changes expired(Fleet fleet) {
+    K3sGate gate = K3sGate.of(context, fleet).exempt(K3sGate.Exemption.EXPIRED_CERTIFICATES);
+    List<ReachedHost> hosts = due(fleet).filter(this::hasExpired).toList();
+    return hosts.isEmpty()
+        ? Changes.NONE
+        : Changes.together(hosts.stream().map(host -> renew(gate, host).asCure()))
+            .thenRun(() -> tellOfOtherNodes(fleet))
+            .leadingToMore();
+  }
+
+  /** Renews the others, beginning with those that expire first. */
   @Override
   public Changes changes(Fleet fleet) {
+    List<ReachedHost> hosts =
+        due(fleet)
+            .filter(host -> !hasExpired(host))
+            .sorted(
+                Comparator.comparing(
+                        (ReachedHost host) ->
+                            fleet.hasK3sFailed(host) || wrongClock(host).isPresent())
+                    .thenComparing(host -> certificate(host).orElseThrow().end()))
+            .toList();
+    return hosts.isEmpty() ? Changes.NONE : inTurn(hosts, fleet).leadingToMore();
+  }
+
+  /** Renews as far as the gate permits, and postpones the rest. That is no failure. */
+  private Changes inTurn(List<ReachedHost> hosts, Fleet fleet) {
+    if (hosts.isEmpty()) {
+      return Changes.NONE.thenRun(() -> tellOfOtherNodes(fleet));
+    }
+    ReachedHost first = hosts.get(0);
+    List<ReachedHost> rest = hosts.subList(1, hosts.size());
+    K3sGate usual = K3sGate.of(context, fleet);
     K3sGate gate =
-        K3sGate.of(context, fleet.hosts()).exempt(K3sGate.Exemption.EXPIRING_CERTIFICATES);
-    Instant now = context.clock().now();
+        certificate(first).orElseThrow().hasEnded(context.clock().now().plus(URGENT))
+            ? usual.exempt(K3sGate.Exemption.EXPIRING_CERTIFICATES)
+            : usual;
+    Optional<List<String>> obstacle =
+        fleet.hasK3sFailed(first)
+            ? Optional.of(List.of("K3s has a problem on " + first.label()))
+            : fleet.isForecast() ? Optional.empty() : gate.objection(first).map(Refusal::evidence);
+    if (obstacle.isPresent()) {
+      context.view().say(postponed(hosts, gate, String.join("; ", obstacle.get())));
+      return Changes.NONE;
+    }
+    return Changes.inTurn(Stream.of(renew(gate, first)))
+        .ifFailed(any -> postponed(rest, gate, "it has failed on " + first.label()))
+        .then(now -> inTurn(rest, now))
+        .describedAs(hosts.stream().map(host -> host.label() + ": restart" + PURPOSE).toList());
+  }
+
+  private String postponed(List<ReachedHost> hosts, K3sGate gate, String reason) {
+    return hosts.stream()
+        .map(
+            host ->
+                "warning: %s: K3s' certificates expire on %s, and their renewal is postponed\n%s\n%s"
+                    .formatted(
+                        host.label(),
+                        certificate(host).orElseThrow().lastDay(),
+                        MessageText.evidence(reason),
+                        MessageText.toDo(
+                            "repair that and run `up`, or restart K3s yourself before that day: "
+                                + gate.restartCommand(host))))
+        .collect(Collectors.joining("\n"));
+  }
+
+  private Stream<ReachedHost> due(Fleet fleet) {
     Optional<Instant> ofServers =
         fleet.usable().stream()
             .filter(host -> role == HostRole.AGENT && !host.report().isK3sAgent())
@@ -51,27 +117,14 @@ public record RenewK3sCertificates(UpContext context, HostRole role) implements 
             .map(own -> own.end().minus(Duration.ofDays(1)))
             .min(Comparator.naturalOrder());
     Predicate<K3sCertificate> isDue =
-        own -> own.endsSoon(now) || ofServers.filter(own.end()::isBefore).isPresent();
-    List<ReachedHost> due =
-        fleet.usable(role).stream()
-            .filter(host -> certificate(host).filter(isDue).isPresent())
-            .toList();
-    if (due.isEmpty()) {
-      return Changes.NONE;
-    }
-    Predicate<ReachedHost> hasExpired = host -> certificate(host).orElseThrow().hasEnded(now);
-    Changes expired =
-        Changes.together(due.stream().filter(hasExpired).map(host -> renew(gate, host)));
-    Changes others =
-        Changes.inTurn(
-            gate.downFirst(due.stream().filter(hasExpired.negate()))
-                .sorted(Comparator.comparing(host -> wrongClock(host).isPresent()))
-                .map(host -> renew(gate, host)));
-    return expired
-        .then(any -> others)
-        .thenRun(() -> tellOfOtherNodes(fleet))
-        .describedAs(Stream.concat(expired.words().stream(), others.words().stream()).toList())
-        .leadingToMore();
+        own ->
+            own.endsSoon(context.clock().now())
+                || ofServers.filter(own.end()::isBefore).isPresent();
+    return fleet.usable(role).stream().filter(host -> certificate(host).filter(isDue).isPresent());
+  }
+
+  private boolean hasExpired(ReachedHost host) {
+    return certificate(host).orElseThrow().hasEnded(context.clock().now());
   }
 
   private static Optional<K3sCertificate> certificate(ReachedHost host) {

@@ -102,7 +102,7 @@ public record RepairAgentToken(UpContext context) implements FleetStep {
             .orElse(servers.get(0));
     K3sGate gate = K3sGate.of(context, servers).exempt(K3sGate.Exemption.TOKEN_REPAIR);
     Function<ReachedHost, HostChange> restart =
-        host -> gate.restart(host, "", K3sAction::reloadPasswords);
+        host -> gate.restart(host, "", K3sAction::reloadPasswords).asCure();
     KeyRotation rotation = new KeyRotation(context);
     rotation.shareToken(servers);
     return Changes.inTurn(Stream.of(first).map(restart))

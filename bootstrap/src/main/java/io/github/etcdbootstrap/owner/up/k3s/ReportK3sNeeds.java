@@ -1,7 +1,6 @@
 package io.github.etcdbootstrap.owner.up.k3s;
 
 import io.github.etcdbootstrap.core.k3s.K3sNeeds;
-import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.MessageText;
 import io.github.etcdbootstrap.owner.up.host.Progress;
@@ -17,9 +16,7 @@ public record ReportK3sNeeds(Progress view) implements UnplannedStep {
 
   @Override
   public Fleet run(Fleet fleet) {
-    if (fleet.exit() == ExitCode.OK) {
-      fleet.allUsable().forEach(this::report);
-    }
+    fleet.allUsable().stream().filter(host -> !fleet.hasK3sFailed(host)).forEach(this::report);
     return fleet;
   }
 

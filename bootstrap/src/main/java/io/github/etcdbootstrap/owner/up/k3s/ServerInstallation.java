@@ -139,7 +139,7 @@ record ServerInstallation(UpContext context, K3sRequest request, Fleet fleet) {
 
   /** Runs the command of a host, or only waits for its node if it needs none. */
   HostChange change(ReachedHost host, Map<ReachedHost, String> commands) {
-    K3sGate gate = K3sGate.of(context, fleet.hosts());
+    K3sGate gate = K3sGate.of(context, fleet).exempt(K3sGate.Exemption.AGREED);
     if (!commands.containsKey(host)) {
       return new HostChange(host, "", () -> gate.await(host))
           .shownAs("K3s is already installed", "");

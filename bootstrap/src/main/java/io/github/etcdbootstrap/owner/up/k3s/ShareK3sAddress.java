@@ -10,6 +10,7 @@ import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.owner.up.gate.K3sAction;
 import io.github.etcdbootstrap.owner.up.gate.K3sGate;
+import io.github.etcdbootstrap.owner.up.gate.K3sState;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.seed.Inventory;
 import io.github.etcdbootstrap.owner.up.ssh.HostScript;
@@ -42,7 +43,8 @@ public record ShareK3sAddress(UpContext context, Optional<Content> typed) implem
 
   @Override
   public Changes changes(Fleet fleet) {
-    K3sGate gate = K3sGate.of(context, fleet.hosts());
+    K3sGate usual = K3sGate.of(context, fleet);
+    K3sGate gate = typed.isPresent() ? usual.exempt(K3sGate.Exemption.AGREED) : usual;
     Optional<SharedAddress> address = context.seed().k3sAddress(typed);
     if (address.isEmpty() || context.members().isEmpty()) {
       return takeOff(gate, fleet);
@@ -89,12 +91,11 @@ public record ShareK3sAddress(UpContext context, Optional<Content> typed) implem
             .map(IpAddress::value)
             .findFirst()
             .orElse("none");
-    return Changes.inTurn(
-            gate.downFirst(left.stream())
-                .map(
-                    host ->
-                        new HostChange(host, words, () -> share(gate, files, host, isTaken))
-                            .shownAs("setting up K3s' address " + address.get(), "set up " + what)))
+    return gate.rollout(
+            left.stream(),
+            host ->
+                new HostChange(host, words, () -> share(gate, files, host, isTaken))
+                    .shownAs("setting up K3s' address " + address.get(), "set up " + what))
         .ifFailed(
             any ->
                 "Not all servers share %s.\n  to continue: %s\n  to take it back: %s"
@@ -196,7 +197,8 @@ public record ShareK3sAddress(UpContext context, Optional<Content> typed) implem
                     .map(
                         host ->
                             new HostChange(host, "give up K3s' address", () -> takeOff(gate, host))
-                                .shownAs("giving up K3s' address", "gave up K3s' address")))
+                                .shownAs("giving up K3s' address", "gave up K3s' address")
+                                .asCure()))
             .thenRun(() -> context.view().say("K3s' servers no longer share an address"))
             .leadingToMore();
   }
@@ -208,7 +210,7 @@ public record ShareK3sAddress(UpContext context, Optional<Content> typed) implem
         "stop",
         "keepalived cannot be removed",
         "fix that there, then run the same command again");
-    if (host.report().runsK3s() && !gate.isReady(host)) {
+    if (host.report().runsK3s() && gate.state(host) == K3sState.DOWN) {
       gate.permit(host).run(K3sAction.RESTART);
     }
   }

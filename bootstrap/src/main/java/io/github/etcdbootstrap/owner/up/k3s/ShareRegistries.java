@@ -46,17 +46,17 @@ public record ShareRegistries(UpContext context, HostRole role) implements Fleet
   /** Agents get a new file only once it has worked on the servers. */
   @Override
   public Changes changes(Fleet fleet) {
-    K3sGate gate = K3sGate.of(context, fleet.hosts());
+    K3sGate gate = K3sGate.of(context, fleet);
     if (role == HostRole.AGENT
+        && fleet.hasMemberFailed()
         && fleet.usable().stream()
-            .anyMatch(server -> fleet.hasFailed(server) && need(server) == Need.WRITE)) {
+            .anyMatch(server -> server.report().hasK3s() && need(server) == Need.WRITE)) {
       return Changes.NONE;
     }
-    return Changes.inTurn(
-            gate.downFirst(
-                    fleet.usable(role).stream()
-                        .filter(host -> host.report().hasK3s() && need(host) != Need.NOTHING))
-                .map(host -> change(gate, host, need(host))))
+    return gate.rollout(
+            fleet.usable(role).stream()
+                .filter(host -> host.report().hasK3s() && need(host) != Need.NOTHING),
+            host -> change(gate, host, need(host)))
         .ifFailed(
             any ->
                 "The seed's registries.yaml has not reached all nodes yet. To take it back, undo your edit of %s, then run: %s"

@@ -18,11 +18,11 @@ import java.util.Optional;
 public record UndoK3sTrials(UpContext context, HostRole role) implements FleetStep {
   @Override
   public Changes changes(Fleet fleet) {
-    K3sGate gate = K3sGate.of(context, fleet.hosts());
-    return Changes.inTurn(
-            gate.downFirst(
-                    fleet.usable(role).stream().filter(host -> interrupted(host).isPresent()))
-                .map(host -> undo(gate, host)))
+    // The change may be why K3s hangs, and the trial had the permit for this restart.
+    K3sGate gate = K3sGate.of(context, fleet).exempt(K3sGate.Exemption.AGREED);
+    return gate.rollout(
+            fleet.usable(role).stream().filter(host -> interrupted(host).isPresent()),
+            host -> undo(gate, host))
         .leadingToMore();
   }
 

@@ -14,6 +14,7 @@ import io.github.etcdbootstrap.owner.up.gate.K3sGate;
 import io.github.etcdbootstrap.owner.up.host.Job;
 import io.github.etcdbootstrap.owner.up.host.KnownReasons;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.host.StepFailure;
 import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import io.github.etcdbootstrap.owner.up.step.Changes;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
@@ -43,10 +44,11 @@ public record UpgradeK3s(UpContext context, K3sRequest request, FleetStep agents
 
   @Override
   public Changes changes(Fleet fleet) {
-    if (!request.isWanted()
-        || !request.isReleaseNamed()
-        || !fleet.isGoingWell()
-        || versions(fleet).isEmpty()) {
+    boolean isWanted = request.isWanted() && request.isReleaseNamed() && !versions(fleet).isEmpty();
+    if (isWanted && fleet.hasMemberFailed()) {
+      context.view().say("K3s is not upgraded while a member has a problem.");
+    }
+    if (!isWanted || fleet.hasMemberFailed()) {
       UnfinishedUpgrade.of(fleet.nodes().all())
           .ifPresent(upgrade -> context.view().say(upgrade.words(context.next().toString())));
       return Changes.NONE;
@@ -95,17 +97,18 @@ public record UpgradeK3s(UpContext context, K3sRequest request, FleetStep agents
             .map(server -> "%s (%s)".formatted(server.getKey().label(), server.getValue()))
             .collect(Collectors.joining(", "));
     if (older.isEmpty()) {
-      context.view().say("K3s already runs %s on all Pis".formatted(target));
+      context.view().say("K3s already runs %s on all servers".formatted(target));
       return Changes.NONE;
     } else if (!request.agreed()
         && !context
             .view()
             .confirm("Upgrade K3s to %s on %s, one at a time?".formatted(target, older))) {
-      return Changes.NONE;
+      throw StepFailure.declined(
+          "K3s was not upgraded to %s.".formatted(target), context.terminal());
     }
-    context.saveSnapshot("the upgrade", fleet.hosts().get(0));
+    context.saveSnapshot("the upgrade", fleet.usable());
     return from(Collections.min(versions(fleet).values()), target, fleet)
-        .thenRun(() -> context.view().say("K3s runs %s on all Pis now".formatted(target)));
+        .thenRun(() -> context.view().say("K3s runs %s on all servers now".formatted(target)));
   }
 
   /**
@@ -128,16 +131,12 @@ public record UpgradeK3s(UpContext context, K3sRequest request, FleetStep agents
           "upgrade K3s there, or remove it: %s. Then run the same command again"
               .formatted(context.next().of(new Job.RemovalJob("NAME"))));
     }
-    K3sGate gate = K3sGate.of(context, fleet.hosts());
-    return Changes.inTurn(
-            gate.downFirst(older(fleet, step).keySet().stream())
-                .map(
-                    host ->
-                        new HostChange(
-                                host,
-                                "upgrade K3s",
-                                () -> gate.permit(host).run(action(host, step)))
-                            .shownAs("upgrading K3s to " + step, "upgraded K3s to " + step)))
+    K3sGate gate = K3sGate.of(context, fleet).exempt(K3sGate.Exemption.AGREED);
+    return gate.rollout(
+            older(fleet, step).keySet().stream(),
+            host ->
+                new HostChange(host, "upgrade K3s", () -> gate.permit(host).run(action(host, step)))
+                    .shownAs("upgrading K3s to " + step, "upgraded K3s to " + step))
         .ifFailed(
             any ->
                 "The upgrade of K3s is not complete. To continue: "

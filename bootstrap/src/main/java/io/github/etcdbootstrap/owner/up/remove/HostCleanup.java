@@ -86,7 +86,10 @@ public record HostCleanup(Progress view) {
   /** Deletes the notes about a removed machine, which would remind of its updates for ever. */
   static void deleteNotes(String machine, List<ReachedHost> members) {
     for (String keys : List.of(SystemNote.KEYS, DiskWarning.KEYS)) {
-      members.stream().findFirst().ifPresent(member -> member.etcdctl("del", keys + machine));
+      members.stream()
+          .filter(host -> host.report().isHealthy())
+          .findFirst()
+          .ifPresent(member -> member.etcdctl("del", keys + machine));
     }
   }
 
@@ -96,9 +99,10 @@ public record HostCleanup(Progress view) {
    */
   void deleteNode(String machine, String address, List<ReachedHost> others) {
     List<ReachedHost> healthy = others.stream().filter(host -> host.report().isHealthy()).toList();
-    Optional<String> listed = K3sNodes.ofAny(healthy).nodeOn(machine, address);
+    K3sNodes nodes = K3sNodes.ofAny(healthy);
+    Optional<String> listed = nodes.nodeOn(machine, address);
     // If K3s runs nowhere, the attempt fails, and its warning has the command for later.
-    others.stream()
+    nodes.readyFirst(others).stream()
         .filter(host -> host.report().runsK3s())
         .findFirst()
         .or(() -> listed.map(node -> healthy.get(0)))

@@ -3,9 +3,9 @@ package io.github.etcdbootstrap.owner.up.remove;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.seed.SeedSnapshots;
+import io.github.etcdbootstrap.owner.up.ssh.HostTasks;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 
 /** The snapshot that stays on this machine when hosts are removed. */
 record LastSnapshot(SeedSnapshots here, Progress view, Instant now) {
@@ -14,15 +14,19 @@ record LastSnapshot(SeedSnapshots here, Progress view, Instant now) {
    * hosts.
    */
   void save(List<ReachedHost> hosts) {
-    Optional<ReachedHost> healthy =
-        hosts.stream().filter(host -> host.report().isHealthy()).findFirst();
-    if (healthy.isPresent()) {
-      view.step(healthy.get().destination(), "saving a last snapshot on this machine");
-      here.create("saved", healthy.get(), now);
-      view.idle(healthy.get().destination(), "snapshot saved");
+    List<ReachedHost> healthy = hosts.stream().filter(host -> host.report().isHealthy()).toList();
+    if (!healthy.isEmpty()) {
+      HostTasks.firstSuccess(healthy, this::saveFrom);
     } else {
       here.fetchNewest(hosts, now, view);
     }
+  }
+
+  private String saveFrom(ReachedHost member) {
+    view.step(member.destination(), "saving a last snapshot on this machine");
+    String file = here.create("saved", member, now);
+    view.idle(member.destination(), "snapshot saved");
+    return file;
   }
 
   /** Names the newest snapshot on this machine. */

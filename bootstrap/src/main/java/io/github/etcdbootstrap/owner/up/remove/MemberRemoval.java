@@ -91,7 +91,9 @@ final class MemberRemoval {
   private void remove() {
     snapshot.save(others);
     host.ifPresent(
-        K3sGate.of(context, Stream.concat(host.stream(), others.stream()).toList())::permit);
+        K3sGate.of(context, Stream.concat(host.stream(), others.stream()).toList())
+                .exempt(K3sGate.Exemption.AGREED)
+            ::permit);
     leave();
     host.filter(HostCleanup::isNeeded)
         .ifPresent(left -> cleanup.clean(MemberGate.toErase(left, others)));

@@ -4,6 +4,7 @@ import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.seed.MemberIdentity;
 import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.owner.up.host.Job;
 import io.github.etcdbootstrap.owner.up.host.ListedMembers;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.seed.AgentList;
@@ -42,6 +43,7 @@ public record RemoveHost(UpContext context, Optional<Destination> given, boolean
             () ->
                 new AgentRemoval(context, agent(typed, host), host, others.hosts(), yes).changes())
         .then(now -> Changes.found(now.with(others.survey())))
+        .finishing(Job.RemovalJob.class)
         .expecting(others)
         .leadingToMore();
   }

@@ -1,6 +1,7 @@
 package io.github.etcdbootstrap.owner.up.restore;
 
 import io.github.etcdbootstrap.owner.up.gate.K3sGate;
+import io.github.etcdbootstrap.owner.up.host.Job;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.step.Changes;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
@@ -23,7 +24,11 @@ public record FinishRestore(UpContext context, boolean snapshot) implements Flee
             fleet.succeeded().stream()
                 .filter(host -> host.report().hasStoppedK3s())
                 .map(host -> start(host, K3sGate.of(context, fleet.hosts()))));
-    return Changes.NONE
+    boolean isRestored =
+        fleet.changes().restored().isPresent()
+            && !fleet.usable().isEmpty()
+            && !fleet.hasMemberFailed();
+    return (isRestored ? Changes.NONE.finishing(Job.RestoreJob.class) : Changes.NONE)
         .thenRun(
             () ->
                 RestoreFinisher.of(context)

@@ -18,6 +18,7 @@ import io.github.etcdbootstrap.owner.up.step.Changes;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.FleetStep;
 import io.github.etcdbootstrap.owner.up.step.HostRole;
+import io.github.etcdbootstrap.owner.up.step.Subject;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 import io.github.etcdbootstrap.owner.up.system.SystemRequest;
 import java.time.Duration;
@@ -70,7 +71,7 @@ public record RestoreSettings(UpContext context, HostRole role) implements Fleet
   private Fleet restore(Fleet before) {
     List<ReachedHost> hosts = new ArrayList<>();
     List<HostSurvey.Missing> missing = new ArrayList<>(before.survey(role).missing());
-    int exit = ExitCode.OK;
+    Fleet fleet = before;
     for (ReachedHost host : before.survey(role).hosts()) {
       List<String> bootFiles = List.of();
       try {
@@ -81,7 +82,7 @@ public record RestoreSettings(UpContext context, HostRole role) implements Fleet
       } catch (HostFailure e) {
         String cause = "your settings have not all come back: " + e.problem().cause();
         context.view().say(new Problem(cause, e.problem().remedy()));
-        exit = ExitCode.FAILED;
+        fleet = fleet.withFailure(Subject.SETTINGS, host.destination(), ExitCode.FAILED);
       }
       try {
         hosts.add(bootFiles.isEmpty() ? host : restart(host, bootFiles));
@@ -89,7 +90,7 @@ public record RestoreSettings(UpContext context, HostRole role) implements Fleet
         missing.add(new HostSurvey.Missing(host.destination(), e.problem()));
       }
     }
-    return before.with(role, new HostSurvey(hosts, missing).again()).withExit(exit);
+    return fleet.with(role, new HostSurvey(hosts, missing).again());
   }
 
   /** The copy of a Pi's old card, and the card that is to get it. */

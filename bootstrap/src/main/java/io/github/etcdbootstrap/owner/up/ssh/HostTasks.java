@@ -1,6 +1,7 @@
 package io.github.etcdbootstrap.owner.up.ssh;
 
 import io.github.etcdbootstrap.core.port.Daemon;
+import io.github.etcdbootstrap.core.port.HostFailure;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -50,6 +51,22 @@ public final class HostTasks {
           work.accept(host);
           return host;
         });
+  }
+
+  /**
+   * Tries one host after the other, and returns the first result.
+   *
+   * @throws HostFailure that of the last host, if all fail
+   */
+  public static <T, R> R firstSuccess(List<T> hosts, Function<T, R> work) {
+    try {
+      return work.apply(hosts.get(0));
+    } catch (HostFailure e) {
+      if (hosts.size() == 1) {
+        throw e;
+      }
+      return firstSuccess(hosts.subList(1, hosts.size()), work);
+    }
   }
 
   /** Returns the result of a task, or nothing if it takes too long. Then it is left running. */

@@ -1,5 +1,6 @@
 package io.github.etcdbootstrap.owner.up.step;
 
+import io.github.etcdbootstrap.owner.up.host.Job;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -109,6 +110,11 @@ public record Changes(
           action.run();
           return NONE;
         });
+  }
+
+  /** Notes that a job is done once these changes are made. */
+  public Changes finishing(Class<? extends Job> job) {
+    return then(fleet -> found(fleet.withDone(job)));
   }
 
   /** Puts a question or a backup before these changes. If that returns false, none is made. */

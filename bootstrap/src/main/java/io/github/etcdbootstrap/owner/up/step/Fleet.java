@@ -5,14 +5,17 @@ import io.github.etcdbootstrap.core.text.Unchecked;
 import io.github.etcdbootstrap.owner.up.host.EtcdContents;
 import io.github.etcdbootstrap.owner.up.host.HostResult;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
+import io.github.etcdbootstrap.owner.up.host.Job;
 import io.github.etcdbootstrap.owner.up.host.K3sNodes;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.seed.SeedChanges;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -24,14 +27,16 @@ public final class Fleet implements Cloneable {
   private Map<HostRole, HostSurvey> surveys =
       Map.of(HostRole.MEMBER, HostSurvey.NONE, HostRole.AGENT, HostSurvey.NONE);
   private List<HostResult> results = List.of();
-  private List<Destination> failed = List.of();
+  private Failures failures = Failures.NONE;
+  private List<Class<? extends Job>> doneJobs = List.of();
   private EtcdContents stored = new EtcdContents(List.of());
   private SeedChanges changes = SeedChanges.NONE;
   private Optional<String> next = Optional.empty();
   private boolean hasLeader = true;
   private boolean isChanged;
   private boolean isFirstPass = true;
-  private int exit = ExitCode.OK;
+  private boolean isForecast;
+  private boolean isCancelled;
 
   private Fleet() {}
 
@@ -116,9 +121,30 @@ public final class Fleet implements Cloneable {
     return usable().stream().anyMatch(host -> host.report().answersAsK3s());
   }
 
-  /** Returns whether a change to this host has failed, which the owner has been told. */
-  public boolean hasFailed(ReachedHost host) {
-    return failed.contains(host.destination());
+  /** Returns the servers that answer, without those whose K3s has failed. */
+  public List<ReachedHost> workingServers() {
+    return usable().stream()
+        .filter(host -> host.report().answersAsK3s() && !hasK3sFailed(host))
+        .toList();
+  }
+
+  public Failures failures() {
+    return failures;
+  }
+
+  /** Returns whether this host's K3s does not work, or a change to it has failed. */
+  public boolean hasK3sFailed(ReachedHost host) {
+    return failures.stop(Subject.HEALTH, host);
+  }
+
+  /**
+   * Returns whether anything has failed or was refused for a member. That stops the next step of a
+   * CA rotation, an upgrade, a restore or a lockout. An agent's failure does not.
+   */
+  public boolean hasMemberFailed() {
+    return failures.include(Subject.ETCD)
+        || failures.include(Subject.K3S_SERVERS)
+        || hosts().stream().anyMatch(failures::include);
   }
 
   /** Returns what is in etcd. It is read when a step first needs it, and again after a change. */
@@ -150,17 +176,19 @@ public final class Fleet implements Cloneable {
     return next;
   }
 
-  /**
-   * Returns the most serious exit code so far; with `--plan`, 3 if an earlier step changes
-   * something.
-   */
-  public int exit() {
-    return exit;
+  /** Returns whether a plan has named changes, which the hosts and the seed do not have. */
+  public boolean isForecast() {
+    return isForecast;
   }
 
-  /** Returns true unless a step has failed or refused. */
-  public boolean isGoingWell() {
-    return exit == ExitCode.OK || exit == ExitCode.CHANGES_PENDING;
+  /** Returns whether a question was declined, or the snapshot before a change has failed. */
+  public boolean isCancelled() {
+    return isCancelled;
+  }
+
+  /** Returns whether there are jobs, and all have been carried out. */
+  public boolean hasDone(List<Job> jobs) {
+    return !jobs.isEmpty() && jobs.stream().map(Job::getClass).allMatch(doneJobs::contains);
   }
 
   public boolean isFirstPass() {
@@ -208,7 +236,9 @@ public final class Fleet implements Cloneable {
     for (HostRole role : HostRole.values()) {
       after = after.with(role, survey(role).again(host -> which.contains(host.destination())));
     }
-    return after.hosts().size() < hosts().size() ? after.withExit(ExitCode.FAILED) : after;
+    return after.hosts().size() < hosts().size()
+        ? after.withFailure(Subject.ETCD, ExitCode.FAILED)
+        : after;
   }
 
   public Fleet withoutLeader() {
@@ -219,17 +249,42 @@ public final class Fleet implements Cloneable {
     return copy(fleet -> fleet.next = other);
   }
 
-  /** Adds the exit code of a step. */
-  public Fleet withExit(int other) {
-    return copy(fleet -> fleet.exit = ExitCode.gravest(exit, other));
+  /** Notes a failure that a step has printed, unless its exit code is 0. */
+  public Fleet withFailure(Subject subject, int exit) {
+    return copy(fleet -> fleet.failures = failures.plus(subject, Optional.empty(), exit));
   }
 
-  Fleet withFailed(List<ReachedHost> hosts) {
-    return copy(
-        fleet ->
-            fleet.failed =
-                Stream.concat(failed.stream(), hosts.stream().map(ReachedHost::destination))
-                    .toList());
+  /** Does the same for a host that is at fault. */
+  public Fleet withFailure(Subject subject, Destination host, int exit) {
+    return copy(fleet -> fleet.failures = failures.plus(subject, Optional.of(host), exit));
+  }
+
+  /** Forgets the failures of a host that a job has cured. */
+  public Fleet withCured(ReachedHost host, Set<Subject> subjects) {
+    return copy(fleet -> fleet.failures = failures.without(host, subjects))
+        .with(
+            results.stream()
+                .map(
+                    end ->
+                        subjects.contains(Subject.ETCD)
+                                && end.host().destination().equals(host.destination())
+                            ? HostResult.of(end.host(), ExitCode.OK)
+                            : end)
+                .toList());
+  }
+
+  public Fleet withDone(Class<? extends Job> job) {
+    List<Class<? extends Job>> all = new ArrayList<>(doneJobs);
+    all.add(job);
+    return copy(fleet -> fleet.doneJobs = all);
+  }
+
+  Fleet forecast() {
+    return copy(fleet -> fleet.isForecast = true);
+  }
+
+  Fleet cancelled() {
+    return copy(fleet -> fleet.isCancelled = true);
   }
 
   Fleet changed() {

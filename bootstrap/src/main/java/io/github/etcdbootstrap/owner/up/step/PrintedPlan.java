@@ -1,6 +1,5 @@
 package io.github.etcdbootstrap.owner.up.step;
 
-import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import java.util.ArrayList;
@@ -31,7 +30,7 @@ final class PrintedPlan {
     }
     changes.addAll(step.words());
     leadsToMore |= step.reach() != Changes.Reach.THIS_STEP;
-    return after.withExit(ExitCode.CHANGES_PENDING);
+    return after.forecast();
   }
 
   /** Notes that some steps could not be planned. */

@@ -11,16 +11,17 @@ import java.util.function.Predicate;
  *     is skipped, and `up` goes on with the next stage. Empty for steps without which it cannot go
  *     on
  */
-public record Stage(Optional<String> work, Predicate<Fleet> isDue, List<FleetStep> steps) {
+public record Stage(
+    Subject subject, Optional<String> work, Predicate<Fleet> isDue, List<FleetStep> steps) {
   public static Stage essential(FleetStep... steps) {
-    return new Stage(Optional.empty(), any -> true, List.of(steps));
+    return new Stage(Subject.ETCD, Optional.empty(), any -> true, List.of(steps));
   }
 
-  public static Stage of(String work, FleetStep... steps) {
-    return new Stage(Optional.of(work), any -> true, List.of(steps));
+  public static Stage of(Subject subject, String work, FleetStep... steps) {
+    return new Stage(subject, Optional.of(work), any -> true, List.of(steps));
   }
 
   public Stage when(Predicate<Fleet> condition) {
-    return new Stage(work, isDue.and(condition), steps);
+    return new Stage(subject, work, isDue.and(condition), steps);
   }
 }

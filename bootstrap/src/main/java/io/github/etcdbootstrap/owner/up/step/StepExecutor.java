@@ -1,8 +1,11 @@
 package io.github.etcdbootstrap.owner.up.step;
 
+import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.MessageText;
+import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.owner.up.host.Job;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.host.StepFailure;
@@ -15,12 +18,14 @@ import java.util.Optional;
 
 /**
  * Takes the steps of `up`, and makes their changes or prints them. It shows progress and failures,
- * and keeps the exit code.
+ * and decides what a failure stops: further changes of that {@link Subject} on that host, and the
+ * rollout that the host is part of.
  */
 public final class StepExecutor {
   private final Progress view;
   private final Optional<PrintedPlan> plan;
   private Fleet fleet;
+  private Subject subject;
 
   private StepExecutor(Progress view, Optional<PrintedPlan> plan, Fleet fleet) {
     this.view = view;
@@ -38,7 +43,16 @@ public final class StepExecutor {
     PrintedPlan plan = new PrintedPlan(view);
     Fleet after = new StepExecutor(view, Optional.of(plan), Fleet.unknown()).take(stages);
     plan.end(after);
-    return after.exit();
+    return ExitCode.gravest(
+        after.failures().exit(), after.isForecast() ? ExitCode.CHANGES_PENDING : ExitCode.OK);
+  }
+
+  /**
+   * Returns the exit code of a run. A job that is done must not seem refused because a Pi is sick.
+   */
+  public static int exitCode(Fleet after, List<Job> jobs) {
+    Failures failures = after.failures();
+    return after.hasDone(jobs) && !failures.hosts().isEmpty() ? ExitCode.FAILED : failures.exit();
   }
 
   private Fleet take(List<Stage> stages) {
@@ -52,6 +66,7 @@ public final class StepExecutor {
 
   /** Returns false if no further stage may follow. */
   private boolean take(Stage stage) {
+    subject = stage.subject();
     try {
       for (FleetStep step : stage.isDue().test(fleet) ? stage.steps() : List.<FleetStep>of()) {
         Changes changes = step.changes(fleet);
@@ -67,7 +82,7 @@ public final class StepExecutor {
       }
       return true;
     } catch (StepFailure e) {
-      fail(e);
+      fail(e, Optional.empty());
       return stage.work().isPresent();
     } catch (HostFailure e) {
       Problem why = e.problem();
@@ -80,7 +95,8 @@ public final class StepExecutor {
       String state = plan.isPresent() ? "unknown" : "left undone";
       fail(
           StepFailure.of(
-              new HostFailure("%s is %s: %s".formatted(work, state, why.cause()), remedy)));
+              new HostFailure("%s is %s: %s".formatted(work, state, why.cause()), remedy)),
+          Optional.empty());
       return true;
     } finally {
       view.end();
@@ -98,18 +114,25 @@ public final class StepExecutor {
   }
 
   private boolean makeOnHosts(Changes changes) {
-    List<ReachedHost> hosts = changes.onHosts().stream().map(HostChange::host).toList();
-    view.resume(hosts);
-    List<Optional<StepFailure>> ends =
-        changes.isTogether()
-            ? HostTasks.map(changes.onHosts(), this::attempt)
-            : inTurn(changes.onHosts());
-    view.end();
+    view.resume(changes.onHosts().stream().map(HostChange::host).toList());
     List<ReachedHost> failed = new ArrayList<>();
+    List<HostChange> due = new ArrayList<>();
+    for (HostChange change : changes.onHosts()) {
+      if (change.mayCure() || !fleet.failures().stop(subject, change.host())) {
+        due.add(change);
+      } else {
+        view.finish(change.host().destination(), "skipped, because an earlier step failed there");
+        failed.add(change.host());
+      }
+    }
+    List<Optional<StepFailure>> ends =
+        changes.isTogether() ? HostTasks.map(due, this::attempt) : inTurn(due, !failed.isEmpty());
+    view.end();
+    List<ReachedHost> tried = due.stream().limit(ends.size()).map(HostChange::host).toList();
     for (int i = 0; i < ends.size(); i++) {
       if (ends.get(i).isPresent()) {
-        fail(ends.get(i).get());
-        failed.add(hosts.get(i));
+        fail(ends.get(i).get(), Optional.of(tried.get(i)));
+        failed.add(tried.get(i));
       }
     }
     failed.stream()
@@ -117,15 +140,20 @@ public final class StepExecutor {
         .distinct()
         .filter(text -> !text.isEmpty())
         .forEach(view::say);
-    fleet = fleet.withFailed(failed).lookAgain(hosts.subList(0, ends.size()));
+    fleet = fleet.lookAgain(tried);
     return failed.isEmpty();
   }
 
-  private List<Optional<StepFailure>> inTurn(List<HostChange> changes) {
+  /**
+   * @param hasFailedHost true to make only the cures, with which a rollout begins
+   */
+  private List<Optional<StepFailure>> inTurn(List<HostChange> changes, boolean hasFailedHost) {
     List<Optional<StepFailure>> ends = new ArrayList<>();
     changes.forEach(change -> view.idle(change.host().destination(), "queued"));
+    boolean goesOn = true;
     for (HostChange change : changes) {
-      if (ends.stream().allMatch(Optional::isEmpty)) {
+      goesOn &= ends.stream().allMatch(Optional::isEmpty) && (change.mayCure() || !hasFailedHost);
+      if (goesOn) {
         ends.add(attempt(change));
       } else {
         view.finish(change.host().destination(), "skipped, because another host failed");
@@ -144,6 +172,9 @@ public final class StepExecutor {
     } catch (HostFailure e) {
       view.finish(to, "failed");
       return Optional.of(StepFailure.of(e));
+    } catch (BadInput e) {
+      view.finish(to, "failed");
+      return Optional.of(StepFailure.of(e));
     }
     view.idle(to, change.done());
     if (!change.done().isEmpty()) {
@@ -152,12 +183,19 @@ public final class StepExecutor {
     return Optional.empty();
   }
 
-  private void fail(StepFailure failure) {
+  /** Prints and notes a failure. A host is not at fault if a gate refuses to take it down. */
+  private void fail(StepFailure failure, Optional<ReachedHost> host) {
     view.end();
     if (!failure.text().isEmpty()) {
       view.say(failure.text());
     }
     plan.ifPresent(PrintedPlan::noteGap);
-    fleet = fleet.withExit(failure.exit());
+    fleet =
+        host.isPresent() && failure.exit() != ExitCode.REFUSED
+            ? fleet.withFailure(subject, host.get().destination(), failure.exit())
+            : fleet.withFailure(subject, failure.exit());
+    if (failure.cancels()) {
+      fleet = fleet.cancelled();
+    }
   }
 }

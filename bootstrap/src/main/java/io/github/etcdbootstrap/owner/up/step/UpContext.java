@@ -6,7 +6,7 @@ import io.github.etcdbootstrap.core.model.BootFiles;
 import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.port.Clock;
-import io.github.etcdbootstrap.core.port.ExitCode;
+import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.seed.SpareCards;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.owner.up.host.EtcdDownloads;
@@ -25,6 +25,7 @@ import io.github.etcdbootstrap.owner.up.seed.SshLogins;
 import io.github.etcdbootstrap.owner.up.seed.TypedCommand;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
+import io.github.etcdbootstrap.owner.up.ssh.HostTasks;
 import io.github.etcdbootstrap.owner.up.ssh.RemoteHosts;
 import java.util.List;
 import java.util.Optional;
@@ -68,20 +69,20 @@ public record UpContext(
     }
   }
 
-  /** Saves a snapshot on this machine, and says where. */
-  public void saveSnapshot(String before, ReachedHost member) {
-    view.say(
-        "Saved a snapshot before %s: %s"
-            .formatted(before, seed.snapshots().create("saved", member, clock.now())));
-  }
-
   /**
-   * Reports that a job was not confirmed, and returns the exit code. An owner who says no has what
-   * was asked for, but a script must not take it for success.
+   * Saves a snapshot from any of these members on this machine, and says where.
+   *
+   * @throws StepFailure if none gives one
    */
-  public int declined() {
-    view.say("No machine was touched." + (terminal ? "" : " To do it, add --yes."));
-    return terminal ? ExitCode.OK : ExitCode.REFUSED;
+  public void saveSnapshot(String before, List<ReachedHost> members) {
+    try {
+      String file =
+          HostTasks.firstSuccess(
+              members, member -> seed.snapshots().create("saved", member, clock.now()));
+      view.say("Saved a snapshot before %s: %s".formatted(before, file));
+    } catch (HostFailure e) {
+      throw StepFailure.of(e).cancelling();
+    }
   }
 
   public HostSearch search() {

@@ -18,6 +18,7 @@ import io.github.etcdbootstrap.owner.up.step.Changes;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.FleetStep;
 import io.github.etcdbootstrap.owner.up.step.HostRole;
+import io.github.etcdbootstrap.owner.up.step.Subject;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 import io.github.etcdbootstrap.owner.up.volumes.EnableVolumeBackups;
 import java.util.Comparator;
@@ -81,7 +82,7 @@ public record LockOutThief(UpContext context, Optional<LockoutJob> reported, boo
             // The cluster may need a repair before this can succeed. But while new keys are being
             // handed out, a repair would copy them to where the thief can read them.
             StepFailure.refuseUnless(isContinued && seed.maker().next().state().isEmpty());
-            return Changes.found(others.withExit(ExitCode.REFUSED));
+            return Changes.found(others.withFailure(Subject.ETCD, ExitCode.REFUSED));
           }
           if (Lockout.needsAuthority(seed)) {
             seed.maker().makeNext();

@@ -7,6 +7,7 @@ import io.github.etcdbootstrap.owner.up.step.Changes;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.FleetStep;
 import io.github.etcdbootstrap.owner.up.step.HostRole;
+import io.github.etcdbootstrap.owner.up.step.Subject;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.util.List;
 
@@ -32,6 +33,8 @@ public record RemoveStolenKeys(UpContext context, HostRole role) implements Flee
             words,
             now ->
                 Changes.found(
-                    now.withExit(keys.removeFrom(hosts) ? ExitCode.OK : ExitCode.CHANGES_PENDING)));
+                    now.withFailure(
+                        Subject.LOGINS,
+                        keys.removeFrom(hosts) ? ExitCode.OK : ExitCode.CHANGES_PENDING)));
   }
 }

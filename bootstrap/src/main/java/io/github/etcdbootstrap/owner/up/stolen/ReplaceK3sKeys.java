@@ -7,7 +7,6 @@ import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.model.NodeFile;
 import io.github.etcdbootstrap.core.model.Ownership;
 import io.github.etcdbootstrap.core.pki.K3sAuthorities;
-import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.owner.up.gate.K3sAction;
@@ -69,7 +68,8 @@ public record ReplaceK3sKeys(UpContext context) implements FleetStep {
     UpSeed seed = context.seed();
     Optional<Theft> noted = Theft.read(seed.folder()).filter(theft -> !theft.isK3sDone());
     if (noted.isEmpty()
-        || fleet.exit() != ExitCode.OK
+        || fleet.hasMemberFailed()
+        || fleet.isForecast()
         || fleet.usable().isEmpty()
         || seed.maker().next().state().isPresent()
         || Lockout.needsAuthority(seed)) {

@@ -1,6 +1,7 @@
 package io.github.etcdbootstrap.owner.up.system;
 
 import io.github.etcdbootstrap.core.port.HostFailure;
+import io.github.etcdbootstrap.owner.up.gate.K3sState;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import java.util.Optional;
@@ -10,8 +11,13 @@ import java.util.Optional;
  *
  * @param isMember false for an agent of K3s, which has no etcd
  * @param node the name by which K3s lists it; empty if K3s does not run there
+ * @param isK3sSick true if it has a node whose K3s was down or silent when it was asked last
  */
-record Machine(ReachedHost host, boolean isMember, Optional<String> node) {
+record Machine(ReachedHost host, boolean isMember, Optional<String> node, boolean isK3sSick) {
+  Machine(ReachedHost host, boolean isMember, Optional<String> node) {
+    this(host, isMember, node, false);
+  }
+
   String name() {
     return host.name();
   }
@@ -25,6 +31,15 @@ record Machine(ReachedHost host, boolean isMember, Optional<String> node) {
     return isMember && !host.report().isHealthy();
   }
 
+  /** Returns whether it cannot end its pods, and may be cured by a reboot. */
+  boolean isSick() {
+    return isDown() || isK3sSick;
+  }
+
+  Machine withK3s(K3sState state) {
+    return new Machine(host, isMember, node, node.isPresent() && state != K3sState.READY);
+  }
+
   Optional<String> cardId() {
     return host.report().value("card-id").filter(id -> id.matches("[0-9a-f]{12}"));
   }
@@ -34,13 +49,12 @@ record Machine(ReachedHost host, boolean isMember, Optional<String> node) {
   }
 
   Machine with(ReachedHost other) {
-    return new Machine(other, isMember, node);
+    return new Machine(other, isMember, node, isK3sSick);
   }
 
-  /** Returns whether the owner may have meant it by this name, address or login. */
-  boolean isMeantBy(Destination typed) {
-    return typed.host().equalsIgnoreCase(name())
-        || typed.host().equals(destination().host())
-        || node.filter(typed.host()::equalsIgnoreCase).isPresent();
+  /** Returns whether the owner has named this machine or its node. */
+  boolean isNamedIn(SystemRequest request) {
+    return request.isOnlyAbout(host)
+        || request.only().flatMap(typed -> node.filter(typed.host()::equalsIgnoreCase)).isPresent();
   }
 }

@@ -4,7 +4,6 @@ import io.github.etcdbootstrap.core.port.Deadline;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.core.text.WaitTime;
-import io.github.etcdbootstrap.owner.up.gate.K3sGate;
 import io.github.etcdbootstrap.owner.up.gate.MemberGate;
 import io.github.etcdbootstrap.owner.up.gate.StopPermit;
 import io.github.etcdbootstrap.owner.up.host.HostReport;
@@ -24,14 +23,11 @@ import java.util.stream.Stream;
 /**
  * Restarts a machine, and waits until its etcd and K3s are healthy.
  *
- * @param others the other members that were healthy
+ * @param machines all machines that answer
  * @param announced the interruptions of the cluster that the owner has agreed to
  */
 record MachineRestart(
-    UpContext context,
-    Machine machine,
-    List<ReachedHost> others,
-    Set<MemberGate.Interruption> announced) {
+    UpContext context, Machine machine, Machines machines, Set<MemberGate.Interruption> announced) {
   private static final Duration PAUSE = Duration.ofSeconds(2);
   private static final int LONGEST_REASON = 300;
 
@@ -132,6 +128,7 @@ record MachineRestart(
 
   /** Returns true after a warning that the other members have lost their majority. */
   private boolean warnOfOutage() {
+    List<ReachedHost> others = machines.healthyWithout(machine);
     // One round may fail while they elect a leader.
     boolean isOut =
         !others.isEmpty()
@@ -156,12 +153,13 @@ record MachineRestart(
     order(true, "switching off" + WaitTime.of(context.line().timeout()));
     Deadline end = Deadline.in(context.clock(), context.line().timeout());
     if (!end.await(PAUSE, () -> reach().isEmpty())) {
-      throw machine.failure("it does not switch off", "run the same command again");
+      throw machine.failure(
+          "it does not switch off", "pull its plug, then run the same command again");
     }
   }
 
   private void order(boolean isOff, String message) {
-    k3s().permit(machine.host());
+    machines.gate(context).permitReboot(machine.host());
     StopPermit permit = MemberGate.toStop(machine.host(), announced);
     context.view().step(machine.destination(), message);
     if (isOff) {
@@ -181,25 +179,19 @@ record MachineRestart(
   }
 
   /**
-   * Waits for K3s if it ran there before.
+   * Waits for K3s if it ran there before, or should have.
    *
    * @param after the machine as it was reached last
    */
   void awaitNode(Machine after) {
-    if (K3sService.on(machine.host()).isEmpty()) {
+    if (K3sService.on(machine.host()).isEmpty()
+        && (machine.node().isEmpty() || !machine.host().report().hasK3s())) {
       return;
     }
     context.view().step(machine.destination(), "waiting for its K3s node");
     // K3s may still be starting, so the earlier report tells where its files are.
     ReachedHost host =
         new ReachedHost(after.destination(), after.host().remote(), machine.host().report());
-    k3s().await(host);
-  }
-
-  private K3sGate k3s() {
-    return K3sGate.of(
-        context,
-        Stream.concat(others.stream(), Stream.of(machine.host()).filter(any -> machine.isMember()))
-            .toList());
+    machines.gate(context).await(host);
   }
 }

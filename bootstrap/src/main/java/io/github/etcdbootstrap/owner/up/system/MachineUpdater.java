@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.owner.up.system;
 import io.github.etcdbootstrap.core.model.SystemNote;
 import io.github.etcdbootstrap.core.model.SystemNote.State;
 import io.github.etcdbootstrap.core.port.HostFailure;
+import io.github.etcdbootstrap.owner.up.gate.K3sState;
 import io.github.etcdbootstrap.owner.up.gate.MemberGate;
 import io.github.etcdbootstrap.owner.up.host.MaintenanceRecords;
 import io.github.etcdbootstrap.owner.up.host.Progress;
@@ -16,6 +17,7 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * Updates or restarts one machine: its pods leave, and come back once it is healthy.
@@ -32,21 +34,21 @@ record MachineUpdater(
   /**
    * Does all of it, and returns the machines that answer after that.
    *
+   * @param onRestart gets the machine as soon as it is back, before its K3s is ready
    * @throws HostFailure if a step fails; the notes tell what is left
    */
-  Machines run() {
+  Machines run(Consumer<Machine> onRestart) {
     ReachedHost member = machines.memberBeside(machine());
     MaintenanceRecords notes = MaintenanceRecords.of(member);
     SystemNote before = notes.about(machine().name());
     task.update().ifPresent(update -> update.download(view()));
-    // The K3s of a member that is down cannot end its pods.
-    if (task.mayRestart() && !machine().isDown() && machine().node().isPresent()) {
+
+    if (task.drains()) {
       notes = notes.save(before.closed(), member);
 
       machines.podsOf(machine()).ifPresent(pods -> pods.leave(view(), machine()));
     }
-    MachineRestart restart =
-        new MachineRestart(context, machine(), machines.healthyWithout(machine()), announced);
+    MachineRestart restart = new MachineRestart(context, machine(), machines, announced);
     if (task.work() == SystemRequest.Work.REPLACE) {
       CardReplacement card = new CardReplacement(machine(), member, context.next());
       new LastCopy(machine().host())
@@ -64,9 +66,12 @@ record MachineUpdater(
     }
     Machine after = needsRestart ? restart.run(task.work() == SystemRequest.Work.OFF) : machine();
 
+    if (needsRestart) {
+      onRestart.accept(after);
+    }
     restart.awaitNode(after);
     // Another member may have failed meanwhile.
-    Machines now = machines.with(after).again();
+    Machines now = machines.with(after.withK3s(K3sState.READY)).again();
     now.open(after);
     SystemNote done = before.with(State.CURRENT);
     notes.save(task.update().isPresent() ? done.updatedOn(today()) : done, now.memberBeside(after));

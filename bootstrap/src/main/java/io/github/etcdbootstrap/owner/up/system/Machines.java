@@ -2,12 +2,14 @@ package io.github.etcdbootstrap.owner.up.system;
 
 import io.github.etcdbootstrap.core.k3s.K3sNode;
 import io.github.etcdbootstrap.core.port.HostFailure;
-import io.github.etcdbootstrap.owner.up.host.HostReport;
+import io.github.etcdbootstrap.owner.up.gate.K3sGate;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.K3sNodes;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
-import io.github.etcdbootstrap.owner.up.ssh.HostScript;
-import java.time.Duration;
+import io.github.etcdbootstrap.owner.up.ssh.HostTasks;
+import io.github.etcdbootstrap.owner.up.step.Fleet;
+import io.github.etcdbootstrap.owner.up.step.HostRole;
+import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -15,20 +17,50 @@ import java.util.stream.Stream;
 
 /** All machines of the cluster that were reached. */
 record Machines(List<Machine> all) {
-  /** Time for the list of packages over a slow line. */
-  private static final Duration LONGEST_LOOK = Duration.ofMinutes(5);
 
   /** Lists agents first, and the leader of etcd last, so that it changes only once. */
-  static Machines of(List<ReachedHost> members, List<ReachedHost> agents) {
-    K3sNodes nodes =
-        K3sNodes.ofAny(members.stream().filter(host -> host.report().isHealthy()).toList());
+  static Machines of(Fleet fleet, K3sNodes nodes) {
     Stream<Machine> first =
-        agents.stream().map(host -> new Machine(host, false, nodes.node(host).map(K3sNode::name)));
+        fleet.survey(HostRole.AGENT).hosts().stream()
+            .map(host -> new Machine(host, false, nodes.node(host).map(K3sNode::name)));
     Stream<Machine> last =
-        members.stream()
+        fleet.hosts().stream()
             .sorted(Comparator.comparing(host -> host.report().isLeader()))
             .map(host -> new Machine(host, true, nodes.node(host).map(K3sNode::name)));
     return new Machines(Stream.concat(first, last).toList());
+  }
+
+  /** Asks each K3s, and puts the sick machines first, since the others have to wait for them. */
+  Machines sickFirst(UpContext context) {
+    return new Machines(
+        HostTasks.map(all, machine -> asked(gate(context), machine)).stream()
+            .sorted(Comparator.comparing(machine -> !machine.isSick()))
+            .toList());
+  }
+
+  /** A machine that gives no answer counts as working. The gates ask it again. */
+  private static Machine asked(K3sGate gate, Machine machine) {
+    try {
+      return machine.withK3s(gate.state(machine.host()));
+    } catch (HostFailure e) {
+      return machine;
+    }
+  }
+
+  List<ReachedHost> hosts(HostRole role) {
+    return all.stream()
+        .filter(one -> one.isMember() == (role == HostRole.MEMBER))
+        .map(Machine::host)
+        .toList();
+  }
+
+  /** Returns the gate for reboots, which the owner has asked for. */
+  K3sGate gate(UpContext context) {
+    return new K3sGate(
+        context,
+        hosts(HostRole.MEMBER),
+        hosts(HostRole.AGENT),
+        Optional.of(K3sGate.Exemption.AGREED));
   }
 
   Machines with(Machine changed) {
@@ -63,7 +95,7 @@ record Machines(List<Machine> all) {
    * @throws HostFailure if no member is healthy
    */
   ReachedHost memberBeside(Machine machine) {
-    return healthyBeside(machine)
+    return Stream.concat(healthyWithout(machine).stream(), healthyBeside(machine))
         .findFirst()
         .orElseThrow(
             () ->
@@ -85,11 +117,16 @@ record Machines(List<Machine> all) {
     return without(machine).healthyBeside(machine).toList();
   }
 
-  /** Lists the healthy members, and this machine last. */
-  private Stream<ReachedHost> healthyBeside(Machine machine) {
+  /**
+   * Lists the healthy members: the others before this machine, and those without a working K3s
+   * last.
+   */
+  Stream<ReachedHost> healthyBeside(Machine machine) {
     return members()
         .filter(one -> !one.isDown())
-        .sorted(Comparator.comparing(one -> one.destination().equals(machine.destination())))
+        .sorted(
+            Comparator.comparing(Machine::isK3sSick)
+                .thenComparing(one -> one.destination().equals(machine.destination())))
         .map(Machine::host);
   }
 
@@ -104,41 +141,9 @@ record Machines(List<Machine> all) {
           .orElseThrow(
               () ->
                   machine.failure(
-                      "no K3s server runs that could uncordon the node", "run `up` again"))
+                      "no K3s server runs that could uncordon the node",
+                      "repair a server, then run `up` again"))
           .open();
     }
-  }
-
-  /**
-   * Checks that K3s can spare this machine now; the gate speaks for etcd. Its own K3s need not be
-   * ready: an update may have been interrupted there.
-   *
-   * @throws HostFailure if it cannot
-   */
-  void requireNotNeeded(Machine next) {
-    List<String> others = without(next).all.stream().flatMap(one -> one.node().stream()).toList();
-    for (K3sNode node : K3sNodes.of(memberBeside(next)).all()) {
-      if (!node.isReady() && others.contains(node.name())) {
-        throw new HostFailure(
-            "the K3s node %s is not ready".formatted(node.name()), "run `up` to repair it");
-      }
-    }
-    for (Machine one : all) {
-      if (ask(one.host(), "copying").value("copying").isPresent()) {
-        throw one.failure(
-            "volumes of K3s are being copied or restored there",
-            "run the same command again when that has finished");
-      }
-    }
-  }
-
-  /**
-   * Runs an action of the script `update` that only reads.
-   *
-   * @throws HostFailure if that fails
-   */
-  static HostReport ask(ReachedHost host, String... words) {
-    return new HostReport(
-        host.ask("the state of its system", HostScript.UPDATE.call(words).within(LONGEST_LOOK)));
   }
 }

@@ -8,6 +8,7 @@ import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.ssh.HostCall;
 import io.github.etcdbootstrap.owner.up.ssh.HostScript;
+import io.github.etcdbootstrap.owner.up.ssh.HostTasks;
 import java.time.Duration;
 import java.util.List;
 import java.util.regex.MatchResult;
@@ -113,18 +114,14 @@ record NodeDrainer(List<ReachedHost> servers, String node) {
    * @throws HostFailure with the last server's reason if no server does that
    */
   void open() {
-    for (ReachedHost server : servers) {
-      try {
-        server.requireSuccess(
-            server.run(HostScript.NODE.call("open", node).within(SHORT)),
-            "K3s does not uncordon " + node,
-            "run `up` again");
-        return;
-      } catch (HostFailure e) {
-        if (server.equals(servers.get(servers.size() - 1))) {
-          throw e;
-        }
-      }
-    }
+    HostTasks.firstSuccess(
+        servers,
+        server -> {
+          server.requireSuccess(
+              server.run(HostScript.NODE.call("open", node).within(SHORT)),
+              "K3s does not uncordon " + node,
+              "repair a server, then run `up` again");
+          return server;
+        });
   }
 }

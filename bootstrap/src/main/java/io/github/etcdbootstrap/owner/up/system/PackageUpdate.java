@@ -39,6 +39,9 @@ record PackageUpdate(ReachedHost host, Optional<String> release, HostReport repo
   /** The firmware of a Pi, which is only read when it starts. */
   private static final String FIRMWARE = "raspberrypi-bootloader.*|linux-firmware.*";
 
+  /** Time for the list of packages over a slow line. */
+  private static final Duration PLAN_TIMEOUT = Duration.ofMinutes(5);
+
   private static final Duration INSTALL_TIMEOUT = Duration.ofHours(2);
 
   /** The prefix of a line of the script `update` that names a new configuration file. */
@@ -51,7 +54,9 @@ record PackageUpdate(ReachedHost host, Optional<String> release, HostReport repo
    */
   static PackageUpdate of(ReachedHost host, Optional<String> release) {
     String[] words = Stream.concat(Stream.of("plan"), release.stream()).toArray(String[]::new);
-    return new PackageUpdate(host, release, Machines.ask(host, words));
+    HostCall plan = HostScript.UPDATE.call(words).within(PLAN_TIMEOUT);
+    return new PackageUpdate(
+        host, release, new HostReport(host.ask("the state of its system", plan)));
   }
 
   boolean isEmpty() {

@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.owner.up.system;
 import io.github.etcdbootstrap.core.model.SystemNote;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.owner.up.gate.K3sState;
 import io.github.etcdbootstrap.owner.up.host.MaintenanceRecords;
 import io.github.etcdbootstrap.owner.up.system.SystemRequest.Work;
 import java.util.List;
@@ -98,6 +99,30 @@ record PendingWork(
 
   boolean mayRestart() {
     return work != Work.NONE;
+  }
+
+  /** Returns whether its node is drained. A K3s that is down or hangs cannot end its pods. */
+  boolean drains() {
+    return mayRestart() && machine.node().isPresent() && !machine.isSick();
+  }
+
+  /** Says so if its node is not drained. */
+  Optional<String> caveat() {
+    String pods =
+        work == Work.REPLACE
+            ? "Pods that still run there may write after the last copy"
+            : "Pods that still run there get no time to stop";
+    return Optional.of(
+            "%s: its node is not drained, since its K3s does not work. %s."
+                .formatted(machine.name(), pods))
+        .filter(any -> mayRestart() && machine.node().isPresent() && !drains());
+  }
+
+  /** Takes a newer state of K3s. A node that has only become slow is still drained as announced. */
+  PendingWork withK3s(K3sState state) {
+    return state == K3sState.SILENT
+        ? this
+        : new PendingWork(machine.withK3s(state), work, update, problems);
   }
 
   String words() {

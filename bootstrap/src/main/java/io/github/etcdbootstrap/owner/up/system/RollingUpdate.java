@@ -3,7 +3,6 @@ package io.github.etcdbootstrap.owner.up.system;
 import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.text.Problem;
-import io.github.etcdbootstrap.owner.up.gate.K3sGate;
 import io.github.etcdbootstrap.owner.up.gate.MemberGate;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
@@ -29,6 +28,8 @@ final class RollingUpdate {
   private final boolean isAgreed;
   private final Progress view;
   private Machines machines;
+  private final List<PendingWork> finished = new ArrayList<>();
+  private final List<Machine> restarted = new ArrayList<>();
   private Set<MemberGate.Interruption> announced = Set.of();
 
   /**
@@ -68,46 +69,91 @@ final class RollingUpdate {
     return problems;
   }
 
-  /** Does everything, and returns the exit code. */
-  int run() {
-    boolean mayRestart = tasks.stream().anyMatch(PendingWork::mayRestart);
+  /** Returns the tasks that have ended well. */
+  List<PendingWork> finished() {
+    return finished;
+  }
+
+  /** Returns the machine that has restarted, but has not become healthy. */
+  Optional<Machine> unhealthy() {
+    return restarted.stream()
+        .filter(
+            one -> finished.stream().noneMatch(task -> task.machine().name().equals(one.name())))
+        .findFirst();
+  }
+
+  /** Returns whether each machine has had its turn, even if the last one is not healthy yet. */
+  boolean isDone() {
+    return finished.size() + unhealthy().stream().count() == tasks.size();
+  }
+
+  /** Asks the gates for the first machine, which spares the owner a needless question. */
+  void check() {
     announcePause();
-    if (mayRestart && !isAgreed && !isConfirmed()) {
-      return context.declined();
+    permit(tasks.get(0));
+  }
+
+  /** Does everything, prints a failure, and returns the exit code. */
+  int run() {
+    int exit = ExitCode.OK;
+    try {
+      begin();
+      tasks.forEach(this::run);
+      view.end();
+    } catch (HostFailure e) {
+      StepFailure failure = StepFailure.of(e);
+      view.end();
+      view.say(failure.text());
+      if (!failure.cancels() && !isDone()) {
+        view.say("Nothing else was touched. To continue: " + context.next().again(Stream.of()));
+      }
+      exit = failure.cancels() ? failure.exit() : ExitCode.FAILED;
     }
-    if (mayRestart) {
-      context.saveSnapshot("that", member());
+    restarts.filter(any -> isDone()).ifPresent(done -> RequestedRestarts.forget(member()));
+    return exit;
+  }
+
+  private void begin() {
+    if (tasks.stream().anyMatch(PendingWork::mayRestart)) {
+      check();
+      if (isAgreed) {
+        tasks.forEach(task -> task.caveat().ifPresent(view::say));
+      } else if (!isConfirmed()) {
+        throw StepFailure.declined("No machine was touched.", context.terminal());
+      }
+      context.saveSnapshot("that", machines.healthyBeside(tasks.get(0).machine()).toList());
     }
     restarts.ifPresent(wanted -> wanted.save(member()));
     view.resume(machines.all().stream().map(Machine::host).toList());
-    try {
-      tasks.forEach(this::run);
-      view.end();
-      restarts.ifPresent(done -> RequestedRestarts.forget(member()));
-      tasks.stream()
-          .filter(task -> task.work() == Work.REPLACE)
-          .map(task -> CardReplacement.farewell(task.machine().name(), context))
-          .forEach(text -> view.sayLast(() -> text));
-      return ExitCode.OK;
-    } catch (HostFailure e) {
-      view.end();
-      view.say(StepFailure.of(e).text());
-      view.say("Nothing else was touched. To continue: " + context.next().again(Stream.of()));
-      return ExitCode.FAILED;
-    }
   }
 
   private void run(PendingWork task) {
-    if (task.mayRestart()) {
-      // The gates are asked again just before the restart. This spares the pods a needless move.
-      MemberGate.toStop(task.machine().host(), announced);
-      K3sGate.of(context, machines.members().map(Machine::host).toList())
-          .permit(task.machine().host());
+    machines =
+        new MachineUpdater(context, permit(task), machines, announced)
+            .run(
+                back -> {
+                  restarted.add(back);
+                  machines = machines.with(back);
+                });
+    finished.add(task);
+    if (task.work() == Work.REPLACE) {
+      view.sayLast(() -> CardReplacement.farewell(task.machine().name(), context));
     }
-    if (task.mayRestart() && !task.machine().isDown()) {
-      machines.requireNotNeeded(task.machine());
+  }
+
+  /**
+   * Asks the gates, and returns the task for the state that they have found. They are asked again
+   * after the drain; this spares the pods a needless move.
+   */
+  private PendingWork permit(PendingWork task) {
+    if (!task.mayRestart()) {
+      return task;
     }
-    machines = new MachineUpdater(context, task, machines, announced).run();
+    MemberGate.toStop(task.machine().host(), announced);
+    if (!task.machine().isDown()) {
+      MemberGate.requireNoCopying(machines.all().stream().map(Machine::host).toList());
+    }
+    return task.withK3s(machines.gate(context).permitReboot(task.machine().host()));
   }
 
   /** Says so if the cluster is too small to do without a member that restarts. */
@@ -128,8 +174,7 @@ final class RollingUpdate {
   /** Returns the pods that fit, by the machine on which they are. */
   private Map<Machine, String> pods(Predicate<Pod> which) {
     Map<Machine, String> found = new LinkedHashMap<>();
-    for (PendingWork task :
-        tasks.stream().filter(one -> one.mayRestart() && !one.machine().isDown()).toList()) {
+    for (PendingWork task : tasks.stream().filter(PendingWork::drains).toList()) {
       String names =
           machines.podsOf(task.machine()).map(NodeDrainer::all).orElse(List.of()).stream()
               .filter(which)
@@ -157,9 +202,10 @@ final class RollingUpdate {
                 lines.add(
                     "These pods on %s lose the files in their emptyDir volumes: %s"
                         .formatted(machine.name(), names)));
-    if (tasks.stream().anyMatch(task -> task.mayRestart() && task.machine().node().isPresent())) {
+    if (tasks.stream().anyMatch(PendingWork::drains)) {
       lines.add("A node is drained first: its pods move to other Pis, or wait for it.");
     }
+    tasks.forEach(task -> task.caveat().ifPresent(lines::add));
     lines.forEach(view::say);
     return view.confirm(
         tasks.size() == 1 ? "Continue?" : "Do this on one machine after the other?");

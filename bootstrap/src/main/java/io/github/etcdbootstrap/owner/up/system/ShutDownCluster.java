@@ -8,11 +8,13 @@ import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.owner.files.SingleRun;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.host.StepFailure;
 import io.github.etcdbootstrap.owner.up.ssh.HostTasks;
 import io.github.etcdbootstrap.owner.up.ssh.SshException;
 import io.github.etcdbootstrap.owner.up.step.Changes;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.FleetStep;
+import io.github.etcdbootstrap.owner.up.step.Subject;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 import io.github.etcdbootstrap.owner.up.system.HostShutdown.Step;
 import java.time.Duration;
@@ -43,14 +45,14 @@ public record ShutDownCluster(UpContext context, Duration grace, boolean yes) im
     ShutdownTargets targets = ShutdownTargets.find(context);
     context.view().end();
     if (targets.machines().isEmpty()) {
-      return Changes.found(fleet.withExit(report(targets.leftOut())));
+      return Changes.found(fleet.withFailure(Subject.SYSTEM, report(targets.leftOut())));
     }
     List<String> words =
         List.of(
             "save a snapshot in " + context.seed().snapshots().folder().place(),
             description(targets));
     return Changes.of(words, now -> Changes.found(shutDown(now, targets)))
-        .expecting(now -> now.withExit(report(targets.leftOut())));
+        .expecting(now -> now.withFailure(Subject.SYSTEM, report(targets.leftOut())));
   }
 
   /** Does a whole run, unless another shutdown is running: this one would find the Pis half off. */
@@ -76,14 +78,14 @@ public record ShutDownCluster(UpContext context, Duration grace, boolean yes) im
     if (!yes) {
       targets.leftOut().forEach(problem -> view.warning(problem.cause()));
       if (!view.confirm("Continue?")) {
-        return fleet.withExit(context.declined());
+        throw StepFailure.declined("No machine was touched.", context.terminal());
       }
     }
     view.resume(targets.hosts());
     view.say(backUp(targets));
     List<Problem> problems = new ArrayList<>(targets.leftOut());
     problems.addAll(switchOff(stop(targets.machines())));
-    return fleet.withExit(report(problems));
+    return fleet.withFailure(Subject.SYSTEM, report(problems));
   }
 
   private String description(ShutdownTargets targets) {

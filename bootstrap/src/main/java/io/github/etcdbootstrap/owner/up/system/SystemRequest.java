@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.owner.up.system;
 
 import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.owner.up.host.Job;
+import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import java.util.Optional;
 
@@ -54,6 +55,14 @@ public record SystemRequest(Work work, Optional<String> release, Optional<Destin
   @Override
   public boolean isRepeated() {
     return true;
+  }
+
+  /** Returns whether the owner has named this host by its name, address or login. */
+  public boolean isOnlyAbout(ReachedHost host) {
+    return only.map(Destination::host)
+        .filter(
+            typed -> typed.equalsIgnoreCase(host.name()) || typed.equals(host.destination().host()))
+        .isPresent();
   }
 
   boolean isRestart() {

@@ -5,8 +5,8 @@ import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
+import io.github.etcdbootstrap.owner.up.host.K3sNodes;
 import io.github.etcdbootstrap.owner.up.host.MaintenanceRecords;
-import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.host.StepFailure;
 import io.github.etcdbootstrap.owner.up.ssh.HostTasks;
 import io.github.etcdbootstrap.owner.up.step.Changes;
@@ -14,6 +14,7 @@ import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.FleetStep;
 import io.github.etcdbootstrap.owner.up.step.HostChange;
 import io.github.etcdbootstrap.owner.up.step.HostRole;
+import io.github.etcdbootstrap.owner.up.step.Subject;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.util.List;
 import java.util.Optional;
@@ -22,8 +23,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Updates or restarts the system of one machine after the other, each only while all others are
- * healthy. Without a request it finishes what an interrupted run has left.
+ * Updates or restarts the system of one machine after the other, as far as the gates permit.
+ * Without a request it finishes what an interrupted run has left.
  *
  * @param afterRestarts follows once the machines have shown that they boot
  */
@@ -31,11 +32,15 @@ public record UpdateSystems(
     UpContext context, SystemRequest request, boolean yes, FleetStep afterRestarts)
     implements FleetStep {
 
+  private static final Set<Subject> CURED_BY_REBOOT =
+      Set.of(Subject.K3S_SERVERS, Subject.K3S_AGENTS, Subject.HEALTH);
+
   @Override
   public Changes changes(Fleet before) {
     Optional<Machine> down = downMemberToRestart(before);
     if (down.isPresent()) {
-      return Changes.here(down.get().name() + ": restart", () -> restartAlone(down.get()));
+      return Changes.of(
+          List.of(down.get().name() + ": restart"), now -> restartAlone(down.get(), now));
     } else if (before.usable().isEmpty()) {
       return touchNothing();
     }
@@ -48,14 +53,8 @@ public record UpdateSystems(
       return Changes.NONE;
     }
     Fleet fleet = before.lookAgain(before.all());
-    HostSurvey agents = fleet.survey(HostRole.AGENT);
-    Machines machines = Machines.of(fleet.hosts(), agents.hosts());
-    boolean isAllWell =
-        fleet.isGoingWell()
-            && fleet.survey().missing().isEmpty()
-            && (agents.missing().isEmpty() || request.only().isPresent() || !request.isWanted());
-    // A card that is about to die is often why not all is well. The gate still decides.
-    if (!isAllWell && request.work() != SystemRequest.Work.REPLACE) {
+    Machines machines = Machines.of(fleet, K3sNodes.ofAny(fleet.healthy())).sickFirst(context);
+    if (!mayBegin(fleet, machines)) {
       return uncordon(machines, notes).then(any -> touchNothing());
     }
     return fleet.healthy().isEmpty()
@@ -63,50 +62,95 @@ public record UpdateSystems(
         : work(fleet, machines, notes);
   }
 
+  /**
+   * The gates alone decide about a single Pi, whose fault the job may cure. A job for all needs all
+   * to answer. An update also needs etcd and the needs of K3s in order, or K3s may fail on the new
+   * kernel.
+   */
+  private boolean mayBegin(Fleet fleet, Machines machines) {
+    boolean doMembersAnswer = fleet.survey().missing().isEmpty();
+    if (request.only().isPresent()) {
+      return doMembersAnswer
+          || !request.isRestart()
+          || machines.all().stream().anyMatch(machine -> machine.isNamedIn(request));
+    }
+    boolean mayUpdate =
+        fleet.allUsable().size() == fleet.all().size()
+            && !fleet.failures().include(Subject.K3S_NEEDS);
+    return doMembersAnswer
+        && (fleet.survey(HostRole.AGENT).missing().isEmpty() || !request.isWanted())
+        && (request.isRestart() || mayUpdate);
+  }
+
   private Changes work(Fleet fleet, Machines machines, MaintenanceRecords notes) {
     Optional<RequestedRestarts> restarts = restarts(machines);
     List<PendingWork> tasks = tasks(machines, notes, restarts);
     if (tasks.isEmpty()) {
-      return Changes.NONE.thenRun(
-          () -> {
-            if (restarts.isPresent()) {
-              RequestedRestarts.forget(fleet.usable().get(0));
-              context.view().say("All have restarted since the same command was interrupted.");
-            } else if (request.isWanted()) {
-              context.view().say("The system of all machines is up to date.");
-            }
-          });
+      return Changes.NONE
+          .thenRun(
+              () -> {
+                if (restarts.isPresent()) {
+                  RequestedRestarts.forget(fleet.usable().get(0));
+                  context.view().say("All have restarted since the same command was interrupted.");
+                } else if (request.isWanted()) {
+                  context.view().say("The system of all machines is up to date.");
+                }
+              })
+          .finishing(SystemRequest.class);
     }
     RollingUpdate round =
         new RollingUpdate(context, machines, tasks, restarts, yes || !request.isWanted());
     List<Problem> problems = round.problems();
     if (!problems.isEmpty()) {
       problems.forEach(context.view()::say);
-      Fleet refused = fleet.withExit(ExitCode.REFUSED);
+      Fleet refused = fleet.withFailure(Subject.SYSTEM, ExitCode.REFUSED);
       return Changes.found(refused).then(any -> uncordon(machines, notes));
     }
     return Changes.of(
-        tasks.stream().map(task -> task.machine().host().label() + ": " + task.words()).toList(),
-        now -> run(round, now));
+            tasks.stream()
+                .map(task -> task.machine().host().label() + ": " + task.words())
+                .toList(),
+            now -> run(round, now))
+        .expecting(
+            now -> {
+              if (!now.isForecast()) {
+                round.check();
+              }
+              return now;
+            });
   }
 
   private Changes run(RollingUpdate round, Fleet before) {
     int exit = round.run();
     Machines machines = round.machines().again();
-    Fleet fleet = before.withExit(exit);
-    for (HostRole role : HostRole.values()) {
-      List<ReachedHost> hosts =
-          machines.all().stream()
-              .filter(one -> one.isMember() == (role == HostRole.MEMBER))
-              .map(Machine::host)
-              .toList();
-      fleet = fleet.with(role, new HostSurvey(hosts, fleet.survey(role).missing()));
+    Fleet fleet =
+        round
+            .unhealthy()
+            .map(machine -> before.withFailure(Subject.HEALTH, machine.destination(), exit))
+            .orElseGet(() -> before.withFailure(Subject.SYSTEM, exit));
+    for (PendingWork task : round.finished()) {
+      boolean isAllCured =
+          task.work() == SystemRequest.Work.REPLACE || task.mayRestart() && task.machine().isDown();
+      if (isAllCured || task.machine().isSick()) {
+        fleet =
+            fleet.withCured(
+                task.machine().host(), isAllCured ? Set.of(Subject.values()) : CURED_BY_REBOOT);
+      }
     }
+    fleet = with(machines, round.isDone() ? fleet.withDone(SystemRequest.class) : fleet);
     boolean hasRestarted =
-        exit == ExitCode.OK && request.isWanted() && request.work() != SystemRequest.Work.REPLACE;
+        round.isDone() && request.isWanted() && request.work() != SystemRequest.Work.REPLACE;
     return Changes.found(fleet)
         .then(now -> uncordon(machines, now.stored().notes()))
         .then(hasRestarted ? afterRestarts : any -> Changes.NONE);
+  }
+
+  private static Fleet with(Machines machines, Fleet before) {
+    Fleet fleet = before;
+    for (HostRole role : HostRole.values()) {
+      fleet = fleet.with(role, new HostSurvey(machines.hosts(role), fleet.survey(role).missing()));
+    }
+    return fleet;
   }
 
   /** Fails if there is a request, since it is not carried out. */
@@ -145,23 +189,31 @@ public record UpdateSystems(
     return fleet.hosts().stream()
         .filter(host -> request.isRestart() && !fleet.usable().contains(host))
         .map(host -> new Machine(host, true, Optional.empty()))
-        .filter(machine -> request.only().filter(machine::isMeantBy).isPresent())
+        .filter(machine -> machine.isNamedIn(request))
         .map(machine -> machine.with(machine.host().again()))
         .filter(Machine::isDown)
         .findFirst();
   }
 
   /** Restarts a member that is down. That may repair it, so it needs neither etcd nor K3s. */
-  private void restartAlone(Machine down) {
+  private Changes restartAlone(Machine down, Fleet fleet) {
     StepFailure.refuseUnless(
-        yes || context.view().confirm("%s is down. Restart it?".formatted(down.name())));
+        yes
+            || context
+                .view()
+                .confirm(
+                    "%s is down, so its node is not drained. Restart it?".formatted(down.name())));
     context.view().resume(List.of(down.host()));
-    new MachineRestart(context, down, List.of(), Set.of())
-        .run(request.work() == SystemRequest.Work.OFF);
+    Machines machines = Machines.of(fleet, K3sNodes.NONE).with(down);
+    MachineRestart restart = new MachineRestart(context, down, machines, Set.of());
+    Machine after = restart.run(request.work() == SystemRequest.Work.OFF);
     context.view().end();
     context
         .view()
         .say("%s is healthy again. Check the rest: %s".formatted(down.name(), context.next()));
+    return Changes.found(
+            with(machines.with(after), fleet.withCured(down.host(), Set.of(Subject.ETCD))))
+        .finishing(SystemRequest.class);
   }
 
   /**
@@ -182,7 +234,7 @@ public record UpdateSystems(
   private List<Machine> meant(Machines machines) {
     List<Machine> meant =
         machines.all().stream()
-            .filter(machine -> request.only().filter(typed -> !machine.isMeantBy(typed)).isEmpty())
+            .filter(machine -> request.only().isEmpty() || machine.isNamedIn(request))
             .toList();
     if (meant.isEmpty()) {
       throw new BadInput(

@@ -13,6 +13,7 @@ import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.step.Changes;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.FleetStep;
+import io.github.etcdbootstrap.owner.up.step.Subject;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -64,7 +65,7 @@ public record BackUpVolumes(UpContext context, Optional<String> claim) implement
         view.say(name(volume) + " was copied.");
       }
     }
-    return fleet.withExit(failed.isEmpty() ? ExitCode.OK : ExitCode.FAILED);
+    return fleet.withFailure(Subject.VOLUMES, failed.isEmpty() ? ExitCode.OK : ExitCode.FAILED);
   }
 
   private List<LocalVolume> volumes(Fleet fleet) {

@@ -7,11 +7,13 @@ import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.port.Clock;
 import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.HostFailure;
+import io.github.etcdbootstrap.core.port.MessageText;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.host.StepFailure;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
 import io.github.etcdbootstrap.owner.up.ssh.HostCall;
 import io.github.etcdbootstrap.owner.up.ssh.HostScript;
@@ -55,24 +57,22 @@ public record EarlierVolume(
   private record Offer(NodeStores stores, CopyList list, VolumeCopy copy) {}
 
   /**
-   * Restores the volume after a question, and returns the exit code.
+   * Restores the volume after a question, and returns false if that is not answered with yes.
    *
    * @param node the node on the host
    * @param day the day of the copy; empty for the newest good one
    * @param yes answers the question for the copy that was asked for, but for no other
    */
-  public int restore(K3sNode node, Optional<LocalDate> day, boolean yes) {
+  public boolean restore(K3sNode node, Optional<LocalDate> day, boolean yes) {
     List<Offer> offers = offers(node, day);
     requireDisk(node, offers.get(0).list);
     List<Pod> pods = pods();
     Optional<Pod> alone = pods.stream().filter(pod -> !pod.hasController).findFirst();
     if (alone.isPresent()) {
-      view.say(
-          new Problem(
-              "the pod %s uses %s, and nothing would start it again"
-                  .formatted(alone.get().name, volume.claim()),
-              "delete it, run the same command again, and then start it"));
-      return ExitCode.REFUSED;
+      throw refusal(
+          "the pod %s uses %s, and nothing would start it again"
+              .formatted(alone.get().name, volume.claim()),
+          "delete it, run the same command again, and then start it");
     }
     for (Offer offer : offers) {
       Optional<String> doubt =
@@ -81,19 +81,21 @@ public record EarlierVolume(
       doubt.ifPresent(why -> view.say("warning: %s: %s".formatted(volume.claim(), why)));
       if (yes && doubt.isEmpty() || view.confirm("Restore it?")) {
         restore(offer, pods);
-        return ExitCode.OK;
+        return true;
       }
     }
     if (yes) {
-      view.say(
-          new Problem(
-              "nothing was restored, since --yes does not accept this copy",
-              "answer on a terminal; or, if it is complete, ask for it by its day: --from "
-                  + offers.get(0).copy.day()));
-      return ExitCode.REFUSED;
+      throw refusal(
+          "nothing was restored, since --yes does not accept this copy",
+          "answer on a terminal; or, if it is complete, ask for it by its day: --from "
+              + offers.get(0).copy.day());
     }
-    view.say("Nothing was restored.");
-    return ExitCode.OK;
+    return false;
+  }
+
+  private static StepFailure refusal(String cause, String remedy) {
+    return new StepFailure(ExitCode.REFUSED, MessageText.of(new Problem(cause, remedy)))
+        .cancelling();
   }
 
   /**
@@ -228,7 +230,9 @@ public record EarlierVolume(
     Commands.Outcome asked =
         server.run(HostScript.KUBECTL.call("users", claim[0], claim[1]).within(SHORT));
     server.requireSuccess(
-        asked, "K3s does not say which pods use the volume", "run the same command again");
+        asked,
+        "K3s does not say which pods use the volume",
+        "check that server with `status`, then run the same command again");
     return asked
         .out()
         .lines()

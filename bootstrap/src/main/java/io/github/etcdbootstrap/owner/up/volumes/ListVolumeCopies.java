@@ -10,6 +10,7 @@ import io.github.etcdbootstrap.core.text.TimeFormat;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
+import io.github.etcdbootstrap.owner.up.step.Subject;
 import io.github.etcdbootstrap.owner.up.step.UnplannedStep;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.util.ArrayList;
@@ -43,7 +44,7 @@ public record ListVolumeCopies(UpContext context, Optional<String> claim) implem
             + ".";
     view.say(table.isEmpty() ? none : table.stripTrailing());
     failures.forEach(failure -> view.say("warning: " + failure));
-    return fleet.withExit(failures.isEmpty() ? ExitCode.OK : ExitCode.FAILED);
+    return fleet.withFailure(Subject.VOLUMES, failures.isEmpty() ? ExitCode.OK : ExitCode.FAILED);
   }
 
   /**

@@ -9,6 +9,7 @@ import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.owner.up.host.Job.VolumeRestoreJob;
 import io.github.etcdbootstrap.owner.up.host.K3sNodes;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.host.StepFailure;
 import io.github.etcdbootstrap.owner.up.step.Changes;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.FleetStep;
@@ -36,7 +37,7 @@ public record RestoreVolume(UpContext context, Optional<VolumeRestoreJob> wanted
   private Fleet restore(Fleet fleet) {
     K3sNodes nodes = fleet.nodes();
     ReachedHost server =
-        fleet.usable().stream()
+        fleet.workingServers().stream()
             .filter(host -> nodes.server(host).isPresent())
             .findFirst()
             .orElseThrow(
@@ -56,7 +57,10 @@ public record RestoreVolume(UpContext context, Optional<VolumeRestoreJob> wanted
             volume,
             context.view(),
             context.clock());
-    return fleet.withExit(earlier.restore(node, wanted.get().day(), yes));
+    if (!earlier.restore(node, wanted.get().day(), yes)) {
+      throw StepFailure.declined("Nothing was restored.", context.terminal());
+    }
+    return fleet.withDone(VolumeRestoreJob.class);
   }
 
   /** A `hostPath` volume may name no node. Then it is on the one that reports copies of it. */

@@ -113,7 +113,7 @@ abstract class RestoreDecisionFixture {
             List.of(io.github.etcdbootstrap.owner.up.step.Stage.essential(step)),
             Fleet.unknown().with(survey),
             progress);
-    return after.changes().restored().filter(any -> after.isGoingWell());
+    return after.changes().restored().filter(any -> after.failures().isEmpty());
   }
 
   Optional<PendingRestore> pending() {

@@ -78,7 +78,7 @@ class RestartSystemsTest extends SystemsFixture {
 
     takesDown("up root@192.168.7.11 --reboot x-k3s-m-2 --yes")
         .expect(ExitCode.FAILED)
-        .says("No machine was touched");
+        .says(Phrases.IT_STAYS_ON + " x-k3s-m-3 is down");
   }
 
   @Test
