@@ -163,6 +163,7 @@ final class ModelConnection implements RemoteHost {
                     call.script() == HostScript.ALERT || pi.has(file.value()),
                     127,
                     file + ": not found"));
+    pi.disk().admit(call);
     ModelFiles files = new ModelFiles(pi);
     ModelK3sScripts k3s = pi.k3s().scripts();
     return switch (call.script()) {

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 /** Pis, their etcd clusters and a clock in memory, with a folder for the owner's machine. */
 public final class ModelFleet implements Clock {
   public static final Instant START = Instant.parse("2027-01-10T12:00:00Z");
-  private static final int PIS = 6;
+  private static final int PIS = 7;
   private static final BootFiles PROGRAM = Program.bootFiles(Content.of("the JAR"));
 
   /** Watches what a command does. It may also let something go wrong. */

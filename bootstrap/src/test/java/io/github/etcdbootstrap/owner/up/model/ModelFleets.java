@@ -65,6 +65,11 @@ public final class ModelFleets {
         });
   }
 
+  /** Returns the same with the seventh Pi as a second agent. */
+  public static ModelFleet withTwoAgents() {
+    return saved("two agents", () -> after(complete(), "up --agent root@192.168.7.17"));
+  }
+
   private static ModelFleet after(ModelFleet fleet, String line) {
     fleet.type(line).expect(0);
     fleet.rest();

@@ -112,9 +112,14 @@ public record ModelK3s(ModelPi pi) {
     return pi.k3s.filter(process -> process.fault != Fault.CRASHES).isPresent();
   }
 
+  boolean hangs() {
+    return hasProcess() && pi.suffers(LastingFault.K3S_HANGS);
+  }
+
   /** Returns whether it works now, whatever its node says. */
   public boolean isReady() {
     return authority().isPresent()
+        && !hangs()
         && expiry().isAfter(pi.fleet.now())
         && (isAgent()
             ? servers().anyMatch(server -> server.k3s().authority().equals(authority()))
@@ -156,16 +161,38 @@ public record ModelK3s(ModelPi pi) {
                     fault(arguments),
                     Optional.empty()))
             .filter(process -> process.fault != Fault.ENDS);
+    renewCertificates();
+  }
+
+  /** A server renews them before its other parts start, and so also if one of those then fails. */
+  private void renewCertificates() {
+    if (!isAgent()
+        && pi.k3s.isPresent()
+        && pi.has(EXPIRY)
+        && expiresSoon()
+        && pi.disk().isWritable()) {
+      issueCertificates();
+    }
+  }
+
+  private boolean expiresSoon() {
+    return expiry().isBefore(pi.fleet.now().plus(Duration.ofDays(120)));
+  }
+
+  private void issueCertificates() {
+    expireAt(pi.fleet.now().truncatedTo(ChronoUnit.DAYS).plus(Duration.ofDays(365)));
   }
 
   private Fault fault(List<String> arguments) {
     if (!pi.has(PROGRAM)) {
       return Fault.ENDS;
     }
-    if (arguments.stream()
-        .anyMatch(
-            word ->
-                word.startsWith(AUDIT_OPTION) && !pi.has(word.substring(AUDIT_OPTION.length())))) {
+    if (pi.sickness().filter(fault -> fault != LastingFault.K3S_HANGS).isPresent()
+        || arguments.stream()
+            .anyMatch(
+                word ->
+                    word.startsWith(AUDIT_OPTION)
+                        && !pi.has(word.substring(AUDIT_OPTION.length())))) {
       return Fault.CRASHES;
     }
     return isUnreadable(pi.read(REGISTRIES)) ? Fault.WAITS : pi.k3sFault.apply(pi);
@@ -180,6 +207,7 @@ public record ModelK3s(ModelPi pi) {
       pi.fleet.observers.forEach(observer -> observer.stoppingK3s(pi));
     }
     pi.k3s = Optional.empty();
+    pi.recoverFrom(LastingFault.K3S_HANGS);
   }
 
   public void restart() {
@@ -285,8 +313,8 @@ public record ModelK3s(ModelPi pi) {
   }
 
   private void writeKeys(String token, String authority) {
-    if (isAgent() || expiry().isBefore(pi.fleet.now().plus(Duration.ofDays(120)))) {
-      expireAt(pi.fleet.now().truncatedTo(ChronoUnit.DAYS).plus(Duration.ofDays(365)));
+    if (isAgent() || expiresSoon()) {
+      issueCertificates();
     }
     pi.write(DATA + "/agent/server-ca.crt", authority);
     if (!isAgent()) {

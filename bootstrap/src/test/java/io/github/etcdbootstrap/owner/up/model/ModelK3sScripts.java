@@ -80,6 +80,7 @@ record ModelK3sScripts(ModelPi pi, ModelK3s k3s) {
     ScriptExit.unless(
         pi.k3s.isPresent() || action.matches("await|check"), "ERROR: k3s failed to start");
     boolean onlyChecks = action.equals("check");
+    ScriptExit.unless(!onlyChecks || !k3s.hangs(), "K3s does not answer in time");
     if (!k3s.isReady() && (!onlyChecks || k3s.hasProcess())) {
       pi.fleet.sleep(ModelK3s.START_TIME);
     }

@@ -72,7 +72,9 @@ final class ModelLook {
   }
 
   private void machine() {
-    report.append("user 0\nmachine aarch64\nfree 9000000\nsystem Alpine Linux v3.22\n");
+    report.append("user 0\nmachine aarch64\nsystem Alpine Linux v3.22\n");
+    say("free", pi.disk().freeKilobytes());
+    sayIf(!pi.disk().isWritable(), "disk-fault", pi.disk().fault());
     say("openrc", "yes");
     say("apk", "yes");
     say("name", pi.name());
@@ -126,7 +128,7 @@ final class ModelLook {
       say("k3s-service", k3s.service() + " " + ModelK3s.DATA);
       report.append(file("k3s.crt", k3s.certificate().get().text()));
     }
-    sayIf(runsServer && k3s.isReady(), "k3s-answers", "yes");
+    sayIf(runsServer && (k3s.isReady() || k3s.hangs()), "k3s-answers", "yes");
     sayIf(pi.has(ModelK3s.SETTINGS + "/first-start"), "k3s-first-start", "yes");
     sayIf(
         k3s.isAgent() && pi.k3s.isPresent(),

@@ -46,6 +46,7 @@ public final class ModelPi implements Cloneable {
   Optional<ModelK3s.Running> k3s = Optional.empty();
 
   private Optional<Timer> timer = Optional.empty();
+  private Optional<LastingFault> sickness = Optional.empty();
 
   /** Work that goes on without the laptop. */
   private record Timer(Instant due, Consumer<ModelPi> work) {}
@@ -95,6 +96,41 @@ public final class ModelPi implements Cloneable {
     return new ModelAddress(this);
   }
 
+  ModelDisk disk() {
+    return new ModelDisk(this);
+  }
+
+  public Optional<LastingFault> sickness() {
+    return sickness;
+  }
+
+  public boolean suffers(LastingFault fault) {
+    return sickness.equals(Optional.of(fault));
+  }
+
+  /** Gives the Pi a fault in place of the one that it has. */
+  public void inflict(LastingFault fault) {
+    sickness = Optional.of(fault);
+    if (fault == LastingFault.K3S_EXITS) {
+      k3s = k3s.map(process -> process.with(ModelK3s.Fault.CRASHES, Optional.empty()));
+    } else if (fault == LastingFault.DISK_READ_ONLY) {
+      member().stop();
+    }
+  }
+
+  /** Removes the cause of its fault. A read-only card takes a reboot. */
+  public void cure() {
+    if (disk().isReadOnly()) {
+      cutPower();
+      switchOn();
+    }
+    sickness = Optional.empty();
+  }
+
+  void recoverFrom(LastingFault fault) {
+    sickness = sickness.filter(own -> own != fault);
+  }
+
   /** Opens a connection, which lasts until the Pi is off. */
   public RemoteHost connect() {
     return new ModelConnection(this);
@@ -135,6 +171,7 @@ public final class ModelPi implements Cloneable {
   public void newCard() {
     cutPower();
     files.clear();
+    sickness = Optional.empty();
     data = Optional.empty();
     address = "192.168.7.1" + number;
     write("/etc/hostname", "x-k3s-m-" + number);
@@ -149,6 +186,8 @@ public final class ModelPi implements Cloneable {
     etcd = Optional.empty();
     k3s = Optional.empty();
     delete("/run");
+    recoverFrom(LastingFault.K3S_HANGS);
+    recoverFrom(LastingFault.DISK_READ_ONLY);
   }
 
   /** Boots the Pi unless it is on. */

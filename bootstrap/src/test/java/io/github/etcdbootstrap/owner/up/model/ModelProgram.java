@@ -160,6 +160,9 @@ record ModelProgram(ModelPi pi) {
    */
   private String apply(boolean isTogether) {
     List<String> changes = changes();
+    if (!changes.isEmpty()) {
+      pi.disk().requireWritable();
+    }
     install();
     if (!isMember()) {
       join();

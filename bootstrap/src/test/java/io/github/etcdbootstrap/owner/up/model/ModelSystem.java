@@ -91,7 +91,7 @@ public record ModelSystem(ModelPi pi) {
   String update(String action) {
     String offered = pi.fleet.offeredKernel;
     if (action.equals("plan")) {
-      return "alpine 3.22.1\nfree 9000\n"
+      return "alpine 3.22.1\nfree %d\n".formatted(pi.disk().freeKilobytes() / 1000)
           + (offered.equals(pi.read(KERNEL))
               ? ""
               : "change Upgrading linux-rpi (%s -> %s)".formatted(pi.read(KERNEL), offered));

@@ -180,6 +180,7 @@ public record ModelVolumes(ModelPi pi) {
     List<ModelPi> stores =
         own().lines.values("store").stream()
             .flatMap(store -> reach(store, own()).stream())
+            .filter(store -> store.disk().isWritable())
             .toList();
     for (ModelPi store : stores) {
       String id = "copy" + pi.fleet.nextSerial();

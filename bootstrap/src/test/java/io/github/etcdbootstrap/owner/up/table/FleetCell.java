@@ -1,9 +1,12 @@
 package io.github.etcdbootstrap.owner.up.table;
 
+import io.github.etcdbootstrap.hosts.support.JobCluster;
+import io.github.etcdbootstrap.owner.up.model.LastingFault;
 import io.github.etcdbootstrap.owner.up.model.ModelFleet;
 import io.github.etcdbootstrap.owner.up.model.ModelK3s;
 import io.github.etcdbootstrap.owner.up.model.ModelPi;
 import io.github.etcdbootstrap.owner.up.ssh.HostCall;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -22,7 +25,22 @@ record FleetCell(String name, Supplier<FleetOwner> beginning, Consumer<FleetOwne
   /** The member that is off. No job for a single Pi is about it. */
   private static final int OFF = 2;
 
-  private static final int AGENT = 4;
+  static final int AGENT = 4;
+
+  /** The Pis that a lasting fault hits. The first server is the one that most steps ask first. */
+  private static final Map<String, List<Integer>> PLACES =
+      new TreeMap<>(
+          Map.of(
+              "target",
+              List.of(SickPi.TARGET),
+              "server",
+              List.of(1),
+              "agent",
+              List.of(AGENT),
+              "servers",
+              FleetJobs.MEMBERS,
+              "agents",
+              List.of(AGENT, 7)));
 
   /** Returns the cells of a job on each day. */
   static Stream<FleetCell> days(FleetJob job) {
@@ -40,6 +58,7 @@ record FleetCell(String name, Supplier<FleetOwner> beginning, Consumer<FleetOwne
                   Stream.of(
                       new FleetCell(job + "." + day, beginning, work.andThen(FleetOwner::repair))),
                   job.back.stream()
+                      .filter(any -> day != FleetDay.NOT_CONFIRMED)
                       .map(
                           any ->
                               new FleetCell(
@@ -80,6 +99,34 @@ record FleetCell(String name, Supplier<FleetOwner> beginning, Consumer<FleetOwne
                                 pause.andThen(way.getValue()))));
   }
 
+  /** Returns a cell for each lasting fault in each place. Only a bad start hits several Pis. */
+  static Stream<FleetCell> faults(FleetJob job) {
+    List<FleetCell> cells = new ArrayList<>();
+    for (LastingFault fault : LastingFault.values()) {
+      PLACES.forEach(
+          (place, pis) -> {
+            if (job.row.stage == JobCluster.Stage.K3S
+                && !job.isMistake
+                && (pis.size() == 1 || fault == LastingFault.K3S_FAILS_AT_START)) {
+              cells.add(
+                  new FleetCell(
+                      "%s.%s.%s".formatted(job, fault, place),
+                      () -> FleetOwner.withTwoAgents(job),
+                      owner -> doWhileSick(job, fault, pis, owner)));
+            }
+          });
+    }
+    return cells.stream();
+  }
+
+  private static void doWhileSick(
+      FleetJob job, LastingFault fault, List<Integer> pis, FleetOwner owner) {
+    pis.forEach(pi -> owner.inflict(new SickPi(fault, pi)));
+    new ProgressJudge(owner, job).typeUpTo(3);
+    owner.switchAllOn();
+    owner.repair();
+  }
+
   /** Returns a cell for each question of a job, in which that one gets no answer. */
   static Stream<FleetCell> questions(FleetJob job) {
     return IntStream.range(0, JobCuts.of(job).calls() - JobCuts.of(job).changingCalls())
@@ -105,13 +152,22 @@ record FleetCell(String name, Supplier<FleetOwner> beginning, Consumer<FleetOwne
       case FIRST_K3S_FAILS -> owner.breakK3s(1, ModelK3s.Fault.CRASHES);
       case SECOND_K3S_FAILS -> owner.breakK3s(2, ModelK3s.Fault.WAITS);
       case TYPED_AGAIN -> doOnGoodDay(job, owner);
-      case LAPTOP_DIES -> {}
+      case K3S_DIES_IN_DRAIN ->
+          owner
+              .fleet
+              .pi(OFF)
+              .afterCall(
+                  "node close x-k3s-m-3.*",
+                  () -> owner.fleet.pi(1).inflict(LastingFault.K3S_EXITS));
+      case LAPTOP_DIES, NOT_CONFIRMED -> {}
     }
     if (day == FleetDay.HOST_TYPED) {
       String line = job.line.replaceFirst("up", "up " + owner.fleet.pi(1).login());
       owner.typeJob(job, line, List.of(1));
       owner.switchAllOn();
       owner.typeJob(job, line, List.of(1));
+    } else if (day == FleetDay.NOT_CONFIRMED) {
+      owner.typeJobInScript();
     } else if (day != FleetDay.LAPTOP_DIES) {
       owner.typeJob();
     }
@@ -154,10 +210,7 @@ record FleetCell(String name, Supplier<FleetOwner> beginning, Consumer<FleetOwne
       try {
         story.accept(owner);
       } catch (RuntimeException | AssertionError e) {
-        owner.judge.findings.add("crashed: " + e);
-        Stream.of(e.getStackTrace())
-            .limit(20)
-            .forEach(frame -> owner.transcript.add("  at " + frame));
+        owner.noteCrash(e);
       }
       return owner;
     }

@@ -16,9 +16,19 @@ enum FleetDay {
    */
   FIRST_K3S_FAILS,
   /** After any restart K3s runs on the second server, but does not become ready. */
-  SECOND_K3S_FAILS;
+  SECOND_K3S_FAILS,
+  /** K3s stops on another server while a server is drained. */
+  K3S_DIES_IN_DRAIN,
+  /** A script runs the command, without a terminal and without `--yes`. */
+  NOT_CONFIRMED;
 
   boolean fits(FleetJob job) {
-    return job.row.senseless.keySet().stream().noneMatch(day -> day.name().equals(name()));
+    return switch (this) {
+      case K3S_DIES_IN_DRAIN -> job.line.matches("up --(reboot|update|replace).*");
+      // Without a yes, an installation prepares the Pis and prints the installer's command.
+      case NOT_CONFIRMED ->
+          job.line.contains(" --yes") && !job.toString().matches("k3s|add-server");
+      default -> job.row.senseless.keySet().stream().noneMatch(day -> day.name().equals(name()));
+    };
   }
 }

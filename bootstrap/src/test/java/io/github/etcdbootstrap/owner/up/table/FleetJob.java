@@ -32,6 +32,9 @@ final class FleetJob {
   /** True if the job cannot succeed, so that only the way back leads out. */
   boolean isMistake;
 
+  /** The lasting faults that may stop it. */
+  Predicate<SickPi> obstacles = SickPi.NONE;
+
   private FleetJob(JobRow row) {
     this.row = row;
     String words = String.join(" ", row.arguments);
@@ -81,6 +84,11 @@ final class FleetJob {
 
   FleetJob takenBackBy(FleetJob other) {
     back = Optional.of(other);
+    return this;
+  }
+
+  FleetJob stoppedBy(Predicate<SickPi> faults) {
+    obstacles = faults;
     return this;
   }
 

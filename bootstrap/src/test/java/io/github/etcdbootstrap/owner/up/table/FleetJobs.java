@@ -1,6 +1,15 @@
 package io.github.etcdbootstrap.owner.up.table;
 
 import static io.github.etcdbootstrap.owner.up.table.FleetJob.onHostsToo;
+import static io.github.etcdbootstrap.owner.up.table.SickPi.ANY;
+import static io.github.etcdbootstrap.owner.up.table.SickPi.BAD_DISK;
+import static io.github.etcdbootstrap.owner.up.table.SickPi.BAD_START;
+import static io.github.etcdbootstrap.owner.up.table.SickPi.ETCD_DOWN;
+import static io.github.etcdbootstrap.owner.up.table.SickPi.NOT_READY;
+import static io.github.etcdbootstrap.owner.up.table.SickPi.ON_AGENT;
+import static io.github.etcdbootstrap.owner.up.table.SickPi.ON_SERVER;
+import static io.github.etcdbootstrap.owner.up.table.SickPi.ON_TARGET;
+import static io.github.etcdbootstrap.owner.up.table.SickPi.READ_ONLY;
 
 import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.model.Content;
@@ -24,17 +33,27 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The rows of the table: what each job needs, and how to tell that it is done. */
 final class FleetJobs {
   static final List<Integer> MEMBERS = List.of(1, 2, 3);
-  static final List<Integer> NODES = List.of(1, 2, 3, 4);
+  static final List<Integer> NODES = List.of(1, 2, 3, 4, 7);
   static final String THIRD = "x-k3s-m-3";
   private static final String ADDRESS = "192.168.7.50";
   private static final String SAME_BOOT = "/run/same-boot";
   private static final String OLD_CARD = "/root/old-card";
   private static final String CARD_NUMBER = "7".repeat(32);
+
+  /** A working node is only drained while all others are ready. */
+  private static final Predicate<SickPi> OTHER_NODE_DOWN = NOT_READY.and(ON_TARGET.negate());
+
+  /** A member that cannot take new files holds up each change of etcd. */
+  private static final Predicate<SickPi> MEMBERS_DISK = BAD_DISK.and(ON_SERVER);
+
+  /** A rollout stops at the first server that does not come back. */
+  private static final Predicate<SickPi> SERVERS_START = BAD_START.and(ON_SERVER);
 
   private FleetJobs() {}
 
@@ -45,36 +64,46 @@ final class FleetJobs {
   private static List<FleetJob> machines() {
     return List.of(
         onHostsToo("reboot-one")
+            .stoppedBy(OTHER_NODE_DOWN)
             .after(FleetJobs::markBoots)
             .done(fleet -> hasRestarted(fleet.pi(3))),
         onHostsToo("switch-off")
+            .stoppedBy(OTHER_NODE_DOWN)
             .after(FleetJobs::markBoots)
             .meanwhile(fleet -> fleet.pi(3).switchOn())
             .then(fleet -> fleet.pi(3).switchOn())
             .done(fleet -> hasRestarted(fleet.pi(3))),
         onHostsToo("update")
+            .stoppedBy(BAD_START)
             .after(fleet -> fleet.offeredKernel = "6.2-rpi")
             .doneOn(NODES, pi -> pi.system().kernel().equals("6.2-rpi")),
         onHostsToo("replace")
+            .stoppedBy(OTHER_NODE_DOWN.or(BAD_DISK.and(ON_TARGET)))
             .after(fleet -> fleet.pi(3).write(OLD_CARD, ""))
             .leavingPisDown()
             .then(
                 fleet ->
                     Optional.of(fleet.pi(3)).filter(ModelPi::staysOff).ifPresent(ModelPi::newCard))
             .done(fleet -> !fleet.pi(3).isOn || !fleet.pi(3).has(OLD_CARD)),
-        onHostsToo("reboot-all").after(FleetJobs::markBoots).doneOn(NODES, FleetJobs::hasRestarted),
+        onHostsToo("reboot-all")
+            .stoppedBy(BAD_START.and(READ_ONLY.negate()))
+            .after(FleetJobs::markBoots)
+            .doneOn(NODES, FleetJobs::hasRestarted),
         onHostsToo("shutdown")
             .leavingPisDown()
             .interruptingK3s()
             .then(fleet -> NODES.forEach(number -> fleet.pi(number).switchOn()))
             .doneOn(NODES, pi -> !pi.isOn),
         onHostsToo("new-card")
+            .stoppedBy(ETCD_DOWN)
             .after(fleet -> copied(fleet).newCard())
             .doneOn(List.of(3), pi -> pi.k3s().isReady()),
         onHostsToo("spare")
+            .stoppedBy(ETCD_DOWN)
             .after(FleetJobs::insertSpareCard)
             .done(fleet -> fleet.pi(6).k3s().isReady()),
         onHostsToo("install")
+            .stoppedBy(ETCD_DOWN)
             .after(
                 fleet -> fleet.pi(6).system().insertImage("x-k3s-m-6", "192.168.7.16", CARD_NUMBER))
             .done(fleet -> fleet.pi(6).member().isHealthy()),
@@ -88,38 +117,50 @@ final class FleetJobs {
 
   private static List<FleetJob> etcd() {
     return List.of(
-        onHostsToo("remove-member").done(fleet -> !isVoter(fleet, THIRD) && isClean(fleet.pi(3))),
+        onHostsToo("remove-member")
+            .stoppedBy(OTHER_NODE_DOWN.and(ON_SERVER).or(BAD_DISK.and(ON_TARGET)))
+            .done(fleet -> !isVoter(fleet, THIRD) && isClean(fleet.pi(3))),
         onHostsToo("restore-survivor")
+            .stoppedBy(MEMBERS_DISK)
             .after(fleet -> Stream.of(copied(fleet), fleet.pi(1)).forEach(ModelPi::newCard))
             .interruptingK3s()
             .doneOn(MEMBERS, pi -> pi.member().isHealthy()),
         onHostsToo("restore-backup")
+            .stoppedBy(MEMBERS_DISK)
             .withFile("backup.db")
             .after(FleetJobs::saveBackup)
             .interruptingK3s()
             .done(fleet -> fleet.etcd().orElseThrow().withPrefix("state").containsValue("saved")),
         onHostsToo("stolen-pi")
+            .stoppedBy(SERVERS_START)
             .after(fleet -> rememberKeys(fleet).pi(3).cutPower())
             .interruptingK3s()
             .done(
                 fleet ->
                     !isVoter(fleet, THIRD) && hasNewKeys(fleet.pi(1)) && hasNewKeys(fleet.pi(2))),
         onHostsToo("stolen-laptop")
+            .stoppedBy(SERVERS_START)
             .after(FleetJobs::rememberKeys)
             .interruptingK3s()
             .done(fleet -> MEMBERS.stream().map(fleet::pi).allMatch(FleetJobs::hasNewKeys)),
         onHostsToo("remove-cluster")
+            .stoppedBy(READ_ONLY)
             .leavingPisDown()
             .interruptingK3s()
             .doneOn(NODES, FleetJobs::isClean),
-        onHostsToo("add-member").done(fleet -> fleet.pi(5).member().isHealthy()),
+        onHostsToo("add-member")
+            .stoppedBy(ETCD_DOWN)
+            .done(fleet -> fleet.pi(5).member().isHealthy()),
         onHostsToo("etcd-version")
+            .stoppedBy(MEMBERS_DISK)
             .after(FleetJobs::wantNextEtcd)
             .doneOn(MEMBERS, pi -> pi.member().version().equals("3.5.35")),
         onHostsToo("new-ca")
+            .stoppedBy(SERVERS_START)
             .after(FleetJobs::rotateCa)
             .done(fleet -> MEMBERS.stream().map(fleet::pi).allMatch(FleetJobs::hasNewCa)),
         onHostsToo("defrag")
+            .stoppedBy(MEMBERS_DISK)
             .after(fleet -> MEMBERS.forEach(number -> fleet.pi(number).member().resize(60_000_000)))
             .doneOn(MEMBERS, pi -> pi.member().bytes() < 30_000_000),
         onHostsToo("alert")
@@ -132,8 +173,11 @@ final class FleetJobs {
   private static List<FleetJob> k3s() {
     return List.of(
         onHostsToo("k3s").doneOn(MEMBERS, pi -> pi.k3s().isReady()),
-        onHostsToo("k3s-upgrade").doneOn(NODES, pi -> pi.k3s().version().equals("v1.35.1+k3s1")),
+        onHostsToo("k3s-upgrade")
+            .stoppedBy(BAD_START)
+            .doneOn(NODES, pi -> pi.k3s().version().equals("v1.35.1+k3s1")),
         FleetJob.of("add-server", "root@192.168.7.15 --k3s --yes --k3s-extra-args --debug")
+            .stoppedBy(NOT_READY.or(BAD_DISK).and(ON_SERVER))
             .after(
                 fleet ->
                     MEMBERS.forEach(
@@ -147,15 +191,17 @@ final class FleetJobs {
                         .containsAll(List.of("--secrets-encryption", "--debug"))),
         onHostsToo("add-agent").done(fleet -> fleet.pi(5).k3s().isReady()),
         onHostsToo("remove-agent")
+            .stoppedBy(READ_ONLY.and(ON_AGENT))
             .done(fleet -> fleet.etcd().orElseThrow().node("x-k3s-m-4").isEmpty()),
         onHostsToo("volume-copies")
             .after(fleet -> fleet.type("up --volume-copies off").expect(0))
             .doneOn(NODES, pi -> pi.volumes().areCopied()),
         onHostsToo("restore-volume")
+            .stoppedBy(BAD_DISK.and(ON_TARGET))
             .done(fleet -> fleet.pi(3).read(ModelFleets.PHOTOS + "/data").equals("tree")),
         FleetJob.of("k3s-certificates", "")
-            .after(fleet -> NODES.forEach(number -> fleet.pi(number).k3s().expireAt(inDays(28))))
-            .interruptingK3s()
+            .stoppedBy(ANY)
+            .after(fleet -> NODES.forEach(number -> fleet.pi(number).k3s().expireAt(inDays(55))))
             .doneOn(NODES, pi -> pi.k3s().expiry().isAfter(inDays(300))));
   }
 
@@ -163,6 +209,7 @@ final class FleetJobs {
   private static List<FleetJob> settingsOfK3s() {
     FleetJob noOptions =
         FleetJob.of("no-options", "--k3s --yes --k3s-extra-args ''")
+            .stoppedBy(SERVERS_START)
             .doneOn(
                 MEMBERS,
                 pi ->
@@ -171,22 +218,27 @@ final class FleetJobs {
                             .noneMatch(word -> word.matches("--(disable|kube).*")));
     FleetJob noRegistries =
         FleetJob.of("no-registries", "")
+            .stoppedBy(ANY)
             .after(fleet -> fleet.seed().remove(Seed.REGISTRIES))
             .doneOn(NODES, pi -> pi.k3s().registries().isEmpty() && !pi.has(ModelK3s.REGISTRIES));
     FleetJob noAddress =
         FleetJob.of("no-address", "--k3s-address none")
+            .stoppedBy(MEMBERS_DISK)
             .doneOn(
                 MEMBERS,
                 pi -> !pi.has(SharedAddress.K3S_SETTINGS.value()) && !pi.has("/etc/keepalived"));
     return List.of(
         onHostsToo("k3s-options")
+            .stoppedBy(SERVERS_START)
             .takenBackBy(noOptions)
             .doneOn(MEMBERS, pi -> pi.k3s().arguments().contains("--disable=runtimes")),
         onHostsToo("registries")
+            .stoppedBy(ANY)
             .after(FleetJobs::writeRegistries)
             .takenBackBy(noRegistries)
             .doneOn(NODES, pi -> pi.k3s().registries().contains("mirror")),
         onHostsToo("k3s-address")
+            .stoppedBy(SERVERS_START)
             .takenBackBy(noAddress)
             .doneOn(MEMBERS, pi -> pi.sharedAddress().canHold(ADDRESS)),
         FleetJob.of(
@@ -211,6 +263,7 @@ final class FleetJobs {
             .takenBackBy(noAddress)
             .done(fleet -> false),
         FleetJob.of("card-and-options", "--k3s --yes --k3s-extra-args --disable=runtimes")
+            .stoppedBy(SERVERS_START)
             .after(fleet -> copied(fleet).newCard())
             .takenBackBy(noOptions)
             .doneOn(MEMBERS, pi -> pi.k3s().arguments().contains("--disable=runtimes")),

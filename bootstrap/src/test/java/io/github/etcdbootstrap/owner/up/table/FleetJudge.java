@@ -12,6 +12,8 @@ import io.github.etcdbootstrap.owner.up.model.ModelObjects;
 import io.github.etcdbootstrap.owner.up.model.ModelPi;
 import io.github.etcdbootstrap.owner.up.model.ModelRun;
 import io.github.etcdbootstrap.owner.up.ssh.HostCall;
+import java.nio.file.Files;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -24,7 +26,8 @@ import java.util.Set;
  * <ol>
  *   <li>The plan names each change that the run makes, or says that it cannot see further.
  *   <li>After a run that succeeded, a second one changes nothing.
- *   <li>No working K3s server is stopped while another one is down.
+ *   <li>No working K3s server is stopped while another one is down. In the last week of its
+ *       certificates, a Pi that is off does not count.
  *   <li>Exit code 0 never comes with a failure that the run has caused.
  *   <li>A setting with which K3s fails is undone by the same run.
  * </ol>
@@ -35,7 +38,7 @@ final class FleetJudge implements ModelFleet.Observer {
 
   final Set<String> findings = new LinkedHashSet<>();
   private final ModelFleet fleet;
-  private final FleetJob job;
+  private FleetJob job;
   private final StringBuilder said = new StringBuilder();
   private int writes;
   private boolean hadQuorum;
@@ -50,7 +53,12 @@ final class FleetJudge implements ModelFleet.Observer {
   FleetJudge copyFor(ModelFleet other) {
     FleetJudge copy = new FleetJudge(other, job);
     copy.writes = writes;
+    copy.findings.addAll(findings);
     return copy;
+  }
+
+  void turnTo(FleetJob next) {
+    job = next;
   }
 
   /** Makes the write and the file that must not be lost. */
@@ -100,13 +108,19 @@ final class FleetJudge implements ModelFleet.Observer {
 
   @Override
   public void stoppingK3s(ModelPi pi) {
+    boolean isExpiring = pi.k3s().expiry().isBefore(fleet.now().plus(Duration.ofDays(7)));
     for (ModelObjects.Node node : fleet.etcd().orElseThrow().nodes()) {
-      if (!job.interruptsK3s
+      if (!mayInterruptK3s()
           && node.isServer()
-          && fleet.at(node.name()).filter(other -> other.k3s().isReady()).isEmpty()) {
+          && !fleet.at(node.name()).map(other -> other.k3s().isReady()).orElse(isExpiring)) {
         findings.add("K3s stopped: on %s, while it was down on %s".formatted(pi, node.name()));
       }
     }
+  }
+
+  /** Any command continues a lockout that is not finished. */
+  boolean mayInterruptK3s() {
+    return job.interruptsK3s || Files.exists(fleet.home.resolve("seed/stolen/stolen.yml"));
   }
 
   /** Takes note of the warnings that allow a cost. */
@@ -157,7 +171,7 @@ final class FleetJudge implements ModelFleet.Observer {
       Optional<ModelPi> pi = fleet.at(name);
       Optional<ModelObjects.Node> node = fleet.etcd().flatMap(etcd -> etcd.node(name));
       boolean isExpected =
-          FleetJobs.NODES.contains(number.number) && !job.row.leaving.contains(number.number);
+          number.number <= FleetCell.AGENT && !job.row.leaving.contains(number.number);
       boolean isMember =
           fleet.etcd().filter(etcd -> etcd.members().contains(name)).isPresent()
               || isExpected && FleetJobs.MEMBERS.contains(number.number);

@@ -1,6 +1,7 @@
 package io.github.etcdbootstrap.owner.up.table;
 
 import io.github.etcdbootstrap.core.host.Commands;
+import io.github.etcdbootstrap.owner.up.model.LastingFault;
 import io.github.etcdbootstrap.owner.up.model.ModelFleet;
 import io.github.etcdbootstrap.owner.up.model.ModelFleets;
 import io.github.etcdbootstrap.owner.up.model.ModelHome;
@@ -14,12 +15,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The owner in one cell, who types commands and follows their advice while the judge watches. */
 final class FleetOwner implements AutoCloseable {
-  static final List<Integer> ALL = List.of(1, 2, 3, 4, 5, 6);
 
   /** A printed command without a placeholder such as FILE. */
   private static final Pattern PRINTED =
@@ -33,12 +34,22 @@ final class FleetOwner implements AutoCloseable {
   private static final Pattern REPEAT =
       Pattern.compile("same command|run (it|this) again|To continue(?!, type)");
 
+  private static final Pattern PRINTED_RESTART =
+      Pattern.compile("ssh root@(\\S+) rc-service (k3s\\S*) restart");
+
   private static final int MOST_REPAIRS = 3;
 
   final ModelFleet fleet;
   final FleetJudge judge;
   final List<String> transcript = new ArrayList<>();
-  private final FleetJob job;
+
+  /** The numbers of the Pis that a job may be about. */
+  final List<Integer> pis;
+
+  /** False while a Pi is off or a job is unfinished, which may stop any other job. */
+  boolean isOtherwiseWell = true;
+
+  private FleetJob job;
   private final List<Runnable> cures = new ArrayList<>();
   private final List<String> excused = new ArrayList<>();
 
@@ -47,15 +58,29 @@ final class FleetOwner implements AutoCloseable {
 
   private boolean mayRepeatJob;
 
+  /** True if the last command has changed anything on a Pi. */
+  boolean hasChangedPis;
+
   /** Begins with a cluster that is ready for the job. */
   FleetOwner(FleetJob job) {
-    this.job = job;
-    this.fleet =
+    this(
+        job,
         switch (job.row.stage) {
           case BARE -> ModelFleets.listed(3);
           case ETCD -> ModelFleets.etcd(3);
           case K3S -> ModelFleets.complete();
-        };
+        },
+        List.of(1, 2, 3, 4, 5, 6));
+  }
+
+  static FleetOwner withTwoAgents(FleetJob job) {
+    return new FleetOwner(job, ModelFleets.withTwoAgents(), List.of(1, 2, 3, 4, 5, 6, 7));
+  }
+
+  private FleetOwner(FleetJob job, ModelFleet fleet, List<Integer> pis) {
+    this.job = job;
+    this.fleet = fleet;
+    this.pis = pis;
     this.judge = new FleetJudge(fleet, job);
     judge.begin();
     job.preparation.accept(fleet);
@@ -63,6 +88,7 @@ final class FleetOwner implements AutoCloseable {
 
   private FleetOwner(FleetOwner other) {
     job = other.job;
+    pis = other.pis;
     fleet = other.fleet.copyInto(ModelHome.create());
     judge = other.judge.copyFor(fleet);
     mayRepeatJob = true;
@@ -71,6 +97,23 @@ final class FleetOwner implements AutoCloseable {
   /** Returns the owner whose laptop dies at this moment. */
   FleetOwner fork() {
     return new FleetOwner(this);
+  }
+
+  /** Prepares another job on the same fleet. */
+  void turnTo(FleetJob next) {
+    job = next;
+    judge.turnTo(next);
+    next.preparation.accept(fleet);
+  }
+
+  /** Makes a node sick that has no fault yet, and lets Kubernetes notice that. */
+  void inflict(SickPi sick) {
+    ModelPi pi = fleet.pi(sick.number());
+    if (pi.isOn && pi.k3s().isInstalled() && pi.sickness().isEmpty()) {
+      pi.inflict(sick.fault());
+      fleet.rest();
+      transcript.add("# %s: %s".formatted(pi, sick.fault()));
+    }
   }
 
   void cutPower(int number) {
@@ -97,7 +140,7 @@ final class FleetOwner implements AutoCloseable {
                             && transcript.add("# no answer: " + pi + " " + call));
           }
         });
-    watch(job.line, new SeenChanges(), job.row.answer.stream().toArray(String[]::new));
+    typeJobWithoutPlan();
     fleet.observers.clear();
     mayRepeatJob = true;
   }
@@ -116,18 +159,31 @@ final class FleetOwner implements AutoCloseable {
         });
   }
 
-  /** Ends the bad day, and gives the Pis some minutes. */
+  /** Ends the bad day, and gives the Pis some minutes. A hung K3s is left to the printed advice. */
   void switchAllOn() {
     fleet.rest();
     job.afterwards.accept(fleet);
     cures.forEach(Runnable::run);
     cures.clear();
+    fleet.pis.stream().filter(pi -> !pi.suffers(LastingFault.K3S_HANGS)).forEach(ModelPi::cure);
     fleet.rest();
     transcript.add("# all Pis are on");
   }
 
   ModelRun typeJob() {
-    return typeJob(job, job.line, ALL);
+    return typeJob(job, job.line, pis);
+  }
+
+  ModelRun typeJobWithoutPlan() {
+    return watch(job.line, new SeenChanges(), job.row.answer.stream().toArray(String[]::new));
+  }
+
+  void typeJobInScript() {
+    ModelRun run = watch(job.line.replace(" --yes", ""), new SeenChanges());
+    if (run.exit() == 0 && !job.done.test(fleet, pis)) {
+      judge.findings.add("exit 0, but not done: " + run.line());
+    }
+    mayRepeatJob = true;
   }
 
   /**
@@ -159,6 +215,7 @@ final class FleetOwner implements AutoCloseable {
     List<ModelFleet.Observer> observers =
         List.of(
             judge,
+            new DrainJudge(fleet, judge.findings),
             changes,
             new ModelFleet.Observer() {
               @Override
@@ -175,6 +232,7 @@ final class FleetOwner implements AutoCloseable {
     run.calls().forEach(call -> transcript.add("  > " + call));
     transcript.add(run.toString());
     judge.hear(run);
+    hasChangedPis = !changes.all.isEmpty();
     if (run.exit() == 0) {
       judge.judgeSuccess(excused);
     }
@@ -185,7 +243,7 @@ final class FleetOwner implements AutoCloseable {
   void takeBack() {
     FleetJob back = job.back.orElseThrow();
     back.preparation.accept(fleet);
-    conclude(typeJob(back, back.line, ALL), "not taken back");
+    conclude(typeJob(back, back.line, pis), "not taken back");
   }
 
   /** Runs plain `up`, and then the commands that it prints, until all is healthy. */
@@ -209,6 +267,14 @@ final class FleetOwner implements AutoCloseable {
   }
 
   private ModelRun followAdvice(ModelRun last) {
+    for (MatchResult restart : PRINTED_RESTART.matcher(last.out()).results().toList()) {
+      transcript.add("$ " + restart.group());
+      fleet
+          .at(restart.group(1))
+          .filter(pi -> pi.has("/etc/init.d/" + restart.group(2)))
+          .ifPresent(pi -> pi.k3s().restart());
+      fleet.rest();
+    }
     Optional<String> printed =
         PRINTED
             .matcher(last.out().replaceAll(TIPS, ""))
@@ -247,8 +313,14 @@ final class FleetOwner implements AutoCloseable {
         .ifPresent(change -> judge.findings.add("a second run changes: " + change));
   }
 
+  void noteCrash(Throwable e) {
+    judge.findings.add("crashed: " + e);
+    Stream.of(e.getStackTrace()).limit(20).forEach(frame -> transcript.add("  at " + frame));
+  }
+
   @Override
   public void close() {
+    judge.findings.forEach(finding -> transcript.add("# found: " + finding));
     ModelHome.delete(fleet.home);
   }
 }

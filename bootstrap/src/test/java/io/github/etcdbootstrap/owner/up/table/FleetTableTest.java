@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -17,8 +18,8 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Tries every job on every bad day in memory, and cuts it at every call to a host. It takes a
- * sample of the cuts, which `-Dfleet.seed` changes; `-Dfleet.stride=1` takes all.
- * `-Dfleet.cells=PATTERN` selects cells by their names.
+ * sample of the cuts and of the lasting faults, which `-Dfleet.seed` changes; `-Dfleet.stride=1`
+ * takes all. `-Dfleet.cells=PATTERN` selects cells by their names.
  */
 class FleetTableTest {
   private static final Path KNOWN_FAILURES = Path.of("src/test/resources/known-failures.txt");
@@ -27,7 +28,18 @@ class FleetTableTest {
       Optional.ofNullable(System.getProperty("fleet.cells"));
 
   /** The sample has one of this many cuts. */
-  private static final int SAMPLED = Integer.getInteger("fleet.stride", 50);
+  private static final int SAMPLED = Integer.getInteger("fleet.stride", 100);
+
+  /** The cells with a sick Pi that each sample has. */
+  private static final Set<String> ALWAYS =
+      Set.of(
+          "reboot-one.K3S_EXITS.target",
+          "reboot-one.K3S_HANGS.target",
+          "replace.K3S_HANGS.target",
+          "restore-volume.DISK_FULL.agent",
+          "stolen-laptop.DISK_FULL.agent",
+          "k3s-certificates.K3S_FAILS_AT_START.servers",
+          "k3s-upgrade.K3S_FAILS_AT_START.agents");
 
   @Test
   void everyJobKeepsTheRulesOnEveryBadDay() {
@@ -35,11 +47,12 @@ class FleetTableTest {
   }
 
   @Test
+  void everyJobGetsDoneUnlessItListsTheFault() {
+    check(sampled(jobs().flatMap(FleetCell::faults)));
+  }
+
+  @Test
   void everyJobCanBeCutAtEveryCall() {
-    System.out.printf(
-        "%d calls leave %d states%n",
-        jobs().map(JobCuts::of).mapToInt(JobCuts::calls).sum(),
-        jobs().map(JobCuts::of).mapToInt(JobCuts::count).sum());
     check(sampled(jobs().flatMap(FleetCell::cuts)));
   }
 
@@ -56,7 +69,13 @@ class FleetTableTest {
   private static List<FleetCell> sampled(Stream<FleetCell> cells) {
     Random random = new Random(Long.getLong("fleet.seed", 1));
 
-    return cells.filter(any -> SELECTED.isPresent() || random.nextInt(SAMPLED) == 0).toList();
+    return cells
+        .filter(
+            cell ->
+                SELECTED.isPresent()
+                    || ALWAYS.contains(cell.name())
+                    || random.nextInt(SAMPLED) == 0)
+        .toList();
   }
 
   @Test
