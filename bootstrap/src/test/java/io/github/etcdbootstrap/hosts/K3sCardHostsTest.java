@@ -11,6 +11,7 @@ import io.github.etcdbootstrap.hosts.support.K3sPod;
 import io.github.etcdbootstrap.hosts.support.Laptop;
 import io.github.etcdbootstrap.hosts.support.Result;
 import io.github.etcdbootstrap.hosts.support.RunsJobs;
+import io.github.etcdbootstrap.hosts.support.SickHost;
 import io.github.etcdbootstrap.hosts.support.TestCluster;
 import io.github.etcdbootstrap.hosts.support.TestHosts;
 import java.io.IOException;
@@ -123,29 +124,12 @@ class K3sCardHostsTest extends K3sCardFixture {
     assertThat(laptop.run("status").expect(0).out()).contains("| home/photos | x-k3s-m-3 | ");
   }
 
-  /** Lets K3s on a host start with certificates that end after so many days. */
-  private void certificatesEndAfter(int host, int days) {
-    String variable = "CATTLE_NEW_SIGNED_CERT_EXPIRATION_DAYS";
-    laptop
-        .hosts
-        .shell(
-            host,
-            """
-            echo %1$s=%2$d >>/etc/rancher/k3s/k3s.env
-            rc-service k3s stop; k3s certificate rotate; rc-service k3s start
-            until [ -s /var/lib/rancher/k3s/server/tls/client-admin.crt ]; do sleep 0.1; done
-            sed -i /%1$s/d /etc/rancher/k3s/k3s.env
-            """
-                .formatted(variable, days))
-        .expect(0);
-  }
-
   @Test
   @Order(4)
   @Tag("variants")
   void renewsCertificatesOfK3sBeforeAndAfterTheirEnd() {
-    certificatesEndAfter(1, 50);
-    certificatesEndAfter(2, 0);
+    new SickHost(laptop.hosts, 1).expireCertificatesIn(50);
+    new SickHost(laptop.hosts, 2).expireCertificatesIn(0);
     String certificate = "/var/lib/rancher/k3s/server/tls/client-admin.crt ";
     String forCron = "etcd-bootstrap verify --unattended";
     assertThat(laptop.hosts.shell(1, forCron).expect(1).out())

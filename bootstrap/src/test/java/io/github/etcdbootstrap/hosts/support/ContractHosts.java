@@ -7,6 +7,7 @@ import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.program.SystemClock;
 import io.github.etcdbootstrap.core.text.Unchecked;
 import io.github.etcdbootstrap.owner.up.contract.ContractFleet;
+import io.github.etcdbootstrap.owner.up.model.LastingFault;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import io.github.etcdbootstrap.owner.up.ssh.HostCall;
 import io.github.etcdbootstrap.owner.up.ssh.RemoteHost;
@@ -75,6 +76,16 @@ public final class ContractHosts implements ContractFleet, AutoCloseable {
   public void newCard(int pi) {
     open.remove(pi);
     cluster.newCards(pi);
+  }
+
+  @Override
+  public void inflict(int pi, LastingFault fault) {
+    new SickHost(cluster.hosts, pi).inflict(fault);
+  }
+
+  @Override
+  public void cure(int pi) {
+    new SickHost(cluster.hosts, pi).cure();
   }
 
   @Override

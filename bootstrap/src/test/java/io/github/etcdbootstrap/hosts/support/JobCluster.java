@@ -47,7 +47,7 @@ public final class JobCluster implements AutoCloseable {
       done
       """;
 
-  private static final String SSH_AT_BOOT =
+  public static final String SSH_AT_BOOT =
       """
       printf '%s\\n' '#!/bin/sh' '[ ! -e /etc/ssh/host_key ] || /opt/ssh/start' \
         '[ ! -e /etc/dropbear ] || /opt/ssh/start-dropbear' >/etc/local.d/test.start
@@ -55,7 +55,7 @@ public final class JobCluster implements AutoCloseable {
       ln -sf /etc/init.d/local /etc/runlevels/default/local
       """;
 
-  final Laptop laptop = Laptop.withHosts(JobsHostsTest.class, BLANK);
+  public final Laptop laptop = Laptop.withHosts(JobsHostsTest.class, BLANK);
   final TestHosts hosts = laptop.hosts;
   final TestCluster etcd = TestCluster.of(laptop, MEMBERS.size());
 
@@ -64,7 +64,7 @@ public final class JobCluster implements AutoCloseable {
   private WritingPod volume;
   private boolean isChanged;
 
-  void setUp() {
+  public void setUp() {
     SavedCluster.ETCD.putInto(laptop);
     K3sOnLaptop.into(laptop.shared("k3s"), JobsHostsTest.class);
     ResticOnLaptop.into(laptop);
@@ -128,12 +128,12 @@ public final class JobCluster implements AutoCloseable {
     return laptop.home();
   }
 
-  WritingPod volume() {
+  public WritingPod volume() {
     return volume;
   }
 
   /** Puts cards with nothing but Alpine into these Pis, and switches them on. */
-  void newCards(Integer... numbers) {
+  public void newCards(Integer... numbers) {
     laptop.newCards(numbers);
     Stream.of(numbers).forEach(this::equip);
   }
@@ -163,11 +163,11 @@ public final class JobCluster implements AutoCloseable {
     return host == THIRD && !isOn(THIRD) && isOn(BLANK) ? BLANK : host;
   }
 
-  boolean isOn(int host) {
+  public boolean isOn(int host) {
     return hosts.sockets(host).isPresent();
   }
 
-  String on(int host, String lines) {
+  public String on(int host, String lines) {
     return hosts.shell(host, ". /etc/profile; " + lines).expect(0).out().strip();
   }
 

@@ -57,6 +57,7 @@ public final class Contract {
     return Stream.of(
             new FileCases(this).all(),
             new ReportCases(this).all(),
+            new FaultCases(this).all(),
             new K3sCases(this).all(),
             new MachineCases(this).all(),
             new MemberCases(this).all())

@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.owner.up.contract;
 import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.port.Clock;
+import io.github.etcdbootstrap.owner.up.model.LastingFault;
 import io.github.etcdbootstrap.owner.up.ssh.HostCall;
 import java.nio.file.Path;
 
@@ -31,6 +32,11 @@ public interface ContractFleet {
   void switchOn(int pi);
 
   void newCard(int pi);
+
+  void inflict(int pi, LastingFault fault);
+
+  /** Removes the cause of a fault that no restart ends. */
+  void cure(int pi);
 
   /** Boots {@link #BLANK} from Alpine's image, and returns an overlay that suits its card. */
   Content insertImage();

@@ -23,7 +23,7 @@ import java.util.Optional;
 
 /** K3s that is stopped, ends, crashes and waits, its shared address, and its token. */
 record K3sCases(Contract on) {
-  private static final int NOT_READY = 3;
+  static final int NOT_READY = 3;
 
   List<Case> all() {
     return List.of(
@@ -36,7 +36,7 @@ record K3sCases(Contract on) {
         new Case("token", this::token));
   }
 
-  private static HostCall server(String action) {
+  static HostCall server(String action) {
     return K3S.call(action, "", "", "k3s", "");
   }
 

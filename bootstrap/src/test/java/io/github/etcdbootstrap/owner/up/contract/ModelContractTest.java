@@ -7,6 +7,7 @@ import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.port.Clock;
 import io.github.etcdbootstrap.core.text.Unchecked;
+import io.github.etcdbootstrap.owner.up.model.LastingFault;
 import io.github.etcdbootstrap.owner.up.model.ModelFleet;
 import io.github.etcdbootstrap.owner.up.model.ModelFleets;
 import io.github.etcdbootstrap.owner.up.model.ModelPi;
@@ -112,6 +113,16 @@ class ModelContractTest implements ContractFleet {
   public void newCard(int pi) {
 
     fleet.pi(pi).newCard();
+  }
+
+  @Override
+  public void inflict(int pi, LastingFault fault) {
+    fleet.pi(pi).inflict(fault);
+  }
+
+  @Override
+  public void cure(int pi) {
+    fleet.pi(pi).cure();
   }
 
   @Override
