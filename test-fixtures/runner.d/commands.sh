@@ -73,9 +73,13 @@ simulate() { # HISTORIES-OF-EACH-KIND-AND-SIZE
   test-fixtures/simulate --histories "$1" --seed "$seed"
 }
 
-# Cuts the jobs in memory at more calls than the unit tests do, and at others.
+# Tries more cuts and lasting faults in memory than the unit tests do, and other ones.
 cut_jobs() { # ONE-IN
-  maven -pl bootstrap surefire:test '-Dtest=FleetTableTest#*Cut*+*Question*' "-Dfleet.stride=$1" "-Dfleet.seed=$seed"
+  maven -pl bootstrap surefire:test '-Dtest=FleetTableTest#*Cut*+*Question*+*Fault' "-Dfleet.stride=$1" "-Dfleet.seed=$seed"
+}
+
+fleet_histories() { # COUNT
+  maven -pl bootstrap surefire:test -Dtest=FleetHistoryTest "-Dfleet.histories=$1" "-Dfleet.seed=$seed"
 }
 
 kill_hosts() { # COUNT

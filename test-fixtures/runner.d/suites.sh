@@ -18,12 +18,15 @@ suite simulation --all simulation simulate 100
 covers simulation member/{membership,quorum}/ test-fixtures/simulate
 suite fleet --all fleet cut_jobs 10
 covers fleet owner/up/ owner/up/{gate,k3s,step}/
+suite fleet-histories --all fleet fleet_histories 30
+covers fleet-histories owner/up/ owner/up/{agent,gate,k3s,step,system}/
 suite kills --all kills kill_hosts 10
 covers kills member/change/
 
 suite all-bad-input --long input test-fixtures/bad-input
 suite all-cases --long input maven -pl bootstrap test -Dcases.all=true
 suite all-cuts --long fleet cut_jobs 1
+suite all-fleet-histories --long fleet fleet_histories 500
 suite all-histories --long simulation simulate 2273
 suite all-months --long simulation run_class SnapshotMonthsJarTest -Dcases.all=true
 suite all-kills --long kills kill_hosts 100
@@ -38,6 +41,8 @@ done
 suite k3s-itself --all k3s with_k3s_itself K3sCardHostsTest
 covers k3s-itself 'test-fixtures/k3s/release*' 'test-fixtures/k3s/go.*' test-fixtures/k3s/behavior
 suite k3s-itself-options --long k3s with_k3s_itself K3sOptionsHostsTest,K3sNeedsHostsTest,K3sVerdictHostsTest
+suite k3s-itself-hung --long k3s with_k3s_itself HungK3sHostsTest
+suite k3s-itself-options --long k3s with_k3s_itself K3sOptionsHostsTest,K3sNeedsHostsTest
 suite k3s-itself-keys --long k3s with_k3s_itself StolenHostsTest,RotateHostsTest
 suite k3s-itself-cards --long k3s with_k3s_itself BadDayVolumesHostsTest,UpAgentHostsTest
 suite k3s-itself-restarts --long k3s with_k3s_itself 'ShutdownHostsTest,UpdateHostsTest#all*'

@@ -1,0 +1,188 @@
+package io.github.etcdbootstrap.owner.up.table;
+
+import io.github.etcdbootstrap.core.host.Commands;
+import io.github.etcdbootstrap.owner.up.model.LastingFault;
+import io.github.etcdbootstrap.owner.up.model.ModelFleet;
+import io.github.etcdbootstrap.owner.up.model.ModelPi;
+import io.github.etcdbootstrap.owner.up.ssh.HostCall;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.IntSupplier;
+import java.util.stream.Stream;
+
+/**
+ * Months in the life of a cluster with two agents. Each event is a word:
+ *
+ * <ul>
+ *   <li>`job:NAME` types a job of the table, and again if it fails
+ *   <li>`cut:NAME:N` types it on a laptop that dies after N changes
+ *   <li>`fault:KIND:PI` and `off:PI` last until `cure:PI`
+ *   <li>`days:N` lets time pass
+ * </ul>
+ *
+ * At the end all faults are cured, and the printed commands have to lead to a healthy cluster.
+ */
+record FleetHistory(List<String> events) {
+  private static final int LENGTH = 10;
+  private static final FleetJob UP = FleetJob.of("up", "").done(any -> true);
+
+  /**
+   * The jobs that suit any state, and keep all Pis. A name that is repeated is drawn more often.
+   */
+  private static final List<String> JOBS =
+      List.of(
+          ("up up up up reboot-one reboot-one reboot-one reboot-all update replace agent-card"
+                  + " k3s-upgrade k3s-upgrade k3s-options no-options registries no-registries"
+                  + " k3s-address no-address alert etcd-version stolen-laptop")
+              .split(" "));
+
+  /** K3s' certificates are due after 305 days, urgent after 358, and expire after 365. */
+  private static final List<Integer> DAYS = List.of(30, 160, 310, 310, 360);
+
+  static FleetHistory drawn(long seed) {
+    SplittableRandom random = new SplittableRandom(seed);
+    List<String> events = new ArrayList<>();
+    List<Integer> hit = new ArrayList<>();
+    while (events.size() < LENGTH) {
+      int pi = oneOf(FleetJobs.NODES, random);
+      int share = random.nextInt(100);
+      if (share < 40) {
+        events.add("job:" + oneOf(JOBS, random));
+      } else if (share < 50) {
+        events.add("cut:%s:%d".formatted(oneOf(JOBS, random), random.nextInt(12)));
+      } else if (share < 60) {
+        events.add("days:" + oneOf(DAYS, random));
+      } else if (share < 85) {
+        hit.add(pi);
+        events.add(
+            share < 64
+                ? "off:" + pi
+                : "fault:%s:%d".formatted(oneOf(List.of(LastingFault.values()), random), pi));
+      } else if (!hit.isEmpty()) {
+        events.add("cure:" + hit.remove(0));
+      }
+    }
+    return new FleetHistory(events);
+  }
+
+  private static <T> T oneOf(List<T> all, SplittableRandom random) {
+    return all.get(random.nextInt(all.size()));
+  }
+
+  /** Runs the events until the judge finds something, and returns the owner with the findings. */
+  FleetOwner run() {
+    FleetOwner owner = FleetOwner.withTwoAgents(UP);
+    try {
+      for (String event : events) {
+        owner.transcript.add("# " + event);
+        owner = play(event.split(":"), owner);
+        owner.fleet.rest();
+        if (!owner.judge.findings.isEmpty()) {
+          return owner;
+        }
+      }
+      owner.fleet.pis.forEach(ModelPi::switchOn);
+      owner.turnTo(UP);
+      owner.switchAllOn();
+      owner.repair();
+    } catch (RuntimeException | AssertionError e) {
+      owner.noteCrash(e);
+    } finally {
+      owner.close();
+    }
+    return owner;
+  }
+
+  private static FleetOwner play(String[] event, FleetOwner owner) {
+    IntSupplier number = () -> Integer.parseInt(event[event.length - 1]);
+    switch (event[0]) {
+      case "job" -> type(job(event[1]), owner);
+      case "cut" -> {
+        return cut(job(event[1]), number.getAsInt(), owner);
+      }
+      case "fault" -> owner.inflict(new SickPi(LastingFault.valueOf(event[1]), number.getAsInt()));
+      case "off" -> {
+        owner.cutPower(number.getAsInt());
+        owner.isOtherwiseWell = false;
+      }
+      case "cure" -> {
+        owner.fleet.pi(number.getAsInt()).cure();
+        owner.fleet.pi(number.getAsInt()).switchOn();
+      }
+      case "days" -> owner.fleet.sleep(Duration.ofDays(number.getAsInt()));
+      default -> throw new IllegalArgumentException("there is no event " + event[0]);
+    }
+    return owner;
+  }
+
+  private static FleetJob job(String name) {
+    return Stream.concat(Stream.of(UP), FleetJobs.all().stream())
+        .flatMap(job -> Stream.concat(Stream.of(job), job.back.stream()))
+        .filter(job -> job.toString().equals(name))
+        .findFirst()
+        .orElseThrow(() -> new IllegalArgumentException("there is no job " + name));
+  }
+
+  private static void type(FleetJob job, FleetOwner owner) {
+    boolean wasTargetOn = owner.fleet.pi(SickPi.TARGET).isOn;
+    owner.turnTo(job);
+    new ProgressJudge(owner, job).typeUpTo(2);
+    if (wasTargetOn) {
+      job.afterwards.accept(owner.fleet);
+    }
+  }
+
+  /** Returns the owner whose laptop has died, or the same one if the job needs fewer changes. */
+  private static FleetOwner cut(FleetJob job, int changes, FleetOwner owner) {
+    AtomicInteger left = new AtomicInteger(changes);
+    AtomicReference<FleetOwner> after = new AtomicReference<>(owner);
+    owner.turnTo(job);
+    owner.fleet.observers.add(
+        new ModelFleet.Observer() {
+          @Override
+          public Optional<Commands.Outcome> before(ModelPi pi, HostCall call) {
+            if (JobCuts.isChanging(call) && left.getAndDecrement() == 0) {
+              after.set(owner.fork());
+              after.get().transcript.addAll(owner.transcript);
+              after.get().transcript.add("# the laptop dies before " + pi + " " + call);
+            }
+            return Optional.empty();
+          }
+        });
+    owner.typeJob();
+    owner.fleet.observers.clear();
+    if (after.get() != owner) {
+      owner.close();
+    }
+    after.get().isOtherwiseWell = false;
+    return after.get();
+  }
+
+  /** Leaves out each event without which the judge finds the same kind of fault. */
+  FleetHistory shrunk() {
+    String kind = kindOfFinding();
+    FleetHistory shortest = this;
+    for (int i = events.size() - 1; i >= 0; i--) {
+      List<String> fewer = new ArrayList<>(shortest.events);
+      fewer.remove(i);
+      if (new FleetHistory(fewer).kindOfFinding().equals(kind)) {
+        shortest = new FleetHistory(fewer);
+      }
+    }
+    return shortest;
+  }
+
+  private String kindOfFinding() {
+    return run().judge.findings.stream().findFirst().orElse("").split(":")[0];
+  }
+
+  @Override
+  public String toString() {
+    return String.join(",", events);
+  }
+}

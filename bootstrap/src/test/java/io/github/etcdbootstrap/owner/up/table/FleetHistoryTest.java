@@ -1,0 +1,71 @@
+package io.github.etcdbootstrap.owner.up.table;
+
+import io.github.etcdbootstrap.core.text.Unchecked;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Runs random histories on the fleet in memory: `-Dfleet.histories=COUNT` of them, beginning with
+ * `-Dfleet.seed`. `-Dfleet.history=EVENTS` repeats one.
+ */
+class FleetHistoryTest {
+  private static final Path TRANSCRIPTS = Path.of("target/fleet");
+
+  @Test
+  void everyHistoryKeepsTheRulesAndEndsHealthy() {
+    List<FleetHistory> all = histories();
+    Map<FleetHistory, String> failed = new ConcurrentHashMap<>();
+    IntStream.range(0, all.size())
+        .parallel()
+        .forEach(
+            index ->
+                judge(all.get(index), "history-" + index)
+                    .ifPresent(found -> failed.put(all.get(index), found)));
+    System.out.printf("%d histories, %d wrong%n", all.size(), failed.size());
+
+    List<FleetHistory> wrong = all.stream().filter(failed::containsKey).toList();
+    if (!wrong.isEmpty()) {
+      FleetHistory shortest = wrong.get(0).shrunk();
+      throw new AssertionError(
+          "%s%nTo repeat it: mvn -pl bootstrap test -Dtest=FleetHistoryTest -Dfleet.history=%s%nAll failures:%n%s"
+              .formatted(
+                  judge(shortest, "history-shortest").orElseThrow(),
+                  shortest,
+                  wrong.stream()
+                      .map(one -> one + "\n  " + failed.get(one))
+                      .collect(Collectors.joining("\n"))));
+    }
+  }
+
+  private static List<FleetHistory> histories() {
+    String typed = System.getProperty("fleet.history");
+    long first = Long.getLong("fleet.seed", 1);
+    return typed != null
+        ? Stream.of(typed.split(" ")).map(one -> new FleetHistory(List.of(one.split(",")))).toList()
+        : LongStream.range(first, first + Integer.getInteger("fleet.histories", 3))
+            .mapToObj(FleetHistory::drawn)
+            .toList();
+  }
+
+  /** Returns the findings if there are any, and saves the transcript under this name. */
+  private static Optional<String> judge(FleetHistory history, String name) {
+    FleetOwner owner = history.run();
+    if (owner.judge.findings.isEmpty()) {
+      return Optional.empty();
+    }
+    Path file =
+        Unchecked.of(
+            () ->
+                Files.write(Files.createDirectories(TRANSCRIPTS).resolve(name), owner.transcript));
+    return Optional.of("%s (see %s)".formatted(String.join("; ", owner.judge.findings), file));
+  }
+}
