@@ -32,12 +32,11 @@ class AlertScriptTest {
   @TempDir private Path root;
   private AlertedCluster cluster;
 
-  /** Starts with two runs that find nothing to report. */
+  /** Starts with the run after a boot, which checks nothing. */
   @BeforeEach
   void aCluster() throws Exception {
     cluster = new AlertedCluster(root);
     cluster.setAddress(cluster.server.url("/" + SECRET));
-    cluster.runAll(1, 2, 3);
     cluster.runAll(1, 2, 3);
     assertThat(cluster.messages()).isEmpty();
   }
@@ -231,6 +230,8 @@ class AlertScriptTest {
 
   @Test
   void reportsTheDailyResultOfVerifyByAnOlderJar() throws Exception {
+    cluster.hourToVerify = "";
+    cluster.runAll(2);
     cluster.put(2, "status", "echo 'error: status has no option --unattended' >&2; exit 2");
     cluster.put(2, "verify", "echo client.pem expires soon");
     cluster.runAll(1, 2, 3);

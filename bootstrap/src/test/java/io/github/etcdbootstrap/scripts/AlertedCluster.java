@@ -26,6 +26,9 @@ public final class AlertedCluster implements AutoCloseable {
   final AlertSender sender;
   final MessageServer server = new MessageServer();
 
+  /** The hour from which the daily `verify` runs; 24 for never, empty for the script's own. */
+  String hourToVerify = "24";
+
   /** The seconds that a look may take. */
   int timeout = 50;
 
@@ -180,6 +183,7 @@ public final class AlertedCluster implements AutoCloseable {
     builder.environment().put("PATH", sender.path());
     builder.environment().put("ETCD_ALERT_ROOT", of(member).toString());
     builder.environment().put("ETCD_ALERT_TIMEOUT", Integer.toString(timeout));
+    builder.environment().put("ETCD_ALERT_HOUR", hourToVerify);
     Path out = of(member).resolve("out");
     Process process = builder.redirectErrorStream(true).redirectOutput(out.toFile()).start();
     assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
