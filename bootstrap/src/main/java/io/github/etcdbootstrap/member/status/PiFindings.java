@@ -39,6 +39,14 @@ record PiFindings(List<KnownPi> pis, FileCheck check, Instant now, OwnersCommand
           findings.add(pi.exiting(FindingKind.MACHINE, service, log));
         }
       }
+      if (pi.member().isPresent() && vitals.has("in-memory") && pi.hasLeader()) {
+        findings.add(
+            FindingKind.MEMBER,
+            Severity.WARNING,
+            "Alpine runs from memory on %s, so etcd is gone after the next boot",
+            pi,
+            "install Alpine in sys mode (setup-alpine)");
+      }
       judgeInstallation(pi, vitals, findings);
       judgeLastVerify(pi, vitals, findings);
       judgeUser(pi, vitals, findings);

@@ -230,6 +230,13 @@ class VerdictTest {
   }
 
   @Test
+  void aMemberWhoseSystemIsInMemoryIsNotWell() {
+    cluster.answer("x-k3s-m-2", "in-memory yes");
+
+    assertThat(verdict()).startsWith("Warning: Alpine runs from memory on x-k3s-m-2");
+  }
+
+  @Test
   void aReportWithoutItsDisksIsUnknown() {
     cluster.leaveOut("x-k3s-m-2", "free");
     assertThat(verdict()).isEqualTo("Unknown: x-k3s-m-2 could not be asked.");
