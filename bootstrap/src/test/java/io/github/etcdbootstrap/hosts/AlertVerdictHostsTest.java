@@ -38,7 +38,13 @@ import org.junit.jupiter.api.TestMethodOrder;
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("up")
-@Covers({"member/status/", "sh/cron/etcd-alert", "sh/lib/exit-functions", "sh/lib/package-report"})
+@Covers({
+  "member/status/",
+  "sh/cron/etcd-alert",
+  "sh/lib/exit-functions",
+  "sh/lib/package-report",
+  "sh/lib/program-functions"
+})
 class AlertVerdictHostsTest extends K3sCardFixture {
   private static final Duration PATIENCE = Duration.ofMinutes(4);
   private static final Pattern SELECTED = Pattern.compile(System.getProperty("faults", ""));
