@@ -100,17 +100,19 @@ class AlertVerdictHostsTest extends K3sCardFixture {
 
   private String awaitStatus(String pattern) {
     List<String> screens = new ArrayList<>();
-    Wait.pass(
+    Wait.until(
+        pattern,
         PATIENCE,
         () -> {
           screens.add(0, laptop.run("status").out());
+          System.out.println(screens.get(0).lines().findFirst().orElse(""));
           return Pattern.compile(pattern).matcher(screens.get(0)).find();
         });
-    assertThat(screens.get(0)).containsPattern(pattern);
+
     return screens.get(0);
   }
 
-  private void boot(Integer... hosts) {
+  private void switchOn(Integer... hosts) {
     laptop.hosts.boot(hosts);
     Stream.of(hosts).forEach(laptop::letIn);
   }
@@ -124,7 +126,7 @@ class AlertVerdictHostsTest extends K3sCardFixture {
             () -> laptop.hosts.powerCut(AGENT),
             "(?s)^Failure.*not ready",
             TestHosts.name(AGENT),
-            () -> boot(AGENT)));
+            () -> switchOn(AGENT)));
   }
 
   @TestFactory
@@ -276,14 +278,14 @@ class AlertVerdictHostsTest extends K3sCardFixture {
         () ->
             IntStream.rangeClosed(1, AGENT)
                 .allMatch(host -> laptop.hosts.exec(host, "true").exit() != 0));
-    boot(2, AGENT);
+    switchOn(2, AGENT);
     assertThat(quarter(1)).isEmpty();
     Wait.until(
         "K3s has exited twice without a quorum",
         PATIENCE,
         () ->
             laptop.hosts.shell(2, "grep '[2-9]' /run/openrc/options/k3s/start_count").exit() == 0);
-    boot(1, 3);
+    switchOn(1, 3);
     awaitStatus("^" + Phrases.ALL_IS_WELL);
 
     assertThat(quarter(1)).isEmpty();
