@@ -170,7 +170,7 @@ final class Verdict {
 
   private Finding cutOff() {
     String first = SilentMembers.checkThisMachine() + ". If so, ";
-    String power = "check their power and their switch";
+    String power = "check their power and their switch" + SilentMembers.AFTER_NEW_ROUTER;
     for (KnownPi pi : pis) {
       if (pi.reading().problem().isPresent()) {
         Problem ssh = pi.reading().problem().get();
