@@ -4,7 +4,9 @@ import io.github.etcdbootstrap.core.host.OutputListener;
 import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.model.NodeFile;
 import io.github.etcdbootstrap.core.port.Clock;
+import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.HostFailure;
+import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.text.TimeFormat;
 import io.github.etcdbootstrap.owner.up.host.HostFiles;
 import io.github.etcdbootstrap.owner.up.host.HostReport;
@@ -14,6 +16,7 @@ import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
+import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import io.github.etcdbootstrap.owner.up.ssh.HostTasks;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -49,6 +52,9 @@ public final class Rollout {
 
   /** Returns etcd's tarball if a host has failed because it could not download it again. */
   private Function<HostResult, Optional<NodeFile>> missingRelease = failed -> Optional.empty();
+
+  /** Returns the files that a host lacks by its newest report. */
+  private Function<ReachedHost, List<NodeFile>> missingFiles = host -> List.of();
 
   /**
    * @param files the files that each host lacks
@@ -91,6 +97,7 @@ public final class Rollout {
             context.clock(),
             context.view());
     rollout.missingRelease = failed -> context.downloads().forRepair(failed, spec);
+    rollout.missingFiles = host -> context.files(host, spec).missing();
     return rollout;
   }
 
@@ -248,7 +255,7 @@ public final class Rollout {
     hasApplied = true;
     Destination to = host.destination();
     progress.step(to, "setting up etcd");
-    HostResult first = firstAttempt.get();
+    HostResult first = withIntactJar(firstAttempt.get(), attempt(host, command));
     HostResult result = first.succeeded() ? first : withRelease(first, attempt(host, command));
     if (!result.succeeded()) {
       progress.finish(to, "failed");
@@ -266,6 +273,35 @@ public final class Rollout {
       return "updated etcd's files";
     }
     return before.tokens().isEmpty() ? "set up etcd" : "repaired etcd";
+  }
+
+  /**
+   * Tries again with a new JAR if it has decayed on the card, which a quick look does not notice.
+   */
+  private HostResult withIntactJar(HostResult result, Supplier<HostResult> attempt) {
+    ReachedHost host = result.host();
+    if (result.succeeded() || result.exit() == ExitCode.REFUSED || result.failure().isPresent()) {
+      return result;
+    }
+    return HostResult.of(
+        host,
+        () -> {
+          host.run(HostScript.LOOK.call("afresh"));
+          List<NodeFile> jar =
+              missingFiles.apply(host.again()).stream()
+                  .filter(file -> file.path().equals(Layout.JAR))
+                  .toList();
+          if (jar.isEmpty()) {
+            return result;
+          }
+          progress.step(
+              host.destination(),
+              "copying this program again, since it is damaged",
+              ReachedHost.TRANSFER_TIMEOUT);
+          host.receive(new HostFiles(jar, List.of()));
+          progress.summary().done("replaced this program's damaged JAR", host);
+          return attempt.get();
+        });
   }
 
   /** Tries again with etcd's tarball, which a host without Internet needs for a damaged program. */

@@ -55,6 +55,22 @@ class RolloutTest {
     assertThat(recorded).containsOnly(true);
   }
 
+  @Test
+  void sendsTheJarAgainIfTheProgramFailsAndAFullReadShowsDamage() {
+    ModelFleet fleet = ModelFleets.etcd(3);
+    ModelPi second = fleet.pi(2);
+    String jar = second.read(Layout.JAR.value());
+    second.answer("program .*", ExitCode.FAILED, "");
+    assertThat(fleet.type("up").pisOf("unpack-files")).isEmpty();
+
+    second.afterCall("look afresh", () -> second.write(Layout.JAR.value(), "decayed"));
+
+    assertThat(fleet.type("up").calls())
+        .containsSubsequence(
+            "x-k3s-m-2 look afresh", "x-k3s-m-2 unpack-files", "x-k3s-m-2 " + APPLY);
+    assertThat(second.read(Layout.JAR.value())).isEqualTo(jar);
+  }
+
   private static boolean isStartRecorded(ModelFleet fleet) {
     return ModelHome.read(fleet.home).keySet().stream().anyMatch(file -> file.endsWith(".begun"));
   }
