@@ -1,5 +1,6 @@
 package io.github.etcdbootstrap.core.status;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -19,6 +20,16 @@ public interface PiProbe extends AutoCloseable {
   /** Returns the names of the K3s agents that the owner has added. */
   default List<String> agents() {
     return List.of();
+  }
+
+  /** Returns true if this run has already waited in vain for a Pi. */
+  default boolean isKnownSilent(String name) {
+    return false;
+  }
+
+  /** Returns how long the question to a Pi may wait for its turn, if so many are asked together. */
+  default Duration longestQueue(String name, int questions) {
+    return Duration.ZERO;
   }
 
   @Override

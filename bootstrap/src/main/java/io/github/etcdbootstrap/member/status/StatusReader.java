@@ -71,13 +71,14 @@ public final class StatusReader {
   /** Starts to ask all Pis at once. The result waits for those that answer in time. */
   private Supplier<Map<String, PiReading>> askPis() {
     Map<String, CompletableFuture<PiReading>> asked = new HashMap<>();
-    names().forEach(name -> asked.put(name, askPi(name)));
+    List<String> names = names();
+    names.forEach(name -> asked.put(name, askPi(name, names.size())));
     return () ->
         asked.keySet().stream()
             .collect(Collectors.toMap(name -> name, name -> asked.get(name).join()));
   }
 
-  private CompletableFuture<PiReading> askPi(String name) {
+  private CompletableFuture<PiReading> askPi(String name, int questions) {
     CompletableFuture<PiReading> first = new CompletableFuture<>();
     CompletableFuture<PiReading> last = new CompletableFuture<>();
     Consumer<PiReading> receiver =
@@ -88,9 +89,11 @@ public final class StatusReader {
           }
         };
     Daemon.start("status", () -> probe.read(name, false, receiver));
-    last.completeOnTimeout(PiReading.PENDING, LONGEST_REPORT.toMillis(), TimeUnit.MILLISECONDS);
+    long queue = probe.longestQueue(name, questions).toMillis();
+    last.completeOnTimeout(
+        PiReading.PENDING, queue + LONGEST_REPORT.toMillis(), TimeUnit.MILLISECONDS);
     return first
-        .completeOnTimeout(PiReading.SILENT, PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
+        .completeOnTimeout(PiReading.SILENT, queue + PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
         .thenCompose(reading -> reading.equals(PiReading.PENDING) ? last : first);
   }
 

@@ -32,6 +32,10 @@ public record SshSettings(Commands.Outcome printed) {
     return values(keyword).findFirst().orElse("");
   }
 
+  public boolean usesJumpHost() {
+    return !value("proxyjump").isEmpty() || !value("proxycommand").isEmpty();
+  }
+
   /** Returns the files in which ssh looks for keys. They need not exist. */
   public List<String> identities() {
     return paths("identityfile");

@@ -12,6 +12,8 @@ import io.github.etcdbootstrap.core.status.PiReading;
 import io.github.etcdbootstrap.core.status.PiShell;
 import io.github.etcdbootstrap.core.status.Vitals;
 import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.core.text.InputProblems;
+import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import io.github.etcdbootstrap.owner.up.ssh.HostCall;
@@ -71,6 +73,11 @@ public final class SshProbe implements PiProbe {
 
   @Override
   public void read(String name, boolean isWatching, Consumer<PiReading> receiver) {
+    Optional<Problem> silence = silence(name);
+    if (silence.isPresent()) {
+      receiver.accept(PiReading.without(PiReading.Contact.SILENT, silence.get()));
+      return;
+    }
     try {
       RemoteHost host =
           connections.containsKey(name) ? connections.get(name) : connect(login(name));
@@ -83,6 +90,27 @@ public final class SshProbe implements PiProbe {
     } catch (BadInput e) {
       receiver.accept(PiReading.without(PiReading.Contact.FAILED, e.problems().get(0)));
     }
+  }
+
+  @Override
+  public boolean isKnownSilent(String name) {
+    return silence(name).isPresent();
+  }
+
+  private Optional<Problem> silence(String name) {
+    return holdsLocks ? knownLogin(name).flatMap(ssh::silence) : Optional.empty();
+  }
+
+  @Override
+  public Duration longestQueue(String name, int questions) {
+    return holdsLocks
+        ? Duration.ZERO
+        : knownLogin(name).map(to -> ssh.longestQueue(to, questions)).orElse(Duration.ZERO);
+  }
+
+  /** {@link #read} reports a mistake in the seed. */
+  private Optional<Destination> knownLogin(String name) {
+    return new InputProblems().collect(() -> login(name));
   }
 
   private static PiReading.Contact contact(HostFailure failure) {

@@ -6,6 +6,7 @@ import io.github.etcdbootstrap.core.seed.IdentityFiles;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.seed.PreparedCards;
 import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.owner.files.SshSettings;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,6 +28,7 @@ import java.util.stream.Stream;
  */
 public final class Ssh implements RemoteHosts, AutoCloseable {
   private static final Duration SHORT = Duration.ofSeconds(10);
+  private static final Duration CONNECT = Duration.ofSeconds(10);
 
   /** Some servers look up the name of a client first, and some security keys have to be touched. */
   private static final Duration LOGIN = Duration.ofMinutes(2);
@@ -52,7 +54,7 @@ public final class Ssh implements RemoteHosts, AutoCloseable {
           "-oRemoteCommand=none",
           "-oClearAllForwardings=yes",
           "-oControlPersist=no",
-          "-oConnectTimeout=10",
+          "-oConnectTimeout=" + CONNECT.toSeconds(),
           "-oServerAliveInterval=5",
           "-oServerAliveCountMax=6");
 
@@ -68,6 +70,10 @@ public final class Ssh implements RemoteHosts, AutoCloseable {
   private final List<String> options = new ArrayList<>(OPTIONS);
   private final AtomicBoolean hasFolder = new AtomicBoolean(true);
   private final OwnAgent agent;
+  private final LoginQueue queue;
+
+  /** The hosts at which nothing has answered the last login, with ssh's message. */
+  private final Map<String, Problem> silent = new ConcurrentHashMap<>();
 
   /** The logins for which the owner's agent has no key, and no key file is open. */
   private final Set<String> needingPassphrase = ConcurrentHashMap.newKeySet();
@@ -81,6 +87,7 @@ public final class Ssh implements RemoteHosts, AutoCloseable {
     this.patience = patience;
     this.folder = folder;
     this.agent = new OwnAgent(commands, folder + "/agent");
+    this.queue = new LoginQueue(to -> SshSettings.of(commands, to.login()).usesJumpHost());
   }
 
   /**
@@ -166,10 +173,14 @@ public final class Ssh implements RemoteHosts, AutoCloseable {
       own.addAll(agent.start());
     }
     SshConnection connection = begin(to, own);
+    silent.remove(to.host());
     try {
-      connection.open(mayAsk);
+      queue.run(to, () -> connection.open(mayAsk));
       return connection;
     } catch (SshException e) {
+      if (e.isSilent()) {
+        silent.put(to.host(), e.problem());
+      }
       // The passphrase may have been typed for another host. This happens once for each login.
       if (e.mayNeedPassphrase() && needingPassphrase.add(to.login()) && agent.isStarted()) {
         return open(to, first, mayAsk);
@@ -192,6 +203,16 @@ public final class Ssh implements RemoteHosts, AutoCloseable {
                 "-oIdentityFile=\"%s\""
                     .formatted(file.replace("%", "%%").replaceAll("[\"\\\\]", "\\\\$0")))
         .toList();
+  }
+
+  /** Returns ssh's message if nothing has answered the last login to a host. */
+  public Optional<Problem> silence(Destination to) {
+    return Optional.ofNullable(silent.get(to.host()));
+  }
+
+  /** Returns how long a login may have to wait for its turn, if so many begin together. */
+  public Duration longestQueue(Destination to, int logins) {
+    return CONNECT.multipliedBy(queue.batchesBefore(to, logins));
   }
 
   /** Returns the newest connection to a host that is still open. */
