@@ -85,6 +85,12 @@ public interface Cluster extends LocalMember, ChangeLock, MembershipChanges, Fou
   /** Returns the status of every listed member. For one that does not answer, it says why. */
   List<MemberStatus> statuses();
 
+  /**
+   * Takes these members for silent in all statuses, since this run has already waited for their
+   * hosts.
+   */
+  default void assumeSilent(List<Member> members) {}
+
   /** Returns the same statuses in the way that is cheapest for a run that only prints them once. */
   default List<MemberStatus> statusesToShow() {
     return statuses();

@@ -1,5 +1,6 @@
 package io.github.etcdbootstrap.member.status;
 
+import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.port.Daemon;
 import io.github.etcdbootstrap.core.status.Overview;
 import io.github.etcdbootstrap.core.status.OwnersCommands;
@@ -105,6 +106,11 @@ public final class StatusReader {
 
   /** Asks everybody once. */
   public Answers ask() {
+    List<Member> silent =
+        session.config().members().stream()
+            .filter(member -> probe.isKnownSilent(member.name().value()))
+            .toList();
+    session.world().cluster().assumeSilent(silent);
     Supplier<Map<String, PiReading>> readings = askPis();
     Supplier<NetworkAnswers> network = askNetwork();
     MemberStates members = MemberStates.read(session);

@@ -15,6 +15,7 @@ import io.github.etcdbootstrap.core.host.InstalledEtcdctl;
 import io.github.etcdbootstrap.core.model.EtcdId;
 import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.port.ChangeLock.LockAnswer;
+import io.github.etcdbootstrap.core.port.Cluster.MemberStatus;
 import io.github.etcdbootstrap.core.port.Cluster.SnapshotSources;
 import io.github.etcdbootstrap.core.port.Etcdctl;
 import io.github.etcdbootstrap.core.port.HostFailure;
@@ -86,6 +87,17 @@ class RealClusterKeysTest extends TwoRunningMembers {
       assertThat(withEtcdctl.statusesToShow())
           .filteredOn(status -> status.version().isEmpty())
           .hasSize(1);
+    }
+  }
+
+  @Test
+  void membersThatAreKnownToBeSilentAreNotAsked() throws Exception {
+    try (JetcdCluster other = etcd.cluster(1, Etcdctl.NONE)) {
+      assertThat(other.statuses()).anyMatch(MemberStatus::hasLeader);
+      other.assumeSilent(etcd.config().members());
+
+      assertThat(other.statuses()).isNotEmpty().allMatch(status -> status.version().isEmpty());
+      assertThat(other.listening(etcd.config().members())).isEmpty();
     }
   }
 
@@ -253,7 +265,8 @@ class RealClusterKeysTest extends TwoRunningMembers {
   void membersOfAnotherClusterAreNoSnapshotSource() {
     try (GrpcChannels channels = new GrpcChannels(etcd.identity(), etcd.config())) {
       Optional<EtcdId> another = Optional.of(new EtcdId(7));
-      List<MemberCalls.Answer> answers = new MemberCalls(etcd.config(), channels).answers();
+      List<MemberCalls.Answer> answers =
+          new MemberCalls(etcd.config(), channels).answers(List.of());
       SnapshotSources sources =
           new MemberAnswers(etcd.config(), answers, another).snapshotSources();
 

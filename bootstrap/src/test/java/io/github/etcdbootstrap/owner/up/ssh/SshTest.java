@@ -70,6 +70,19 @@ class SshTest {
   }
 
   @Test
+  void remembersOnlyAHostAtWhichNothingAnswered() {
+    try (Ssh ssh = Ssh.create(environment)) {
+      for (String host : List.of("off", "changed")) {
+        assertThatThrownBy(() -> ssh.connect(Destination.of(host), false))
+            .isInstanceOf(SshException.class);
+      }
+
+      assertThat(ssh.silence(Destination.of("root@off"))).isPresent();
+      assertThat(ssh.silence(Destination.of("changed"))).isEmpty();
+    }
+  }
+
+  @Test
   @Timeout(60)
   void usesOneConnectionUntilTheProgramEnds() throws IOException {
     Path socket;
