@@ -176,6 +176,15 @@ class VitalsScriptTest {
   }
 
   @Test
+  void seesTheLockOfUpThatAContainerDoesNotList() throws IOException {
+    Path lock = host.put("run/etcd-bootstrap/up.lock", "");
+    assertThat(at(900).has("up")).isFalse();
+
+    Files.createSymbolicLink(host.put("proc/7/fd/0", "").resolveSibling("9"), lock);
+    assertThat(at(900).has("up")).isTrue();
+  }
+
+  @Test
   void reportsPackagesAndLowMemory() throws IOException {
     host.put("lib/apk/db/installed", "t:900000000\n\nt:1800000000\n\nt:1700000000\n");
     host.put("usr/share/kernel/rpi/kernel.release", "99.1\n");
