@@ -1,11 +1,12 @@
 package io.github.etcdbootstrap.core.status;
 
 import io.github.etcdbootstrap.core.model.SystemNote;
+import io.github.etcdbootstrap.core.text.Enumeration;
 import java.time.LocalDate;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Reminds the owner of updates and restarts of Alpine Linux. */
@@ -37,7 +38,7 @@ public record UpdateReminder(List<SystemNote> notes, LocalDate today, OwnersComm
   }
 
   public static boolean isOverdue(SystemNote note, LocalDate today) {
-    return note.updated().filter(today.minusDays(DAYS_UNTIL_WARNING)::isAfter).isPresent();
+    return isBefore(note, today.minusDays(DAYS_UNTIL_WARNING));
   }
 
   private static boolean isAwaitingCard(SystemNote note) {
@@ -46,11 +47,12 @@ public record UpdateReminder(List<SystemNote> notes, LocalDate today, OwnersComm
 
   private Optional<Finding> unfinished(String form, Predicate<SystemNote> which, String remedy) {
     List<String> names = names(which);
-    String text = form.formatted(String.join(", ", names));
-    return names.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            new Finding(FindingKind.JOB, Finding.Severity.WARNING, text, remedy).about(names));
+    if (names.isEmpty()) {
+      return Optional.empty();
+    }
+    String text = form.formatted(Enumeration.and(names));
+    return Optional.of(
+        new Finding(FindingKind.JOB, Finding.Severity.WARNING, text, remedy).about(names));
   }
 
   private Optional<Finding> outdated() {
@@ -62,27 +64,33 @@ public record UpdateReminder(List<SystemNote> notes, LocalDate today, OwnersComm
   }
 
   private Optional<Finding> lackOfUpdates(Predicate<SystemNote> isReliable) {
-    String old = olderThan(DAYS);
-    if (old.isEmpty()) {
-      return Optional.empty();
-    }
-    List<String> overdue = names(isReliable.and(note -> isOverdue(note, today)));
+    List<SystemNote> overdue =
+        notes.stream().filter(isReliable.and(note -> isOverdue(note, today))).toList();
+    List<SystemNote> old =
+        overdue.isEmpty()
+            ? notes.stream().filter(note -> isBefore(note, today.minusDays(DAYS))).toList()
+            : overdue;
+    List<String> names = names(old::contains);
     Finding.Severity severity =
         overdue.isEmpty() ? Finding.Severity.NOTE : Finding.Severity.WARNING;
-    String text = "Alpine lacks updates: it has had none on " + old;
-    return Optional.of(
-        new Finding(FindingKind.UPDATES, severity, text, commands.of("host update"))
-            .about(overdue));
+    return old.stream()
+        .flatMap(note -> note.updated().stream())
+        .max(Comparator.naturalOrder())
+        .map(
+            day ->
+                "Alpine lacks updates: it has had none on %s since %s"
+                    .formatted(Enumeration.and(names), day))
+        .map(
+            text ->
+                new Finding(FindingKind.UPDATES, severity, text, commands.of("host update"))
+                    .about(names));
   }
 
   private List<String> names(Predicate<SystemNote> which) {
     return notes.stream().filter(which).map(SystemNote::machine).toList();
   }
 
-  private String olderThan(int days) {
-    return notes.stream()
-        .filter(note -> note.updated().filter(today.minusDays(days)::isAfter).isPresent())
-        .map(note -> "%s since %s".formatted(note.machine(), note.updated().orElseThrow()))
-        .collect(Collectors.joining(", "));
+  private static boolean isBefore(SystemNote note, LocalDate day) {
+    return note.updated().filter(day::isAfter).isPresent();
   }
 }

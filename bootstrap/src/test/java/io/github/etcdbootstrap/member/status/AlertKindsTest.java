@@ -178,7 +178,9 @@ class AlertKindsTest {
 
     cluster.noteUpdate(SELF, 70);
     cluster.noteUpdate(AGENT, 70);
-    assertThat(cluster.alerts()).hasSize(2);
+    assertThat(cluster.alerts())
+        .hasSize(2)
+        .noneMatch(line -> line.contains(SELF) && line.contains(AGENT));
 
     cluster.answer(SELF, "updated " + cluster.now());
     assertThat(cluster.alerts()).isEmpty();
