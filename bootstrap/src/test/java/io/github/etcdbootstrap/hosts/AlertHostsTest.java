@@ -36,6 +36,7 @@ import org.junit.jupiter.api.TestInstance;
   "owner/up/alert/",
   "owner/up/report/",
   "sh/cron/",
+  "sh/lib/alert-*",
   "sh/lib/machine-*",
   "sh/ssh/report",
   "sh/ssh/vitals"

@@ -41,6 +41,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 @Covers({
   "member/status/",
   "sh/cron/etcd-alert",
+  "sh/lib/alert-*",
   "sh/lib/exit-functions",
   "sh/lib/package-report",
   "sh/lib/program-functions"
