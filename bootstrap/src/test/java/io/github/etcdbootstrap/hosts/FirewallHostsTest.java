@@ -8,7 +8,6 @@ import io.github.etcdbootstrap.hosts.support.Firewall;
 import io.github.etcdbootstrap.hosts.support.LaggingMember;
 import io.github.etcdbootstrap.hosts.support.Result;
 import io.github.etcdbootstrap.hosts.support.TestCluster;
-import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -44,6 +43,5 @@ class FirewallHostsTest {
     firewall.openAsAdvised(later);
     cluster.awaitHealthy(cluster.all());
     writes.findAll();
-    System.out.println(List.of(second, third, status, later));
   }
 }

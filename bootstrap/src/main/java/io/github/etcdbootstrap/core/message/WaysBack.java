@@ -42,7 +42,7 @@ public record WaysBack(Renumbering change) {
       for (int i = 0; i < moved.size(); i++) {
         Move move = moved.get(i);
         List<Move> later = moved.subList(i + 1, moved.size());
-        lines.add("%d. Once all are healthy, move %s.".formatted(i + 2, move.name()));
+        lines.add("%d. If the last run has succeeded, move %s.".formatted(i + 2, move.name()));
         // The kernel deletes the routes of step 1 together with their source address.
         lines.add(address(move, "del") + routes(later.stream().map(Move::from), ""));
         addEdit(

@@ -56,7 +56,7 @@ public record NewRouter(TestCluster cluster, Path inventory, Function<String, Re
         Stream.of(step.group(1).split(", "))
             .forEach(entry -> replace(entry.split(" ")[0] + " [0-9.]+", entry));
       } else if (step.group(2) == null || step.group(2).contains("machine")) {
-        System.out.println(ownMachine.apply(step.group(3)).expect(0));
+        ownMachine.apply(step.group(3)).expect(0);
       } else {
         typeOn(step.group(2), step.group(3));
       }
@@ -77,7 +77,7 @@ public record NewRouter(TestCluster cluster, Path inventory, Function<String, Re
     Stream<Integer> rest = Stream.of(cluster.all()).filter(any -> where.matches("each.*|.*others"));
     for (int host : Stream.concat(named, rest).distinct().toList()) {
       Result run = cluster.hosts.shell(host, line);
-      System.out.println(run);
+
       assertThat(run.exit()).as("%s", run).isIn(0, where.startsWith("each") && host == 1 ? 1 : 0);
     }
   }

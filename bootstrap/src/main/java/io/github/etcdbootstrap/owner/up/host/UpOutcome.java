@@ -101,12 +101,13 @@ public record UpOutcome(
             .sorted()
             .collect(Collectors.joining(" "));
     return String.join(
-        "\n",
-        new WaysBack(moved)
-            .lines(
-                place + "/" + ClusterSpec.FILE,
-                any -> List.of("here: " + next.with(logins)),
-                "here: " + next.of(Job.RestoreJob.NEWEST)));
+            "\n",
+            new WaysBack(moved)
+                .lines(
+                    place + "/" + ClusterSpec.FILE,
+                    any -> List.of("here: " + next.with(logins)),
+                    "here: " + next.of(Job.RestoreJob.NEWEST)))
+        + "\nOn the first way, this machine shows a member as down until it has moved. Go on unless `up` says that a host needs attention.";
   }
 
   /** Returns the members that were not reached, if that is the only problem. */
