@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.hosts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.etcdbootstrap.Covers;
+import io.github.etcdbootstrap.core.model.CertificateFiles;
 import io.github.etcdbootstrap.hosts.support.AlpineRoot;
 import io.github.etcdbootstrap.hosts.support.TestCluster;
 import io.github.etcdbootstrap.hosts.support.TestFolder;
@@ -45,10 +46,13 @@ class ExpiredHostsTest {
   }
 
   private void expire(int host, String file) {
+    String reissue =
+        "openssl x509 -x509toreq -copy_extensions copy -in %s -key %s"
+            + " | openssl x509 -req -copy_extensions copy -CA %3$s/ca.pem -CAkey %3$s/ca-key.pem -days -1";
     String pem =
         AlpineRoot.shell(
-            "openssl x509 -in %s -CA %2$s/ca.pem -CAkey %2$s/ca-key.pem -days -1"
-                .formatted(cluster.seed.file(file), ca));
+            reissue.formatted(
+                cluster.seed.file(file), cluster.seed.file(CertificateFiles.keyOf(file)), ca));
     cluster.hosts.shell(host, "echo '%s' >/etc/etcd/%s".formatted(pem, file)).expect(0);
   }
 }
