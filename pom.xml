@@ -25,6 +25,7 @@
     <maven.compiler.release>17</maven.compiler.release>
     <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
     <lint>all</lint>
+    <format.phase>none</format.phase>
     <format.warning.skip>false</format.warning.skip>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- Changes with each release. A host whose clock is earlier than this is told to set its clock. -->
@@ -226,7 +227,7 @@
               <goals>
                 <goal>check</goal>
               </goals>
-              <phase>process-sources</phase>
+              <phase>${format.phase}</phase>
             </execution>
           </executions>
         </plugin>
@@ -235,6 +236,18 @@
   </build>
 
   <profiles>
+    <!-- ./test builds with -Dall-tests, which adds the check of the format and all unit tests. -->
+    <profile>
+      <id>all-tests</id>
+      <activation>
+        <property>
+          <name>all-tests</name>
+        </property>
+      </activation>
+      <properties>
+        <format.phase>process-sources</format.phase>
+      </properties>
+    </profile>
     <!-- The build for use, as install.sh and demo run it: the same JAR, without checks and tests. -->
     <profile>
       <id>use</id>

@@ -15,6 +15,7 @@
     <!-- Selects the end-to-end tests, as an expression of JUnit tags. The default is those without a tag. The other parts
          of `./test` have a tag each. -->
     <part>none()</part>
+    <unit.forks>1.5C</unit.forks>
     <classes.per.core>3</classes.per.core>
     <it.reports>${project.build.directory}/failsafe-reports</it.reports>
   </properties>
@@ -219,7 +220,7 @@
             <JAVA_OF_MAVEN>${java.home}</JAVA_OF_MAVEN>
           </environmentVariables>
           <!-- Test classes run in parallel, but in separate processes, since some of them capture standard output. -->
-          <forkCount>1.5C</forkCount>
+          <forkCount>${unit.forks}</forkCount>
           <excludes>
             <exclude>**/hosts/*HostsTest.java</exclude>
             <exclude>**/*JarTest.java</exclude>
@@ -236,6 +237,12 @@
               <goal>integration-test</goal>
               <goal>verify</goal>
             </goals>
+            <!-- `mvn verify` only inspects the JAR, unless -Dit.test names a class. ./test calls the goals itself. -->
+            <configuration>
+              <includes>
+                <include>**/ContentJarTest.java</include>
+              </includes>
+            </configuration>
           </execution>
         </executions>
         <configuration>
@@ -363,4 +370,20 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- Without -Dall-tests, the build needs only a JDK and Maven. A class that -Dtest names always runs. -->
+    <profile>
+      <id>portable-tests</id>
+      <activation>
+        <property>
+          <name>!all-tests</name>
+        </property>
+      </activation>
+      <properties>
+        <surefire.excludesFile>${project.basedir}/src/test/left-to-test.txt</surefire.excludesFile>
+        <unit.forks>1C</unit.forks>
+      </properties>
+    </profile>
+  </profiles>
 </project>

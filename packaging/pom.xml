@@ -121,28 +121,42 @@
                 <!-- If this build cannot make images, those of an earlier build must not be taken for its own. -->
                 <delete dir="${project.build.directory}/images"/>
                 <property environment="env"/>
-                <exec executable="${project.basedir}/image-parts" outputproperty="parts" errorproperty="lack" resultproperty="lacking"/>
+                <!-- `mvn verify` must work on any system, and the images need Debian and a download. -->
                 <condition property="jib.skip" value="true">
-                  <not>
-                    <equals arg1="${lacking}" arg2="0"/>
-                  </not>
+                  <matches string="${env.MAVEN_CMD_LINE_ARGS}" pattern="(^| )verify( |$)"/>
                 </condition>
-                <fail message="${lack}">
-                  <condition>
-                    <and>
-                      <isset property="jib.skip"/>
-                      <isset property="env.CI"/>
-                    </and>
+                <sequential unless:set="jib.skip">
+                  <exec executable="${project.basedir}/image-parts" outputproperty="parts" errorproperty="lack" resultproperty="lacking"/>
+                  <condition property="jib.skip" value="true">
+                    <not>
+                      <equals arg1="${lacking}" arg2="0"/>
+                    </not>
                   </condition>
-                </fail>
-                <sequential if:set="jib.skip">
-                  <echo level="warning" message="There are no container images of this build. The release and the JAR are complete."/>
-                  <echo level="warning" message="${lack}"/>
+                  <sequential if:set="jib.skip">
+                    <fail if="env.CI" message="${lack}"/>
+                    <echo level="warning" message="There are no container images of this build. The release and the JAR are complete."/>
+                    <echo level="warning" message="${lack}"/>
+                  </sequential>
                 </sequential>
                 <symlink unless:set="jib.skip" link="${project.build.directory}/parts" resource="${parts}" overwrite="true"/>
                 <mkdir dir="${project.build.directory}/images"/>
                 <!-- Jib fails without this folder, which stays empty. -->
                 <mkdir dir="${project.build.outputDirectory}"/>
+              </target>
+            </configuration>
+          </execution>
+          <execution>
+            <id>left-to-test</id>
+            <phase>verify</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <echo level="info">Left to ./test, which needs Debian and root:</echo>
+                <echo level="info">- the tests with real etcd, and those on test hosts</echo>
+                <echo level="info">- the unit tests in bootstrap/src/test/left-to-test.txt</echo>
+                <echo level="info">- format, shellcheck, install.sh and the container images</echo>
               </target>
             </configuration>
           </execution>

@@ -27,3 +27,8 @@ jobs:
       - name: Mark the checkout as safe for Git
         run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - run: ./test
+      - uses: actions/upload-artifact@v7
+        if: failure()
+        with:
+          name: logs-${{ github.run_attempt }}
+          path: bootstrap/target/runner/usual

@@ -1,9 +1,10 @@
 # The commands that run tests.
 # shellcheck shell=bash disable=SC2154 # work, seed: set by runner; test_folder, test_mode: by run.sh; test_code: by catalog.sh
 
-# The JVM's quick compiler alone halves a build.
+# The JVM's quick compiler alone halves a build. Without -Dall-tests, Maven would run only the portable unit tests.
 maven() {
-  MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC ${MAVEN_OPTS-}" mvn --batch-mode --no-transfer-progress "$@"
+  MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC ${MAVEN_OPTS-}" mvn --batch-mode --no-transfer-progress \
+    -Dall-tests "$@"
 }
 
 # Repeats the warning of pom.xml, which has scrolled away by now.

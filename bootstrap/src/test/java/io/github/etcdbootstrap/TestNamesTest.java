@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.junit.ArchTest;
 import java.io.IOException;
 import java.lang.reflect.Modifier;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -51,9 +52,26 @@ class TestNamesTest {
     for (String element : List.of("exclude", "include")) {
       assertThat(Pattern.compile("<" + element + ">(.*Test.*)<").matcher(pom).results())
           .extracting(pattern -> pattern.group(1))
+          .filteredOn(pattern -> !pattern.contains(ContentJarTest.class.getSimpleName()))
           .as("the patterns that TestClasses.isSlow and runner.d/select.sh repeat")
           .containsExactly("**/hosts/*HostsTest.java", "**/*JarTest.java");
     }
+  }
+
+  /** A class that is renamed or moved would otherwise run in `mvn verify` again. */
+  @Test
+  void eachPatternThatIsLeftToTheRunnerMatchesAClass() throws IOException {
+    List<Path> classes = TESTS.stream().map(it -> Path.of(it.getName().replace('.', '/'))).toList();
+
+    assertThat(Files.readAllLines(Path.of("src/test/left-to-test.txt")))
+        .filteredOn(line -> !line.isBlank() && !line.startsWith("#"))
+        .isNotEmpty()
+        .allMatch(
+            line ->
+                classes.stream()
+                    .anyMatch(
+                        FileSystems.getDefault().getPathMatcher("glob:" + line.split("#")[0])
+                            ::matches));
   }
 
   private static boolean isNamedAfterAClass(Class<?> test) {

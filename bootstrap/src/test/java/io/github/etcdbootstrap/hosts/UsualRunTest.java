@@ -44,6 +44,7 @@ class UsualRunTest {
 
     assertThat(result.lines()).hasSize(8).endsWith("4 passed, 0 failed, 0 skipped");
     assertThat(result.err()).isEmpty();
+    assertThat(checkout.calls()).hasSize(4).allMatch(call -> call.contains(" -Dall-tests "));
     checkout.shell("grep 'Tests run' bootstrap/target/runner/usual/unit.log").expect(0);
   }
 
