@@ -43,6 +43,7 @@ class ContentJarTest {
           Map.entry("com/google/common/primitives/Chars", CONSTANTS),
           Map.entry("com/google/common/primitives/Shorts", CONSTANTS),
           Map.entry("com/google/gson/internal/GsonBuildConfig", CONSTANTS),
+          Map.entry("com/google/gson/internal/bind/JavaTimeTypeAdapters", "Gson does without it"),
           Map.entry("com/google/gson/stream/JsonScope", CONSTANTS),
           Map.entry("com/google/protobuf/Any", "for a service that shows channels"),
           Map.entry("io/grpc/internal/JndiResourceResolverFactory", "members are asked by address"),
