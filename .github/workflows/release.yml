@@ -24,7 +24,7 @@ jobs:
     steps:
       - name: Install Git, Java, Maven and GitHub's command line
         run: apt-get update && apt-get install -y --no-install-recommends ca-certificates gh git maven openjdk-17-jdk-headless
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - name: Compare the tag with the version in pom.xml
         run: grep -q "<version>${GITHUB_REF_NAME#v}</version>" pom.xml
       - name: Build the release and the images

@@ -20,7 +20,7 @@ jobs:
     steps:
       - name: Install Git, Java and Maven
         run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git maven openjdk-17-jdk-headless
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           # Some tests build an older release from its commit.
           fetch-depth: 0

@@ -17,7 +17,7 @@ jobs:
     runs-on: ubuntu-24.04-arm
     timeout-minutes: 60
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - run: docker run --rm --init --privileged --volume "$PWD:/src" alpine:latest /src/test-fixtures/on-alpine
 
   build:
@@ -30,7 +30,7 @@ jobs:
     steps:
       - name: Install Git, Java and Maven
         run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git maven openjdk-17-jdk-headless
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           # Some tests build an older release from its commit.
           fetch-depth: 0
@@ -39,7 +39,7 @@ jobs:
       - run: test-fixtures/build-all
       - name: Pack what was built, since an artifact keeps neither modes nor links
         run: tar --absolute-names --sparse --numeric-owner -czf /tmp/built.tar.gz ~/.cache/etcd-bootstrap ~root/.m2 bootstrap/target
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: built
           path: /tmp/built.tar.gz
@@ -62,13 +62,13 @@ jobs:
     steps:
       - name: Install Git, Java and Maven
         run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git maven openjdk-17-jdk-headless
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           # Some tests build an older release from its commit.
           fetch-depth: 0
       - name: Mark the checkout as safe for Git
         run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
         with:
           name: built
           path: /tmp
@@ -78,7 +78,7 @@ jobs:
         env:
           # A week without a commit still searches somewhere else.
           SAMPLE_SEED: ${{ github.run_number }}0000
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: failure()
         with:
           name: logs-${{ strategy.job-index }}-${{ github.run_attempt }}
