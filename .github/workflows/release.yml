@@ -37,6 +37,5 @@ jobs:
           awk -v version="${GITHUB_REF_NAME#v}" '/^## / { found = $2 == version || $2 == version "," } !/^## / && found' \
             CHANGELOG.md >notes.md
           test -s notes.md
-          # The address of the newest JAR must not change with the version.
-          cp packaging/target/release/etcd-bootstrap-*.jar etcd-bootstrap.jar
-          gh release create "$GITHUB_REF_NAME" --notes-file notes.md etcd-bootstrap.jar packaging/target/release/* packaging/target/images/*.tar
+          packaging/assets assets
+          gh release create "$GITHUB_REF_NAME" --notes-file notes.md assets/*

@@ -119,6 +119,15 @@ without_debian() {
     [[ $status == 1 ]] && grep -q '^error: .* on Debian only$' "$work/out" && grep -q '^  do: ' "$work/out"
 }
 
+publishes_with_sums() {
+    "$here/assets" "$work/assets"
+    cd "$work/assets" || return
+    sha256sum --check --strict SHA256SUMS
+    diff <(cut -c 67- SHA256SUMS) <(printf '%s\n' * | grep -vx SHA256SUMS)
+    ls etcd-bootstrap.jar "etcd-bootstrap-$version"-linux-{amd64,arm64}.tar
+    sh install.sh --prefix "$work/from-assets"
+}
+
 runs() { # ARCHITECTURE
     check "$1: unpacked"                                   unpack "$1"
     check "$1: processor, user, labels, date, layers"      configured "$1"
@@ -141,4 +150,5 @@ check 'the JAR on this machine bakes' \
 for architecture in amd64 arm64; do
     ! runs_here "$architecture" || runs "$architecture"
 done
+check 'each published file is in SHA256SUMS, and install.sh accepts them' publishes_with_sums
 check 'image-parts refuses to run on other systems than Debian' without_debian
