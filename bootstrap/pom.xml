@@ -15,6 +15,7 @@
     <!-- Selects the end-to-end tests, as an expression of JUnit tags. The default is those without a tag. The other parts
          of `./test` have a tag each. -->
     <part>none()</part>
+    <licenses.folder>${project.build.outputDirectory}/META-INF/licenses</licenses.folder>
     <unit.forks>1.5C</unit.forks>
     <classes.per.core>3</classes.per.core>
     <it.reports>${project.build.directory}/failsafe-reports</it.reports>
@@ -205,6 +206,75 @@
                   <compilerarg line="-proc:none -XDstringConcat=inline"/>
                 </javac>
               </target>
+            </configuration>
+          </execution>
+          <!-- Copies the libraries' licences and notices, which would overwrite each other in one JAR. ContentJarTest
+               fails for one that is missing here. -->
+          <execution>
+            <id>licenses</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <macrodef name="texts">
+                  <attribute name="group"/>
+                  <attribute name="of"/>
+                  <sequential>
+                    <unzip src="${@{group}:@{of}:jar}" dest="${licenses.folder}/@{of}">
+                      <patternset includes="META-INF/LICENSE*,META-INF/NOTICE*"/>
+                      <flattenmapper/>
+                    </unzip>
+                  </sequential>
+                </macrodef>
+                <texts group="com.google.guava" of="failureaccess"/>
+                <texts group="com.google.guava" of="guava"/>
+                <texts group="commons-io" of="commons-io"/>
+                <texts group="org.apache.commons" of="commons-compress"/>
+                <texts group="org.apache.commons" of="commons-exec"/>
+                <texts group="org.apache.commons" of="commons-lang3"/>
+                <texts group="org.bouncycastle" of="bcpkix-jdk18on"/>
+                <texts group="org.bouncycastle" of="bcprov-jdk18on"/>
+                <texts group="org.bouncycastle" of="bcutil-jdk18on"/>
+                <texts group="org.slf4j" of="slf4j-api"/>
+                <texts group="org.slf4j" of="slf4j-nop"/>
+                <!-- protobuf has its licence only in the comment at the top of its .proto files. -->
+                <concat destfile="${licenses.folder}/protobuf-java/LICENSE">
+                  <zipentry zipfile="${com.google.protobuf:protobuf-java:jar}" name="google/protobuf/any.proto"/>
+                  <filterchain>
+                    <tokenfilter>
+                      <filetokenizer/>
+                      <replaceregex pattern="\nsyntax = .*" flags="s"/>
+                      <replaceregex pattern="^// ?" flags="gm"/>
+                    </tokenfilter>
+                  </filterchain>
+                </concat>
+                <!-- This is the program's own licence, and that of all libraries that bring no text. -->
+                <copy file="${project.basedir}/../LICENSE" tofile="${licenses.folder}/Apache-2.0.txt"/>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- Lists each library with the version and the licence from its POM. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>license-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>add-third-party</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${licenses.folder}</outputDirectory>
+              <force>true</force>
+              <failOnMissing>true</failOnMissing>
+              <excludedScopes>test,provided</excludedScopes>
+              <!-- The shade plugin leaves these out. -->
+              <excludedGroups>com.fasterxml.jackson.core|commons-codec|dev.failsafe|io.vertx|javax.annotation</excludedGroups>
+              <excludedArtifacts>jetcd-core</excludedArtifacts>
             </configuration>
           </execution>
         </executions>

@@ -181,7 +181,7 @@
               <org.opencontainers.image.description>${project.parent.description}</org.opencontainers.image.description>
               <org.opencontainers.image.version>${project.version}</org.opencontainers.image.version>
               <org.opencontainers.image.created>${project.build.outputTimestamp}</org.opencontainers.image.created>
-              <org.opencontainers.image.licenses>Apache-2.0 AND GPL-2.0-only WITH Classpath-exception-2.0 AND LGPL-2.1-or-later AND GPL-3.0-or-later WITH GCC-exception-3.1 AND Zlib</org.opencontainers.image.licenses>
+              <org.opencontainers.image.licenses>Apache-2.0 AND BSD-3-Clause AND MIT AND GPL-2.0-only WITH Classpath-exception-2.0 AND LGPL-2.1-or-later AND GPL-3.0-or-later WITH GCC-exception-3.1 AND Zlib</org.opencontainers.image.licenses>
             </labels>
           </container>
           <extraDirectories>

@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.File;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDateTime;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +35,8 @@ class ContentJarTest {
    * Exceeded if an upgrade pulls in another library, or the build no longer drops unused classes.
    */
   private static final long MOST_BYTES_OF_LIBRARIES = 9_200_000;
+
+  private static final String LICENSES = "META-INF/licenses/";
 
   private static final String CLASS = ".class";
 
@@ -167,8 +172,69 @@ class ContentJarTest {
     assertThat(missing).containsOnlyKeys(NOT_NEEDED.keySet());
   }
 
+  @Test
+  void listsEachLibraryWithItsVersionAndLicense() throws IOException {
+    List<String> listed = text(JAR, LICENSES + "THIRD-PARTY.txt").lines().toList();
+
+    for (Path library : bundledLibraries()) {
+      String name = ":%s:%s ".formatted(nameOf(library), library.getParent().getFileName());
+      List<String> lines = listed.stream().filter(line -> line.contains(name)).toList();
+      assertThat(lines).as("the line of %s", library).hasSize(1);
+      String license = lines.get(0).substring(0, lines.get(0).indexOf(')'));
+      String text = license.contains("Apache") ? "Apache-2.0.txt" : nameOf(library) + "/LICENSE";
+      assertThat(entries().stream().filter(entry -> entry.startsWith(LICENSES + text)))
+          .as(LICENSES + text)
+          .isNotEmpty();
+    }
+  }
+
+  @Test
+  void containsEachLicenseAndNoticeOfTheLibraries() throws IOException {
+    for (Path library : bundledLibraries()) {
+      for (String entry : entries(library)) {
+        if (entry.matches("(?i).*(licen[cs]e|notice|copying)[^/]*") && !entry.endsWith(CLASS)) {
+          String copy = LICENSES + nameOf(library) + "/" + Path.of(entry).getFileName();
+          assertThat(text(JAR, copy)).isEqualTo(text(library, entry));
+        }
+      }
+    }
+    assertThat(text(JAR, LICENSES + "protobuf-java/LICENSE"))
+        .contains("\nCopyright ", "Redistributions in binary form")
+        .endsWith("SUCH DAMAGE.\n");
+  }
+
+  /** Returns the libraries of which the JAR has at least one class. */
+  private static List<Path> bundledLibraries() throws IOException {
+    Set<String> packed = classes(List.of(JAR));
+    List<Path> bundled = new ArrayList<>();
+    for (Path library : libraries()) {
+      if (!Collections.disjoint(packed, classes(List.of(library)))) {
+        bundled.add(library);
+      }
+    }
+    assertThat(bundled).map(ContentJarTest::nameOf).contains("picocli", "slf4j-nop");
+    return bundled;
+  }
+
+  /** Returns the artifact's name from its path in Maven's repository. */
+  private static String nameOf(Path library) {
+    return library.getParent().getParent().getFileName().toString();
+  }
+
+  private static String text(Path file, String name) throws IOException {
+    try (JarFile jar = new JarFile(file.toFile(), false)) {
+      ZipEntry entry = jar.getEntry(name);
+      assertThat(entry).as("%s in %s", name, file).isNotNull();
+      return new String(jar.getInputStream(entry).readAllBytes(), StandardCharsets.UTF_8);
+    }
+  }
+
   private static List<String> entries() throws IOException {
-    try (JarFile jar = new JarFile(JAR.toFile())) {
+    return entries(JAR);
+  }
+
+  private static List<String> entries(Path file) throws IOException {
+    try (JarFile jar = new JarFile(file.toFile())) {
       return jar.stream().map(ZipEntry::getName).toList();
     }
   }
