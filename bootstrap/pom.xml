@@ -454,6 +454,21 @@
         <surefire.excludesFile>${project.basedir}/src/test/left-to-test.txt</surefire.excludesFile>
         <unit.forks>1C</unit.forks>
       </properties>
+      <build>
+        <plugins>
+          <!-- javac needs half the CPU time with the JVM's quick compiler alone. ./test sets that for all of Maven. -->
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <fork>true</fork>
+              <executable>${java.home}/bin/javac</executable>
+              <compilerArgs combine.children="append">
+                <arg>-J-XX:TieredStopAtLevel=1</arg>
+              </compilerArgs>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
   </profiles>
 </project>

@@ -61,17 +61,35 @@ class TestNamesTest {
   /** A class that is renamed or moved would otherwise run in `mvn verify` again. */
   @Test
   void eachPatternThatIsLeftToTheRunnerMatchesAClass() throws IOException {
-    List<Path> classes = TESTS.stream().map(it -> Path.of(it.getName().replace('.', '/'))).toList();
-
-    assertThat(Files.readAllLines(Path.of("src/test/left-to-test.txt")))
-        .filteredOn(line -> !line.isBlank() && !line.startsWith("#"))
+    assertThat(leftToRunner())
         .isNotEmpty()
-        .allMatch(
-            line ->
-                classes.stream()
-                    .anyMatch(
-                        FileSystems.getDefault().getPathMatcher("glob:" + line.split("#")[0])
-                            ::matches));
+        .allMatch(pattern -> TESTS.stream().anyMatch(test -> matches(pattern, test)));
+  }
+
+  @Test
+  void eachUnitTestWithTheFixturesOfScriptsIsLeftToTheRunner() throws IOException {
+    List<String> patterns = leftToRunner();
+
+    for (Class<?> test : TESTS) {
+      if (!TestClasses.isSlow(test) && patterns.stream().noneMatch(it -> matches(it, test))) {
+        Path source = Path.of("src/test/java", test.getName().replace('.', '/') + ".java");
+        assertThat(Files.readAllLines(source))
+            .filteredOn(line -> line.matches("import .*[.](scripts[.].*|LocalCommand;)"))
+            .as("add %s to src/test/left-to-test.txt", test.getSimpleName())
+            .isEmpty();
+      }
+    }
+  }
+
+  private static List<String> leftToRunner() throws IOException {
+    return Files.readAllLines(Path.of("src/test/left-to-test.txt")).stream()
+        .filter(line -> !line.isBlank() && !line.startsWith("#"))
+        .toList();
+  }
+
+  private static boolean matches(String pattern, Class<?> test) {
+    Path path = Path.of(test.getName().replace('.', '/'));
+    return FileSystems.getDefault().getPathMatcher("glob:" + pattern).matches(path);
   }
 
   private static boolean isNamedAfterAClass(Class<?> test) {
