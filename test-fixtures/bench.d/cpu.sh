@@ -4,14 +4,15 @@
 
 cpu_times=5
 
-# Installs both programs on the laptop, each with its own install.sh.
-prepare_cpu() { # COMMIT
+# Installs the program and that of the commit, if any, on the laptop, each with its own install.sh.
+install_programs() { # COMMIT
     local commit earlier
+    install_on_laptop jar "$jar" <packaging/install.sh
+    [[ -n $1 ]] || return 0
     commit=$(git rev-parse --short=8 "$1^{commit}")
     earlier=$PWD/bootstrap/target/etcd-bootstrap-$commit.jar
     test-fixtures/old-jar "$commit" "$earlier"
     git show "$commit:packaging/install.sh" | install_on_laptop earlier "$earlier"
-    install_on_laptop jar "$jar" <packaging/install.sh
 }
 
 install_on_laptop() { # SIDE JAR <INSTALL.SH

@@ -1,19 +1,57 @@
-# shellcheck shell=bash disable=SC2154 # set by bench
-# Measures one round in which a laptop sets up three bare hosts over ssh, and then a second run that has nothing to do.
-# It does so in three ways: with loops that run the shell script, with loops that copy the seed and the JAR to each host
-# and run the JAR there, and with `up`.
+# shellcheck shell=bash disable=SC2154,SC2016 # set by bench; for other shells, and backticks are Markdown
+# Measures one round in which a laptop sets up three bare hosts over ssh, and then runs that have nothing to do. The
+# ways are loops that run the shell script, loops that copy the seed and the JAR to each host and run the JAR there, and
+# the installed `up`, also that of an earlier commit.
+
+prepare_k3s() {
+    mkdir "$work/ssh/k3s"
+    test-fixtures/k3s/files "$work/ssh/k3s"
+    cp -a "$("$hosts" package jq)" "$work/ssh/packages"
+    cp "$(test-fixtures/restic/build)"/* "$work/ssh/packages/usr/bin"
+}
 
 measure_up() { # SIDE SIDE
-    local way order=(loops copies up)
-    [[ $1 == shell ]] || order=(up copies loops)
+    local way order=(loops copies ${commit:+earlier} jar)
+    [[ $1 == shell ]] || order=(jar ${commit:+earlier} copies loops)
     for way in "${order[@]}"; do
         progress "round $round, $way"
         fresh_laptop
-        timed_way "$way" first
-        timed_way "$way" again
-        [[ $way != loops ]] || timed_way login again
-        [[ $way != up ]] || timed_way status again
+        if [[ $way == loops || $way == copies ]]; then
+            timed first "$way" first_until_healthy "first_by_$way"
+            timed again "$way" "again_by_$way"
+            [[ $way != loops ]] || timed login loops on_all true
+        else
+            measure_etcd "$way"
+            measure_k3s "$way"
+        fi
     done
+}
+
+measure_etcd() { # SIDE
+    local side=$1 task
+    rm -rf "$work/$side/cache"
+    timed first "$side" first_until_healthy first_by_up "$side"
+    cat "$work/out-1" >&2
+    # The launcher makes a command's archive of classes in the background of its second run.
+    for task in up status status; do timed learning "$side" installed "$side" "$task"; done
+    timeout "$longest" sh -c 'while ls "$0" | grep -q "[.]list$"; do sleep 0.2; done' "$work/$side/cache/etcd-bootstrap/classes"
+    timed again "$side" installed "$side" up
+    timed status "$side" installed "$side" status
+}
+
+measure_k3s() { # SIDE
+    local side=$1 host
+    # A test host lacks Alpine's packages and the Internet.
+    for host in 1 2 3; do "$hosts" sh "$host" 'cp -a /opt/ssh/packages/. /; ln -sf /opt/ssh/k3s/apk /sbin/apk'; done
+    timed k3s-first "$side" on_terminal "$side" 0 up --k3s --yes
+    timed k3s-again "$side" on_terminal "$side" 0 up
+    timed k3s-status "$side" on_terminal "$side" 0 status
+    "$hosts" cable-out 3
+    # The others may need an election, which takes up to twice its timeout.
+    sleep 10
+    timed silent-status "$side" on_terminal "$side" 0 status
+    timed silent-again "$side" on_terminal "$side" 1 up
+    "$hosts" cable-in 3
 }
 
 # Gives the hosts new cards with an ssh server, and the laptop a seed that has not been used.
@@ -27,21 +65,25 @@ fresh_laptop() {
     cp -r "$work/stick/of-3" "$work/laptop/seed" && rm "$work/laptop/seed/"{etcd-bootstrap.jar,birth.yml}
 }
 
-# Notes the time of `up` once for each of the other ways, since the table compares them in pairs.
-timed_way() { # WAY WHAT
-    local start=$EPOCHREALTIME took
-    "$2_by_$1" >"$work/out-1" 2>"$work/err-1" || failed "$2 by $1 ended with $?" 1
-    until_healthy 1 2 3
-    took=$(since "$start")
-    case $1 in
-        up)
-            note "up-$2-loops" jar "$took" && note "up-$2-copies" jar "$took"
-            [[ $2 != again ]] || note up-again-login jar "$took"
-            ;;
-        status) note up-status jar "$took" ;;
-        login) note up-again-login shell "$took" && note up-status shell "$took" ;;
-        *) note "up-$2-$1" shell "$took" ;;
-    esac
+timed() { # WHAT WAY COMMAND...
+    local what=$1 way=$2 start=$EPOCHREALTIME
+    "${@:3}" </dev/null >"$work/out-1" 2>"$work/err-1" || failed "$way: $what has failed" 1
+    note "$what" "$way" "$(since "$start")"
+}
+
+first_until_healthy() { # COMMAND...
+    "$@" && (until_healthy 1 2 3)
+}
+
+installed() { # SIDE ARGUMENT...
+    on_laptop env XDG_CACHE_HOME="$work/$1/cache" "$work/$1/bin/etcd-bootstrap" "${@:2}"
+}
+
+on_terminal() { # SIDE EXPECTED-EXIT-CODE ARGUMENT...
+    local side=$1 expected=$2 status=0
+    on_laptop env TERM=xterm XDG_CACHE_HOME="$work/$side/cache" script --quiet --return /dev/null \
+        --command "stty cols 80 rows 24; $(printf '%q ' "$work/$side/bin/etcd-bootstrap" "${@:3}")" || status=$?
+    ((status == expected))
 }
 
 on_laptop() { # COMMAND...
@@ -54,7 +96,6 @@ on_laptop() { # COMMAND...
 copy_to_hosts() { # FOLDER FILE...
     local number
     for number in 1 2 3; do
-        # shellcheck disable=SC2016 # for another shell
         on_laptop sh -c 'host=$1 folder=$2 && shift 2 && tar -C "$folder" -cf - "$@" |
             ssh "root@$host" "mkdir -p /root/given && tar -C /root/given -xf -"' - "192.168.7.1$number" "$@"
     done
@@ -83,9 +124,6 @@ first_by_loops() {
 
 again_by_loops() { by_loops check; }
 
-# Only logs in, which is the least that any tool needs over ssh.
-again_by_login() { on_all true; }
-
 first_by_copies() {
     copy_to_hosts "$work/stick" of-3
     on_all "java -jar /root/given/of-3/etcd-bootstrap.jar"
@@ -93,19 +131,37 @@ first_by_copies() {
 
 again_by_copies() { on_all "java -jar /root/given/of-3/etcd-bootstrap.jar"; }
 
-first_by_up() {
-    on_laptop java -jar "$jar" up --ca-dir "$work/ca-3" root@192.168.7.11 root@192.168.7.12 root@192.168.7.13
+# Prints each line with the milliseconds since the start.
+first_by_up() { # SIDE
+    local start=${EPOCHREALTIME/[.,]/} line
+    installed "$1" up --ca-dir "$work/ca-3" root@192.168.7.1{1,2,3} 2>&1 | while IFS= read -r line; do
+        printf '%6d ms  %s\n' $(((${EPOCHREALTIME/[.,]/} - start) / 1000)) "$line"
+    done
 }
 
-again_by_up() { first_by_up; }
+print_up() { # ROUNDS COMMIT
+    local rounds=$1 earlier=$2 ways="loops copies ${2:+earlier} jar"
+    printf '%s round(s); median (least to most); load at the end %s\n\n' "$rounds" "$(cut -d ' ' -f 1 /proc/loadavg)"
+    echo "| seconds | a shell script over ssh | the JAR, copied to each Pi |${earlier:+ $earlier |} from the laptop |"
+    echo "| --- | --- | --- |${earlier:+ --- |} --- |"
+    up_row "$ways" first 'set up etcd on three bare Pis'
+    up_row "$ways" again 'run again, with nothing to do'
+    up_row "$ways" login 'only log in to all Pis'
+    up_row "$ways" status '`status`'
+    up_row "$ways" k3s-first 'add K3s, on a terminal'
+    up_row "$ways" k3s-again '`up` with K3s and nothing to do, on a terminal'
+    up_row "$ways" k3s-status '`status` with K3s, on a terminal'
+    up_row "$ways" silent-again '`up` while one Pi is silent, on a terminal'
+    up_row "$ways" silent-status '`status` while one Pi is silent, on a terminal'
+}
 
-again_by_status() { on_laptop java -jar "$jar" status; }
-
-rows_of_measure_up() {
-    row "three bare hosts to healthy; the shell loops over ssh" up-first-loops
-    row "the same; the shell copies seed and JAR to each host and runs it" up-first-copies
-    row "nothing to do; the shell loops over ssh" up-again-loops
-    row "the same; the shell runs the JAR on each host" up-again-copies
-    row "the same; the shell runs \`ssh HOST true\` on all at once" up-again-login
-    row "\`status\`; the shell runs \`ssh HOST true\` on all at once" up-status
+up_row() { # WAYS WHAT WORDS
+    local ways=$1 what=$2 words=$3 way
+    printf '| %s |' "$words"
+    for way in $ways; do
+        awk -v what="$what" -v way="$way" "$median"'
+            $1 == what && $2 == way { times[++count] = $4 + 0 }
+            END { printf " %s |", count ? shown(times, count) : "" }' "$figures"
+    done
+    echo
 }
