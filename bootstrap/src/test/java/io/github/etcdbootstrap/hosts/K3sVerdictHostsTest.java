@@ -70,6 +70,9 @@ class K3sVerdictHostsTest {
     shell(
         K3sOnLaptop.CONNECT
             + "mkdir -p /etc/rancher/k3s; echo 'kube-controller-manager-arg: [kube-api-qps=52]' >/etc/rancher/k3s/config.yaml");
+    // The fixture disables CoreDNS, so a deployment of that name would count as the owner's.
+    shell(
+        "cd /etc/rancher/k3s; mkdir -p config.yaml.d; echo 'disable: [servicelb, traefik, local-storage, metrics-server]' >config.yaml.d/with-dns.yaml");
     laptop.up("--k3s --yes --k3s-extra-args", OWNERS_OPTIONS).expect(0);
   }
 
