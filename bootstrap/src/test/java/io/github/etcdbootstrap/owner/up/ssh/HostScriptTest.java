@@ -47,6 +47,45 @@ class HostScriptTest {
     assertThat(Frame.line(script.call(arguments)).length()).isLessThan(9000);
   }
 
+  /**
+   * The scripts run without programs in an empty folder, so that one without that check cannot
+   * change this machine.
+   */
+  @ParameterizedTest
+  @EnumSource(
+      names = {
+        "ADDRESS",
+        "FILE",
+        "K3S",
+        "K3S_SERVICE",
+        "K3S_TRIAL",
+        "K3S_VERSION",
+        "KEYS",
+        "KUBECTL",
+        "NETWORK",
+        "NODE",
+        "PACK_SETTINGS",
+        "REMOVE",
+        "ROTATE",
+        "TAKE_DOWN",
+        "UPDATE"
+      })
+  void failsForAnActionThatItDoesNotKnow(HostScript script) {
+    String harmless =
+        "PATH=/nowhere\n"
+            + script
+                .text()
+                .replaceAll("(?m)^PATH=.*", "")
+                .replaceAll("(?<=[\\s=>\"])/(?=(etc|run|var|usr|root|home)/)", folder + "/");
+
+    Commands.Outcome ended =
+        Commands.ofUser(Map.of("PATH", "/usr/bin:/bin"))
+            .run(Duration.ofSeconds(20), "sh", "-c", harmless, "up", "typo", "typo");
+
+    assertThat(ended.out() + ended.err()).contains(script + ": unknown action typo");
+    assertThat(ended.exit()).isEqualTo(2);
+  }
+
   @BeforeEach
   void installFakeApk() throws IOException {
     Path apk = folder.resolve("apk");
