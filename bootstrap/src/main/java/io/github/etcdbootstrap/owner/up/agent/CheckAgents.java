@@ -99,8 +99,7 @@ public record CheckAgents(UpContext context, K3sRequest request, List<Destinatio
   private static List<Problem> otherK3s(ReachedHost host) {
     boolean isOther =
         host.report().runsK3s()
-            || host.report().isK3sAgent()
-                && host.report().text(SetUpAgents.SETTINGS.name()).isEmpty();
+            || host.report().isK3sAgent() && host.report().agentSettings().isEmpty();
     return isOther
         ? List.of(
             host.problem(

@@ -4,7 +4,6 @@ import io.github.etcdbootstrap.core.k3s.Agent;
 import io.github.etcdbootstrap.core.k3s.K3sNode;
 import io.github.etcdbootstrap.core.k3s.K3sVersion;
 import io.github.etcdbootstrap.core.k3s.ServerSettings;
-import io.github.etcdbootstrap.core.model.ChronySettings;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.model.NodeFile;
@@ -46,7 +45,7 @@ import java.util.stream.Stream;
 public record SetUpAgents(UpContext context, K3sRequest request, boolean isRollout)
     implements FleetStep {
   /** K3s reads these settings by itself, so that the token is in no command line. */
-  static final HostPath SETTINGS = ServerSettings.MORE.child("agent.yaml");
+  private static final HostPath SETTINGS = ServerSettings.MORE.child("agent.yaml");
 
   /**
    * Is there from before the settings change until K3s has restarted, so that the next run finishes
@@ -92,7 +91,10 @@ public record SetUpAgents(UpContext context, K3sRequest request, boolean isRollo
 
   private Changes repairs(List<ReachedHost> agents, List<ReachedHost> restarting, Fleet fleet) {
     for (ReachedHost host : agents) {
-      chrony(host).warning().ifPresent(text -> context.view().warning(host.label() + ": " + text));
+      host.report()
+          .chrony()
+          .warning()
+          .ifPresent(text -> context.view().warning(host.label() + ": " + text));
     }
     Map<ReachedHost, K3sState> states = gate(fleet).states(restarting);
     return Changes.together(
@@ -111,7 +113,7 @@ public record SetUpAgents(UpContext context, K3sRequest request, boolean isRollo
    * stays.
    */
   private static boolean needsInstallation(ReachedHost host, Fleet fleet) {
-    Optional<K3sVersion> running = host.report().value("k3s-agent-runs").flatMap(K3sVersion::in);
+    Optional<K3sVersion> running = host.report().agentVersion();
     return running.isEmpty()
         || fleet.nodes().oldestVersion().filter(running.get()::isOlderThan).isPresent();
   }
@@ -179,14 +181,10 @@ public record SetUpAgents(UpContext context, K3sRequest request, boolean isRollo
         "fetch them: " + context.next().with("--k3s"));
   }
 
-  private static ChronySettings chrony(ReachedHost host) {
-    return ChronySettings.read(file -> host.report().file(file.name()).map(Content::text));
-  }
-
   private static List<NodeFile> missingFiles(ReachedHost host) {
     return Stream.concat(
             Program.agentScripts().stream().filter(file -> !host.report().has(file)),
-            chrony(host).missing().stream())
+            host.report().chrony().missing().stream())
         .toList();
   }
 
@@ -224,15 +222,15 @@ public record SetUpAgents(UpContext context, K3sRequest request, boolean isRollo
     List<String> usable =
         settings(fleet).limit(host.report().isK3sInFirstStart() ? 1 : Long.MAX_VALUE).toList();
     // An agent reads the CA of the servers when it starts. They get another if K3s starts over.
-    String known = host.report().text("server-ca.crt");
+    String known = host.report().k3sAuthority();
     boolean trustsServers =
         known.isEmpty()
             || fleet.workingServers().stream()
                 .limit(1)
-                .map(server -> server.report().text("server-ca.crt"))
+                .map(server -> server.report().k3sAuthority())
                 .allMatch(used -> used.isEmpty() || used.equals(known));
     return usable.isEmpty()
-        || usable.contains(host.report().text(SETTINGS.name()))
+        || usable.contains(host.report().agentSettings())
             && trustsServers
             && !host.report().sums().containsKey(UNREAD);
   }

@@ -103,7 +103,7 @@ public record AlpineInstallation(UpContext context, boolean onWord) {
 
   /** Marks the numbers of cards as used once their hosts have booted from them. */
   private HostSurvey noted(HostSurvey survey) {
-    onDisk(survey).forEach(host -> host.report().value("card").ifPresent(cards()::markUsed));
+    onDisk(survey).forEach(host -> host.report().cardNumber().ifPresent(cards()::markUsed));
     erased().remove(onDisk(survey).toList());
     return erased().explained(survey);
   }
@@ -239,9 +239,8 @@ public record AlpineInstallation(UpContext context, boolean onWord) {
 
   private DisklessHost restart(DisklessHost before) {
     MemberGate.toStop(before.host()).restart();
-    Optional<String> lastBoot = before.host().report().value("boot");
-    return reconnected(
-        before, "restarting from its card", look -> !look.value("boot").equals(lastBoot));
+    Optional<String> lastBoot = before.host().report().boot();
+    return reconnected(before, "restarting from its card", look -> !look.boot().equals(lastBoot));
   }
 
   /** Waits until a host can be reached again and is in the expected state. */
@@ -261,7 +260,7 @@ public record AlpineInstallation(UpContext context, boolean onWord) {
           ReachedHost host = back.get();
           return host.report().isInMemory()
               ? DisklessHost.of(host)
-              : new DisklessHost(host, host.report());
+              : DisklessHost.afterInstallation(host);
         }
       } catch (HostFailure e) {
         why = e.problem();

@@ -4,9 +4,9 @@ import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.host.OutputListener;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.Layout;
+import io.github.etcdbootstrap.core.text.KeyLines;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.core.text.SafeText;
-import io.github.etcdbootstrap.owner.up.host.HostReport;
 import io.github.etcdbootstrap.owner.up.host.KnownReasons;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
@@ -22,7 +22,21 @@ import java.util.Optional;
  *
  * @param disks the report of the script `install`
  */
-record DisklessHost(ReachedHost host, HostReport disks) {
+record DisklessHost(ReachedHost host, KeyLines<Key> disks) {
+  enum Key {
+    BEGUN,
+    BOOT,
+    DISK,
+    ERASED,
+    HOLDS,
+    INSTALLED,
+    LACKS,
+    MEDIUM,
+    NUMBER,
+    RUNNING,
+    SECTORS
+  }
+
   /** The script contacts a package mirror, and some disks start slowly. */
   private static final Duration QUERY_TIMEOUT = Duration.ofMinutes(5);
 
@@ -39,31 +53,33 @@ record DisklessHost(ReachedHost host, HostReport disks) {
     HostQuery disks =
         host.question("its disks", HostScript.INSTALL.call().within(QUERY_TIMEOUT))
             .withRemedy("restart it, then run the same command again");
-    return new DisklessHost(host, new HostReport(disks.answer()));
+    return new DisklessHost(host, new KeyLines<>(Key.class, disks.answer()));
+  }
+
+  /** Returns a host that has booted from its card, and whose disks no longer matter. */
+  static DisklessHost afterInstallation(ReachedHost host) {
+    return new DisklessHost(host, new KeyLines<>(Key.class, ""));
   }
 
   /** The number that `card` wrote to the card. It tells the seed that this card may be erased. */
   Optional<String> cardNumber() {
-    return disks.value("number");
+    return disks.first(Key.NUMBER);
   }
 
   /** Returns true if Alpine is installed on the card, but the host has not booted from it yet. */
   boolean isInstalled() {
-    return disks.value("installed").isPresent();
+    return disks.has(Key.INSTALLED);
   }
 
   /** Returns true if an installation has started on this host since its last boot. */
   boolean hasBegun() {
-    return disks.value("running").or(() -> disks.value("begun")).isPresent();
+    return disks.first(Key.RUNNING).or(() -> disks.first(Key.BEGUN)).isPresent();
   }
 
   /** The problems that prevent an installation. */
   List<Problem> problems() {
-    String next =
-        disks.value("erased").isPresent()
-            ? "; do not switch it off: its card is partly erased"
-            : "";
-    return disks.values("lacks").stream()
+    String next = disks.has(Key.ERASED) ? "; do not switch it off: its card is partly erased" : "";
+    return disks.all(Key.LACKS).stream()
         .map(this::problem)
         .map(problem -> new Problem(problem.cause(), problem.remedy() + next))
         .toList();
@@ -71,10 +87,9 @@ record DisklessHost(ReachedHost host, HostReport disks) {
 
   /** Describes the card, such as: mmcblk0, 32 GB, with photos/. */
   String card() {
-    long gigabytes =
-        Math.round(disks.value("sectors").map(Long::valueOf).orElse(0L) * 512 / 1_000_000_000.0);
-    String name = "%s, %d GB".formatted(disks.value("disk").orElse("?"), gigabytes);
-    List<String> others = disks.values("holds");
+    long gigabytes = Math.round(disks.number(Key.SECTORS).orElse(0L) * 512 / 1_000_000_000.0);
+    String name = "%s, %d GB".formatted(disks.first(Key.DISK).orElse("?"), gigabytes);
+    List<String> others = disks.all(Key.HOLDS);
     return others.isEmpty() ? name : name + ", with " + String.join(", ", others);
   }
 
@@ -89,7 +104,7 @@ record DisklessHost(ReachedHost host, HostReport disks) {
   void install(Optional<String> cardNumber, Progress progress) {
     progress.step(host.destination(), "installing Alpine", INSTALL_TIMEOUT);
     if (!hasBegun()) {
-      disks.value("medium").ifPresent(medium -> keepConfig(medium, progress));
+      disks.first(Key.MEDIUM).ifPresent(medium -> keepConfig(medium, progress));
     }
     OutputListener output =
         new OutputListener(
@@ -101,9 +116,9 @@ record DisklessHost(ReachedHost host, HostReport disks) {
             line -> {});
     List<String> expected =
         List.of(
-            disks.value("disk").orElse(""),
-            disks.value("sectors").orElse(""),
-            disks.value("boot").orElse(""),
+            disks.first(Key.DISK).orElse(""),
+            disks.first(Key.SECTORS).orElse(""),
+            disks.first(Key.BOOT).orElse(""),
             cardNumber.orElse("-"));
     Commands.Outcome outcome =
         host.run(HostScript.INSTALL.call(expected).within(INSTALL_TIMEOUT).withListener(output));

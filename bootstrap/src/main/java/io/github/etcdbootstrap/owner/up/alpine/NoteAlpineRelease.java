@@ -17,7 +17,7 @@ public record NoteAlpineRelease(Folder seed) implements UnplannedStep {
   public Fleet run(Fleet fleet) {
     fleet.hosts().stream()
         .filter(any -> !fleet.succeeded().isEmpty())
-        .flatMap(host -> host.report().value("system").stream())
+        .flatMap(host -> host.report().system().stream())
         .map(RELEASE::matcher)
         .filter(Matcher::matches)
         .min(

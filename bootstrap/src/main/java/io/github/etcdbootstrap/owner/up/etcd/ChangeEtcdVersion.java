@@ -115,7 +115,7 @@ public record ChangeEtcdVersion(UpContext context) implements FleetStep {
    */
   private static void cancelDowngrade(HostSurvey survey) {
     survey.hosts().stream()
-        .filter(host -> host.report().isAheadOfItsCluster())
+        .filter(host -> host.report().etcd().isAheadOfItsCluster())
         .findFirst()
         .ifPresent(host -> host.etcdctl("downgrade", "cancel"));
   }

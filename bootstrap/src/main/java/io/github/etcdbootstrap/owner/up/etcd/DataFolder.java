@@ -1,7 +1,6 @@
 package io.github.etcdbootstrap.owner.up.etcd;
 
 import io.github.etcdbootstrap.core.model.HostPath;
-import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
@@ -39,7 +38,7 @@ record DataFolder(HostPath wanted) {
       return Optional.empty();
     }
     return DATA_DIR
-        .matcher(host.report().text(Layout.CONF.name()))
+        .matcher(host.report().etcdConf())
         .results()
         .map(line -> line.group(1).strip())
         .findFirst()

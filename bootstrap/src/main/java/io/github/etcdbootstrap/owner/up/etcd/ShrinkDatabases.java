@@ -33,9 +33,10 @@ public record ShrinkDatabases(UpContext context, boolean isWanted) implements Fl
     }
     Map<Boolean, List<ReachedHost>> areLarge =
         fleet.usable().stream()
-            .sorted(Comparator.comparing(host -> host.report().isLeader()))
+            .sorted(Comparator.comparing(host -> host.report().etcd().isLeader()))
             .collect(
-                Collectors.partitioningBy(host -> host.report().database().isWorthShrinking()));
+                Collectors.partitioningBy(
+                    host -> host.report().etcd().database().isWorthShrinking()));
     areLarge
         .get(false)
         .forEach(
@@ -56,15 +57,15 @@ public record ShrinkDatabases(UpContext context, boolean isWanted) implements Fl
     Progress view = context.view();
     context.requireSuccess(List.of(host.program().run(view.output(host), "defrag")));
     String sizes =
-        MembersTable.size(host.report().database().file())
+        MembersTable.size(host.report().etcd().database().file())
             + " → "
-            + MembersTable.size(host.again().report().database().file());
+            + MembersTable.size(host.again().report().etcd().database().file());
     view.finish(host.destination(), sizes);
     view.summary().done("shrank the database (%s)".formatted(sizes), host);
   }
 
   private static String size(ReachedHost host) {
-    DatabaseSize database = host.report().database();
+    DatabaseSize database = host.report().etcd().database();
     return "%s, of which %s is in use"
         .formatted(MembersTable.size(database.file()), MembersTable.size(database.inUse()));
   }

@@ -1,12 +1,9 @@
 package io.github.etcdbootstrap.owner.up.fleet;
 
-import io.github.etcdbootstrap.core.model.ChronySettings;
-import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.step.Check;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
-import java.util.Optional;
 
 /** Ends `up` with a list of all problems that the hosts have, before the cluster is changed. */
 public record CheckHosts(UpContext hosts) implements Check {
@@ -21,8 +18,8 @@ public record CheckHosts(UpContext hosts) implements Check {
 
   /** The program on a member warns too, but `up` does not show that. */
   private void warnOfChrony(ReachedHost host) {
-    Optional<String> conf = host.report().file(ChronySettings.CONF.name()).map(Content::text);
-    new ChronySettings(conf, Optional.empty())
+    host.report()
+        .chrony()
         .warning()
         .ifPresent(text -> hosts.view().say("warning: %s: %s".formatted(host.label(), text)));
   }

@@ -56,9 +56,9 @@ public record FinalMemberStates(ClusterSpec spec, Map<Member, Vitals> answers) {
     }
   }
 
-  private Optional<HostReport> report(Member member) {
+  private Optional<EtcdMetrics> report(Member member) {
     return Optional.ofNullable(answers.get(member))
-        .map(vitals -> new HostReport(String.join("\n", vitals.lines())));
+        .map(vitals -> EtcdMetrics.parse(vitals.lines()));
   }
 
   public String text() {
@@ -66,25 +66,23 @@ public record FinalMemberStates(ClusterSpec spec, Map<Member, Vitals> answers) {
   }
 
   private List<String> row(Member member) {
-    Optional<HostReport> running = report(member).filter(report -> report.version().isPresent());
+    Optional<EtcdMetrics> running = report(member).filter(report -> report.version().isPresent());
     return List.of(
         member.name().value(),
         running
             .map(FinalMemberStates::state)
             .orElse(answers.containsKey(member) ? "down" : "unknown"),
         member.address().inUrl(),
-        running.flatMap(HostReport::version).map(EtcdVersion::toString).orElse(""),
+        running.flatMap(EtcdMetrics::version).map(EtcdVersion::toString).orElse(""),
         running.map(report -> MembersTable.size(report.database().file())).orElse(""),
         running.map(report -> MembersTable.size(report.database().inUse())).orElse(""));
   }
 
-  private static String state(HostReport report) {
-    if (report.metric("server_has_leader") == 0) {
+  private static String state(EtcdMetrics report) {
+    if (!report.hasLeader()) {
       return "no leader";
     }
-    return report.isLeader()
-        ? "leader"
-        : report.metric("server_is_learner") == 1 ? "learner" : "follower";
+    return report.isLeader() ? "leader" : report.isLearner() ? "learner" : "follower";
   }
 
   private long up() {
@@ -122,7 +120,7 @@ public record FinalMemberStates(ClusterSpec spec, Map<Member, Vitals> answers) {
   public List<String> findings(OwnersCommands commands, Instant now) {
     List<EtcdVersion> versions =
         spec.members().stream()
-            .flatMap(member -> report(member).flatMap(HostReport::version).stream())
+            .flatMap(member -> report(member).flatMap(EtcdMetrics::version).stream())
             .toList();
     Stream<String> note =
         VersionsInUse.note(

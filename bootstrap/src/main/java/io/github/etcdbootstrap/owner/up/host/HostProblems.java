@@ -71,7 +71,7 @@ public record HostProblems(ReachedHost host, HostReport report) {
   }
 
   private Stream<Host.Listener> listeners() {
-    return report.values("listener").stream().flatMap(line -> listener(line).stream());
+    return report.listeners().stream().flatMap(line -> listener(line).stream());
   }
 
   private Optional<Problem> userProblem() {
@@ -103,7 +103,7 @@ public record HostProblems(ReachedHost host, HostReport report) {
     if (!report.isInMemory()) {
       diskProblem().ifPresent(problems::add);
     }
-    if (!report.hasJava() && !report.value("apk").isPresent()) {
+    if (!report.hasJava() && !report.hasApk()) {
       problems.add(
           new Problem(
               "there is no Java, and no apk to install it",
@@ -119,8 +119,8 @@ public record HostProblems(ReachedHost host, HostReport report) {
   /** Reports another Linux, such as Raspberry Pi OS, which lacks most of what is needed. */
   private Optional<Problem> otherSystem() {
     return report
-        .value("system")
-        .filter(system -> report.value("openrc").isEmpty())
+        .system()
+        .filter(system -> !report.hasOpenRc())
         .map(
             system ->
                 host.problem(
@@ -131,12 +131,12 @@ public record HostProblems(ReachedHost host, HostReport report) {
   }
 
   private Optional<Problem> diskProblem() {
-    if (report.value("cut").isPresent()) {
+    if (report.isInstallationUnfinished()) {
       return Optional.of(
           new Problem(
               "Alpine's installation was interrupted there, and files may be missing",
               "erase its card with Raspberry Pi Imager, and run `card` for it on this machine"));
-    } else if (report.value("overlaytmpfs").isPresent()) {
+    } else if (report.hasOverlayInMemory()) {
       return Optional.of(
           new Problem(
               "its kernel option overlaytmpfs=yes keeps all changes in memory: they are lost at the"
@@ -188,11 +188,7 @@ public record HostProblems(ReachedHost host, HostReport report) {
 
   private String setClock(Instant here) {
     String keep =
-        report
-            .value("keeper")
-            .filter(name -> name.matches("[a-z]+"))
-            .map("; rc-service %s restart"::formatted)
-            .orElse("; setup-ntp chrony");
+        report.timeService().map("; rc-service %s restart"::formatted).orElse("; setup-ntp chrony");
     return "if this machine's is right: ssh %s 'date -u -s @%d%s'; otherwise set this machine's"
         .formatted(host.login(), here.getEpochSecond(), keep);
   }
@@ -206,7 +202,7 @@ public record HostProblems(ReachedHost host, HostReport report) {
       return List.of();
     }
     Set<Problem> problems = new LinkedHashSet<>();
-    if (report.value("k3s-etcd").isPresent()) {
+    if (report.runsEtcdOfK3s()) {
       problems.add(PortConflicts.K3S_OWN_ETCD);
     }
     host.address()

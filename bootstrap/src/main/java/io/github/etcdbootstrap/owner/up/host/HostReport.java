@@ -3,25 +3,28 @@ package io.github.etcdbootstrap.owner.up.host;
 import io.github.etcdbootstrap.core.k3s.Agent;
 import io.github.etcdbootstrap.core.k3s.Deployments;
 import io.github.etcdbootstrap.core.k3s.K3sNeeds;
+import io.github.etcdbootstrap.core.k3s.K3sVersion;
 import io.github.etcdbootstrap.core.model.Architecture;
 import io.github.etcdbootstrap.core.model.Birth;
+import io.github.etcdbootstrap.core.model.ChronySettings;
 import io.github.etcdbootstrap.core.model.Content;
-import io.github.etcdbootstrap.core.model.DatabaseSize;
 import io.github.etcdbootstrap.core.model.EtcdVersion;
 import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.model.IpAddress;
 import io.github.etcdbootstrap.core.model.Mark;
 import io.github.etcdbootstrap.core.model.NodeFile;
 import io.github.etcdbootstrap.core.model.Sha256;
+import io.github.etcdbootstrap.core.pki.K3sCertificate;
 import io.github.etcdbootstrap.core.port.Host;
+import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Json;
+import io.github.etcdbootstrap.core.text.KeyLines;
+import io.github.etcdbootstrap.core.text.Parse;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.core.text.SafeText;
-import java.math.BigDecimal;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -32,29 +35,28 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * The state of a host, as the script `look` reports it. Each line has a key and a value, and a key
- * may have several lines.
- */
+/** The state of a host, as the script `look` reports it. No other class knows its keys. */
 public final class HostReport {
   private static final Pattern SUM = Pattern.compile("([0-9a-f]{64})  (/.+)");
   private static final Pattern PEER_URL = Pattern.compile("\"?https?://\\[?([^]]+)]?:\\d+\"?");
 
-  private final Map<String, List<String>> values = new HashMap<>();
+  private final KeyLines<LookKey> lines;
+  private final EtcdMetrics etcd;
+  private final boolean isHealthy;
+  private final List<HostAddress> addresses;
   private final Map<HostPath, Sha256> sums = new HashMap<>();
   private final Map<String, Content> files;
 
   public HostReport(String text) {
     this.files = files(text);
-    for (String line : text.lines().toList()) {
-      int space = line.indexOf(' ');
-      if (space > 0 && space < line.length() - 1) {
-        values
-            .computeIfAbsent(line.substring(0, space), key -> new ArrayList<>())
-            .add(line.substring(space + 1));
-      }
-    }
-    values("sum").stream()
+    this.lines = new KeyLines<>(LookKey.class, text);
+    this.etcd = EtcdMetrics.parse(text.lines().toList());
+    this.isHealthy = lines.first(LookKey.HEALTH).filter(HostReport::isHealthy).isPresent();
+    this.addresses =
+        lines.all(LookKey.ADDRESS).stream()
+            .flatMap(line -> HostAddress.read(line).stream())
+            .toList();
+    lines.all(LookKey.SUM).stream()
         .map(SUM::matcher)
         .filter(Matcher::matches)
         .forEach(
@@ -83,17 +85,8 @@ public final class HostReport {
     return files;
   }
 
-  /** Returns the first value of a key. */
-  public Optional<String> value(String key) {
-    return values(key).stream().findFirst();
-  }
-
-  public List<String> values(String key) {
-    return values.getOrDefault(key, List.of());
-  }
-
   Host.Identity identity(String name) {
-    String machine = value("machine").orElse("");
+    String machine = lines.first(LookKey.MACHINE).orElse("");
     return new Host.Identity(
         name,
         ownAddresses().stream()
@@ -101,12 +94,12 @@ public final class HostReport {
             .toList(),
         Architecture.of(machine),
         machine,
-        value("user").filter("0"::equals).isPresent(),
-        value("openrc").isPresent());
+        lines.first(LookKey.USER).filter("0"::equals).isPresent(),
+        lines.has(LookKey.OPENRC));
   }
 
   String name() {
-    return value("name").orElse("");
+    return lines.first(LookKey.NAME).orElse("");
   }
 
   public List<IpAddress> addresses() {
@@ -115,17 +108,17 @@ public final class HostReport {
 
   /** Returns all addresses of the host, without the one that K3s' servers share. */
   public List<HostAddress> ownAddresses() {
-    return values("address").stream().flatMap(line -> HostAddress.read(line).stream()).toList();
+    return addresses;
   }
 
   /** Returns the MAC addresses of the machine, which stay the same with another card. */
   public List<String> macAddresses() {
-    return values("mac");
+    return lines.all(LookKey.MAC);
   }
 
   /** Returns the address that K3s' servers share if this host holds it now. */
   public Optional<IpAddress> sharedAddress() {
-    return value("shared").flatMap(IpAddress::read);
+    return lines.first(LookKey.SHARED).flatMap(IpAddress::read);
   }
 
   /**
@@ -137,7 +130,8 @@ public final class HostReport {
     List<IpAddress> all = addresses();
     List<IpAddress> lasting = all.stream().filter(IpAddress::isV4).toList();
     List<IpAddress> own = lasting.isEmpty() ? all : lasting;
-    return value("reached")
+    return lines
+        .first(LookKey.REACHED)
         .flatMap(IpAddress::read)
         .filter(own::contains)
         .or(() -> own.stream().findFirst());
@@ -145,16 +139,19 @@ public final class HostReport {
 
   boolean wasReachedAtSharedAddress() {
     return sharedAddress().isPresent()
-        && sharedAddress().equals(value("reached").flatMap(IpAddress::read));
+        && sharedAddress().equals(lines.first(LookKey.REACHED).flatMap(IpAddress::read));
   }
 
   public boolean isInMemory() {
-    return value("root").filter(type -> type.equals("tmpfs") || type.equals("ramfs")).isPresent();
+    return lines
+        .first(LookKey.ROOT)
+        .filter(type -> type.equals("tmpfs") || type.equals("ramfs"))
+        .isPresent();
   }
 
   /** Returns a problem for each disk of etcd or K3s that is full or read-only. */
   public List<Problem> diskFaults() {
-    return values("disk-fault").stream()
+    return lines.all(LookKey.DISK_FAULT).stream()
         .map(line -> SafeText.text(line, 300).split(": ", 3))
         .filter(parts -> parts.length == 3 && !isInMemory())
         .map(parts -> new Problem(parts[1], parts[2]))
@@ -162,29 +159,29 @@ public final class HostReport {
   }
 
   long freeBytes() {
-    return number("free").orElse(Long.MAX_VALUE >> 10) << 10;
+    return lines.number(LookKey.FREE).orElse(Long.MAX_VALUE >> 10) << 10;
   }
 
   /** The time by the host's clock when the report was made. */
   Optional<Instant> clock() {
-    return number("clock").map(Instant::ofEpochSecond);
+    return lines.number(LookKey.CLOCK).map(Instant::ofEpochSecond);
   }
 
   /** Returns true if the kernel reports that NTP synchronizes the clock. */
   boolean isSynchronized() {
-    return value("synchronized").isPresent();
+    return lines.has(LookKey.SYNCHRONIZED);
   }
 
   /** Returns true if both reports are from one machine that was reached in two ways. */
   public boolean isOfSameMachine(HostReport other) {
-    return value("boot").isPresent()
-        && value("boot").equals(other.value("boot"))
+    return boot().isPresent()
+        && boot().equals(other.boot())
         && !Collections.disjoint(addresses(), other.addresses());
   }
 
   /** Returns true if there is data of an etcd, whether it is running or not. */
   public boolean hasData() {
-    return value("data").isPresent();
+    return lines.has(LookKey.DATA);
   }
 
   /**
@@ -192,27 +189,88 @@ public final class HostReport {
    * configured there, or with a name instead.
    */
   public Optional<IpAddress> peerAddress() {
-    return value("peer")
+    return lines
+        .first(LookKey.PEER)
         .map(PEER_URL::matcher)
         .filter(Matcher::matches)
         .flatMap(url -> IpAddress.read(url.group(1)));
   }
 
-  private Optional<Long> number(String key) {
-    return value(key).filter(text -> text.matches("\\d{1,15}")).map(Long::valueOf);
+  /** Returns an ID that is new after each boot. */
+  public Optional<String> boot() {
+    return lines.first(LookKey.BOOT);
+  }
+
+  /** Returns the name of its system, such as `Alpine Linux v3.22`. */
+  public Optional<String> system() {
+    return lines.first(LookKey.SYSTEM);
+  }
+
+  /** Returns the time at which its newest package was built. */
+  Optional<Instant> lastUpdate() {
+    return lines.number(LookKey.UPDATED).map(Instant::ofEpochSecond);
+  }
+
+  /** Returns whether it runs an older kernel or program than is installed. */
+  public boolean isOutdated() {
+    return lines.has(LookKey.OUTDATED);
+  }
+
+  public Optional<Long> memoryKilobytes() {
+    return lines.number(LookKey.MEMORY);
+  }
+
+  /** Returns the number that `card` wrote to its card. */
+  public Optional<String> cardNumber() {
+    return lines.first(LookKey.CARD);
+  }
+
+  /** Returns an ID that is another one on a new card. */
+  public Optional<String> cardId() {
+    return lines.first(LookKey.CARD_ID).filter(id -> id.matches("[0-9a-f]{12}"));
+  }
+
+  /** Returns the ID that a card gets once it has the owner's settings. */
+  public Optional<String> settingsId() {
+    return lines.first(LookKey.SETTINGS_ID);
+  }
+
+  boolean isInstallationUnfinished() {
+    return lines.has(LookKey.CUT);
+  }
+
+  boolean hasOverlayInMemory() {
+    return lines.has(LookKey.OVERLAYTMPFS);
+  }
+
+  Optional<String> timeService() {
+    return lines.first(LookKey.KEEPER).filter(name -> name.matches("[a-z]+"));
+  }
+
+  /** Returns a line for each program that listens on a port of etcd or of a K3s agent. */
+  List<String> listeners() {
+    return lines.all(LookKey.LISTENER);
+  }
+
+  boolean hasOpenRc() {
+    return lines.has(LookKey.OPENRC);
+  }
+
+  boolean hasApk() {
+    return lines.has(LookKey.APK);
   }
 
   public boolean hasJava() {
-    return value("java").isPresent();
+    return lines.has(LookKey.JAVA);
   }
 
   public boolean runsEtcd() {
-    return value("etcd").isPresent();
+    return lines.has(LookKey.ETCD);
   }
 
   /** Returns true if etcd reports that it belongs to a majority that is up. */
   public boolean isHealthy() {
-    return value("health").filter(HostReport::isHealthy).isPresent();
+    return isHealthy;
   }
 
   /** Reads the page /health of etcd. */
@@ -224,69 +282,28 @@ public final class HostReport {
     }
   }
 
-  /** The size of the database; zero if etcd does not answer. */
-  public DatabaseSize database() {
-    return new DatabaseSize(
-        metric("mvcc_db_total_size_in_bytes"), metric("mvcc_db_total_size_in_use_in_bytes"));
-  }
-
-  /** The version of the running etcd; empty if it does not answer. */
-  public Optional<EtcdVersion> version() {
-    return label("server_version").flatMap(EtcdVersion::read);
-  }
-
-  /**
-   * Returns true if this etcd is newer than the version of its cluster. That is the case while
-   * another member runs an earlier minor version, or during a downgrade.
-   */
-  public boolean isAheadOfItsCluster() {
-    return label("cluster_version")
-        .flatMap(series -> EtcdVersion.read(series + ".0"))
-        .filter(cluster -> version().filter(cluster::isOfEarlierMinor).isPresent())
-        .isPresent();
-  }
-
-  /** Reads a metric such as etcd_server_version{server_version="3.5.2"}, whose value is 1. */
-  private Optional<String> label(String name) {
-    return values.keySet().stream()
-        .filter(key -> key.startsWith("etcd_" + name + "{"))
-        .findFirst()
-        .map(key -> key.replaceAll("[^0-9.]", ""));
-  }
-
-  public boolean isLeader() {
-    return metric("server_is_leader") == 1;
-  }
-
-  /** The revision of the member's data, as in the names of snapshots; 0 if etcd does not run. */
-  public long dataRevision() {
-    return metric("debugging_mvcc_current_revision");
-  }
-
-  /** Reads a metric whose value is a number such as 2.4576e+07; 0 if it is missing. */
-  public long metric(String name) {
-    return value("etcd_" + name)
-        .filter(text -> text.matches("\\d{1,20}(\\.\\d+)?(e\\+\\d{1,2})?"))
-        .map(text -> new BigDecimal(text).longValue())
-        .orElse(0L);
+  public EtcdMetrics etcd() {
+    return etcd;
   }
 
   public List<HostSnapshot> snapshots() {
-    return values("snapshot").stream().flatMap(line -> HostSnapshot.read(line).stream()).toList();
+    return lines.all(LookKey.SNAPSHOT).stream()
+        .flatMap(line -> HostSnapshot.read(line).stream())
+        .toList();
   }
 
   public boolean hasRelease(EtcdVersion version) {
-    return values("release").contains(version.toString());
+    return lines.all(LookKey.RELEASE).contains(version.toString());
   }
 
   /** The tokens of the births in the host's copies of the seed. */
   public List<String> tokens() {
-    return values("token").stream().distinct().toList();
+    return lines.all(LookKey.TOKEN).stream().distinct().toList();
   }
 
   /** The tokens of births that were given up, according to the host's seed. */
   public List<String> givenUpTokens() {
-    return values("earlier");
+    return lines.all(LookKey.EARLIER);
   }
 
   /** The checksums of the files that `up` or `bake` have written. */
@@ -301,54 +318,123 @@ public final class HostReport {
 
   /** Returns true if there may be a K3s token. The command `k3s` decides which one is used. */
   public boolean hasK3sToken() {
-    return value("k3s").isPresent();
+    return lines.has(LookKey.K3S);
   }
 
   /** Returns true if the store of volumes is down, or has an earlier certificate or logins. */
   public boolean hasStaleVolumeStore() {
-    return value("stale-store").isPresent();
+    return lines.has(LookKey.STALE_STORE);
   }
 
   public boolean runsK3s() {
-    return value("k3s-runs").isPresent();
+    return lines.has(LookKey.K3S_RUNS);
   }
 
   /** Returns whether the K3s server has just ended by itself. Its node may still look ready. */
   public boolean isK3sRespawning() {
-    return value("k3s-respawns").isPresent();
+    return lines.has(LookKey.K3S_RESPAWNS);
   }
 
   /** Returns whether K3s is installed, as a server or an agent. It may be stopped. */
   public boolean hasK3s() {
-    return value("k3s-installed").isPresent();
+    return lines.has(LookKey.K3S_INSTALLED);
   }
 
   /** Returns whether a K3s server listens on its port, with or without its service. */
   public boolean answersAsK3s() {
-    return value("k3s-answers").isPresent();
+    return lines.has(LookKey.K3S_ANSWERS);
   }
 
   public boolean isK3sAgent() {
-    return value("k3s-agent").isPresent();
+    return lines.has(LookKey.K3S_AGENT);
   }
 
   /** Returns whether the service of a server or an agent is started. */
   public boolean hasStartedK3s() {
-    return runsK3s() || value("k3s-agent-runs").isPresent();
+    return runsK3s() || lines.has(LookKey.K3S_AGENT_RUNS);
   }
 
   /** Returns true if `up` has installed K3s, and its node has never been ready. */
   public boolean isK3sInFirstStart() {
-    return value("k3s-first-start").isPresent();
+    return lines.has(LookKey.K3S_FIRST_START);
   }
 
   /** Returns the text of one of the files in the report; empty if the host lacks it. */
-  public String text(String file) {
+  private String text(String file) {
     return file(file).map(Content::text).orElse("").strip();
   }
 
+  public String etcdConf() {
+    return text(Layout.CONF.name());
+  }
+
+  public ChronySettings chrony() {
+    return ChronySettings.read(path -> file(path.name()).map(Content::text));
+  }
+
+  public String kubeconfig() {
+    return text("k3s.yaml");
+  }
+
+  /** Returns the server and the token that `up` has given to an agent. */
+  public String agentSettings() {
+    return text("agent.yaml");
+  }
+
+  /** Returns the token that a server accepts of agents. */
+  public String agentToken() {
+    return text("agent-token");
+  }
+
+  /** Returns the CA of K3s' servers, as this node knows it. */
+  public String k3sAuthority() {
+    return text("server-ca.crt");
+  }
+
+  /** Returns the installed version of an agent whose service is started. */
+  public Optional<K3sVersion> agentVersion() {
+    return lines.first(LookKey.K3S_AGENT_RUNS).flatMap(K3sVersion::in);
+  }
+
+  /** Returns the K3s that runs there, with this name of the host for messages. */
+  Optional<K3sService> k3sService(String host) {
+    String[] said = lines.first(LookKey.K3S_SERVICE).orElse("").split(" ", 2);
+    Optional<HostPath> folder = HostPath.read(said[said.length - 1]);
+    return file("k3s.crt")
+        .filter(any -> said[0].matches("k3s(-agent)?") && folder.isPresent())
+        .flatMap(pem -> K3sCertificate.read(host, pem, ""))
+        .map(certificate -> new K3sService(said[0], folder.get(), isK3sAgent(), certificate));
+  }
+
+  /** Returns the file of K3s whose change was interrupted. */
+  public Optional<HostPath> k3sTrial() {
+    return lines.first(LookKey.K3S_TRIAL).flatMap(HostPath::read);
+  }
+
+  boolean runsEtcdOfK3s() {
+    return lines.has(LookKey.K3S_ETCD);
+  }
+
+  /**
+   * Returns the exit code of the check for K3s' shared address; empty if the host has no such
+   * check.
+   */
+  public Optional<Integer> sharedAddressCheck() {
+    return lines
+        .first(LookKey.K3S_READY)
+        .flatMap(line -> Parse.of(Integer::valueOf, line.split(" ")[0]));
+  }
+
+  public boolean runsOurKeepalived() {
+    return lines.first(LookKey.K3S_READY).filter(line -> line.endsWith(" runs")).isPresent();
+  }
+
+  public boolean hasOtherKeepalived() {
+    return lines.has(LookKey.KEEPALIVED);
+  }
+
   public K3sNeeds k3sNeeds() {
-    return K3sNeeds.read(values("k3s-need"));
+    return K3sNeeds.read(lines.all(LookKey.K3S_NEED));
   }
 
   /**
@@ -356,12 +442,13 @@ public final class HostReport {
    * the cluster.
    */
   public boolean hasEndedK3s() {
-    return value("k3s-ended").isPresent();
+    return lines.has(LookKey.K3S_ENDED);
   }
 
   /** Reports a K3s agent, because no K3s server can start beside it. */
   public Optional<Problem> k3sAgentProblem() {
-    return value("k3s-agent")
+    return lines
+        .first(LookKey.K3S_AGENT)
         .map(text -> text.split(" ", 2))
         .flatMap(
             parts ->
@@ -375,12 +462,13 @@ public final class HostReport {
 
   /** Returns true if a restore has stopped K3s, and it has not been started since. */
   public boolean hasStoppedK3s() {
-    return value("k3s-stopped").isPresent();
+    return lines.has(LookKey.K3S_STOPPED);
   }
 
   /** Returns a refusal if K3s has deployments in its own database, which it would lose here. */
   public Optional<Refusal> lostDeployments() {
-    return value("k3s-data")
+    return lines
+        .first(LookKey.K3S_DATA)
         .map(text -> text.split(" ", 3))
         .filter(parts -> parts.length == 3 && (parts[0] + parts[1]).matches("\\d{2,30}"))
         .map(
@@ -394,7 +482,7 @@ public final class HostReport {
   }
 
   /** Returns one of the files in the report. */
-  public Optional<Content> file(String name) {
+  private Optional<Content> file(String name) {
     return Optional.ofNullable(files.get(name));
   }
 
@@ -417,7 +505,10 @@ public final class HostReport {
 
   /** The build time of the program on the host. */
   Optional<Instant> programBuildTime() {
-    return value("built").filter(text -> text.matches("[0-9TZ:-]{20}")).map(Instant::parse);
+    return lines
+        .first(LookKey.BUILT)
+        .filter(text -> text.matches("[0-9TZ:-]{20}"))
+        .map(Instant::parse);
   }
 
   /** Returns true if a member may have run on this card. */

@@ -15,15 +15,6 @@ public record K3sService(
     String name, HostPath folder, boolean isAgent, K3sCertificate certificate) {
   /** Returns the K3s on a host; empty if none runs there. */
   public static Optional<K3sService> on(ReachedHost host) {
-    HostReport report = host.report();
-    String[] said = report.value("k3s-service").orElse("").split(" ", 2);
-    Optional<HostPath> folder = HostPath.read(said[said.length - 1]);
-    Optional<K3sCertificate> certificate =
-        report.file("k3s.crt").flatMap(pem -> K3sCertificate.read(host.label(), pem, ""));
-    return said[0].matches("k3s(-agent)?") && folder.isPresent() && certificate.isPresent()
-        ? Optional.of(
-            new K3sService(
-                said[0], folder.get(), report.value("k3s-agent").isPresent(), certificate.get()))
-        : Optional.empty();
+    return host.report().k3sService(host.label());
   }
 }

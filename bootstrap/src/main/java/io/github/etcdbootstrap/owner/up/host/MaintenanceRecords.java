@@ -1,7 +1,6 @@
 package io.github.etcdbootstrap.owner.up.host;
 
 import io.github.etcdbootstrap.core.model.SystemNote;
-import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.LinkedHashMap;
@@ -52,14 +51,10 @@ public record MaintenanceRecords(Map<String, SystemNote> all) {
     MaintenanceRecords notes = this;
     for (ReachedHost host : hosts) {
       Optional<LocalDate> updated =
-          host.report()
-              .value("updated")
-              .filter(seconds -> seconds.matches("\\d{1,11}"))
-              .map(seconds -> Instant.ofEpochSecond(Long.parseLong(seconds)))
-              .map(time -> LocalDate.ofInstant(time, ZoneOffset.UTC));
+          host.report().lastUpdate().map(time -> LocalDate.ofInstant(time, ZoneOffset.UTC));
       SystemNote note = about(host.name());
       if (updated.isPresent() && !note.isUnfinished()) {
-        boolean isOutdated = host.report().value("outdated").isPresent();
+        boolean isOutdated = host.report().isOutdated();
         notes =
             notes.save(
                 note.updatedOn(updated.get())

@@ -7,6 +7,7 @@ import io.github.etcdbootstrap.core.model.SharedAddress;
 import io.github.etcdbootstrap.core.seed.MemberIdentity;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.owner.up.host.HostReport;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import io.github.etcdbootstrap.owner.up.ssh.HostCall;
@@ -83,10 +84,10 @@ public record AddressCheck(SharedAddress address, ClusterSpec spec, List<Reached
 
   /** Reports a keepalived that this program has not set up. */
   static Optional<Problem> otherKeepalived(ReachedHost host) {
-    return host.report()
-        .value("keepalived")
+    return Optional.of(host.report())
+        .filter(HostReport::hasOtherKeepalived)
         .map(
-            service ->
+            any ->
                 host.problem(
                     "already runs keepalived with settings of its own, which this would replace",
                     "remove it there first: rc-service keepalived stop; rc-update del keepalived"));

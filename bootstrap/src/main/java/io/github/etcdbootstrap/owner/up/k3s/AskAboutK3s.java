@@ -4,7 +4,6 @@ import io.github.etcdbootstrap.core.k3s.K3sOption;
 import io.github.etcdbootstrap.core.k3s.SecretOptions;
 import io.github.etcdbootstrap.core.k3s.ServerMemory;
 import io.github.etcdbootstrap.core.port.MessageText;
-import io.github.etcdbootstrap.core.text.Parse;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
@@ -68,10 +67,6 @@ public record AskAboutK3s(UpContext context, K3sRequest k3s, boolean isBeforeAlp
   }
 
   private static boolean lacksMemory(ReachedHost host) {
-    return host.report()
-        .value("memory")
-        .flatMap(text -> Parse.of(Long::valueOf, text))
-        .filter(ServerMemory::isTooSmall)
-        .isPresent();
+    return host.report().memoryKilobytes().filter(ServerMemory::isTooSmall).isPresent();
   }
 }

@@ -59,8 +59,7 @@ public record Kubeconfig(OwnersFolder seed) implements FleetStep {
     for (ReachedHost host : candidates) {
       try {
         KubeconfigFile settings =
-            KubeconfigFile.read(
-                ON_SERVER.value(), Content.of(host.report().text(ON_SERVER.name())));
+            KubeconfigFile.read(ON_SERVER.value(), Content.of(host.report().kubeconfig()));
         String local = settings.serverOfK3s().orElse("");
         if (local.startsWith(LOCAL)) {
           String server = local.replace(LOCAL, sharedUrl(host, hosts).orElseGet(() -> url(host)));

@@ -105,12 +105,9 @@ public record ShareK3sAddress(UpContext context, Optional<Content> typed) implem
         .leadingToMore();
   }
 
-  /** The report has the exit code of the check, and whether keepalived runs. */
   private static boolean isKeeping(ReachedHost host) {
-    return host.report()
-        .value("k3s-ready")
-        .filter(state -> state.endsWith(" runs") && !state.startsWith(OTHER_CERTIFICATE + " "))
-        .isPresent();
+    return host.report().runsOurKeepalived()
+        && !host.report().sharedAddressCheck().equals(Optional.of(OTHER_CERTIFICATE));
   }
 
   private void share(K3sGate gate, AddressFiles files, ReachedHost host, boolean isTaken) {
@@ -187,7 +184,7 @@ public record ShareK3sAddress(UpContext context, Optional<Content> typed) implem
         fleet.usable().stream()
             .filter(
                 host ->
-                    host.report().value("k3s-ready").isPresent()
+                    host.report().sharedAddressCheck().isPresent()
                         || host.report().sums().containsKey(SharedAddress.K3S_SETTINGS))
             .toList();
     return sharing.isEmpty()

@@ -1,6 +1,5 @@
 package io.github.etcdbootstrap.owner.up.k3s;
 
-import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.owner.up.gate.K3sGate;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.step.Changes;
@@ -9,7 +8,6 @@ import io.github.etcdbootstrap.owner.up.step.FleetStep;
 import io.github.etcdbootstrap.owner.up.step.HostChange;
 import io.github.etcdbootstrap.owner.up.step.HostRole;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
-import java.util.Optional;
 
 /**
  * Undoes each change of K3s' files that was interrupted. The later steps then apply what the owner
@@ -21,17 +19,13 @@ public record UndoK3sTrials(UpContext context, HostRole role) implements FleetSt
     // The change may be why K3s hangs, and the trial had the permit for this restart.
     K3sGate gate = K3sGate.of(context, fleet).exempt(K3sGate.Exemption.AGREED);
     return gate.rollout(
-            fleet.usable(role).stream().filter(host -> interrupted(host).isPresent()),
+            fleet.usable(role).stream().filter(host -> host.report().k3sTrial().isPresent()),
             host -> undo(gate, host))
         .leadingToMore();
   }
 
-  static Optional<HostPath> interrupted(ReachedHost host) {
-    return host.report().value("k3s-trial").flatMap(HostPath::read);
-  }
-
   private static HostChange undo(K3sGate gate, ReachedHost host) {
-    K3sTrial trial = new K3sTrial(gate, host, interrupted(host).orElseThrow());
+    K3sTrial trial = new K3sTrial(gate, host, host.report().k3sTrial().orElseThrow());
     String change = "the interrupted change of " + trial.subject();
     return new HostChange(
             host, "undo " + change + ", and restart K3s", () -> trial.undo(gate.permit(host)))

@@ -6,9 +6,9 @@ import io.github.etcdbootstrap.core.model.DiskWarning;
 import io.github.etcdbootstrap.core.model.SystemNote;
 import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.HostFailure;
+import io.github.etcdbootstrap.core.text.KeyLines;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.owner.up.gate.ErasePermit;
-import io.github.etcdbootstrap.owner.up.host.HostReport;
 import io.github.etcdbootstrap.owner.up.host.K3sNodes;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
@@ -29,6 +29,10 @@ public record HostCleanup(Progress view) {
   /** K3s names the folder of a volume pvc-ID_NAMESPACE_CLAIM. */
   private static final String VOLUME = "(\\d{1,15}) [^_]*_([^_]+)_(.+)";
 
+  private enum Key {
+    VOLUME
+  }
+
   /** Returns true if this program has set up the host, and not everything was removed again. */
   static boolean isNeeded(ReachedHost host) {
     return !host.report().tokens().isEmpty();
@@ -46,10 +50,11 @@ public record HostCleanup(Progress view) {
   }
 
   private static List<String> volumes(ReachedHost host) {
-    HostReport report =
-        new HostReport(
+    KeyLines<Key> report =
+        new KeyLines<>(
+            Key.class,
             host.ask("its volumes", HostScript.REMOVE.call("volumes").within(QUERY_TIMEOUT)));
-    return report.values("volume").stream()
+    return report.all(Key.VOLUME).stream()
         .filter(line -> line.matches(VOLUME))
         .map(line -> SafeText.text(line.replaceFirst(VOLUME, "$2/$3")) + size(line, host))
         .toList();

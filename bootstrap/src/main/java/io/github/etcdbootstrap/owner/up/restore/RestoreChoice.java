@@ -70,7 +70,7 @@ public record RestoreChoice(
     return hosts.stream()
         .max(
             Comparator.comparing(RestoreChoice::hasData)
-                .thenComparing(host -> host.report().dataRevision())
+                .thenComparing(host -> host.report().etcd().revision())
                 .thenComparing(host -> -hosts.indexOf(host)))
         .orElseThrow();
   }
@@ -127,7 +127,7 @@ public record RestoreChoice(
   }
 
   private boolean hasNewestData(ReachedHost host) {
-    long revision = host.report().dataRevision();
+    long revision = host.report().etcd().revision();
     return hasData(host)
         && newest().filter(s -> s.isNewerThan(here.clusterToken(), revision)).isEmpty();
   }

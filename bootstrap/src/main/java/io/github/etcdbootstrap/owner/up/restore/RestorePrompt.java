@@ -73,7 +73,7 @@ record RestorePrompt(
   /** Asks a running member whether new addresses keep the others from finding it. */
   private boolean isRenumbered() {
     ReachedHost host = RestoreChoice.furthest(survey.hosts());
-    return host.report().dataRevision() > 0
+    return host.report().etcd().revision() > 0
         && host.program().ask("status").renumbering().isPresent();
   }
 
@@ -84,7 +84,7 @@ record RestorePrompt(
 
   private List<String> withUnknownRevision() {
     return compared().stream()
-        .filter(host -> host.report().dataRevision() == 0)
+        .filter(host -> host.report().etcd().revision() == 0)
         .map(ReachedHost::name)
         .toList();
   }
@@ -122,7 +122,7 @@ record RestorePrompt(
     boolean byName = runs() || mayRunElsewhere();
     view.say(description());
     for (ReachedHost host : compared()) {
-      long revision = host.report().dataRevision();
+      long revision = host.report().etcd().revision();
       view.say(
           "  "
               + host.name()

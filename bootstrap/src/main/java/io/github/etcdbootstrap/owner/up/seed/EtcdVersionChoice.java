@@ -59,7 +59,7 @@ public record EtcdVersionChoice(UpSeed seed, Optional<EtcdVersion> typed) {
         hosts.stream()
             // A host that was off during a restore still runs the old cluster, and joins later.
             .filter(h -> h.report().tokens().isEmpty() || h.report().tokens().contains(birth))
-            .flatMap(host -> host.report().version().stream())
+            .flatMap(host -> host.report().etcd().version().stream())
             .toList();
     return running.isEmpty() && hosts.stream().anyMatch(host -> host.report().hasData())
         ? seed.spec().stream().map(ClusterSpec::version).toList()

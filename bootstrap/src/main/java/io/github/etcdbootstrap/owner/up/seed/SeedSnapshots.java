@@ -122,7 +122,7 @@ public record SeedSnapshots(OwnersFolder seed) {
     folder().make(Folder.Access.OWNER_ALONE);
     String stem = kind + "-" + HostSnapshot.timestamp(when);
     String file = folder().nameOf(stem + HostSnapshot.DATABASE);
-    long revision = host.again().report().dataRevision();
+    long revision = host.again().report().etcd().revision();
     LocalSnapshots.save(
         file,
         host::fetchSnapshot,

@@ -5,8 +5,8 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import io.github.etcdbootstrap.core.model.IpAddress;
 import io.github.etcdbootstrap.core.text.Json;
+import io.github.etcdbootstrap.core.text.KeyLines;
 import io.github.etcdbootstrap.core.text.Problem;
-import io.github.etcdbootstrap.owner.up.host.HostReport;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import java.util.List;
@@ -18,7 +18,15 @@ import java.util.Optional;
  * @param report the report of the script `list-trusted-cas`
  * @param isUpToDate true if `verify` found an etcd that is healthy and serves its certificates
  */
-public record TrustUpdate(ReachedHost host, HostReport report, boolean isUpToDate) {
+public record TrustUpdate(ReachedHost host, KeyLines<Key> report, boolean isUpToDate) {
+  /** The keys of that report. */
+  public enum Key {
+    CLIENT,
+    ETCD,
+    K3S,
+    K3S_FILE,
+    K3S_OLDER
+  }
 
   /**
    * Asks a host.
@@ -45,8 +53,9 @@ public record TrustUpdate(ReachedHost host, HostReport report, boolean isUpToDat
         && json.getAsJsonObject("certificates").get("served").equals(yes);
   }
 
-  private static HostReport look(ReachedHost host) {
-    return new HostReport(
+  private static KeyLines<Key> look(ReachedHost host) {
+    return new KeyLines<>(
+        Key.class,
         host.ask("the authorities that its etcd trusts", HostScript.LIST_TRUSTED_CAS.call()));
   }
 
@@ -55,14 +64,14 @@ public record TrustUpdate(ReachedHost host, HostReport report, boolean isUpToDat
     return isK3sOlder(look(host));
   }
 
-  private static boolean isK3sOlder(HostReport look) {
-    return look.value("k3s-older").isPresent();
+  private static boolean isK3sOlder(KeyLines<Key> look) {
+    return look.has(Key.K3S_OLDER);
   }
 
   /** Returns a problem unless etcd runs with the certificates in the seed. */
   public Optional<Problem> problem(UpSeed seed) {
     boolean trusts =
-        report.value("etcd").equals(Optional.of(seed.trustedAuthorities().sum().hex()));
+        report.first(Key.ETCD).equals(Optional.of(seed.trustedAuthorities().sum().hex()));
     // The host only compares etcd with its own seed, which is older if `up` was interrupted.
     boolean hasCurrentSeed = seed.sync().haveCertificatesOf(host);
     return trusts && hasCurrentSeed && isUpToDate
@@ -83,11 +92,11 @@ public record TrustUpdate(ReachedHost host, HostReport report, boolean isUpToDat
 
   /** The certificate files in K3s' settings, if it does not use those of this program. */
   public List<String> k3sCertificateFiles() {
-    return report.value("k3s").isPresent() ? report.values("k3s-file") : List.of();
+    return report.has(Key.K3S) ? report.all(Key.K3S_FILE) : List.of();
   }
 
   /** The addresses of clients that are connected to etcd. */
   public List<IpAddress> clients() {
-    return report.values("client").stream().flatMap(text -> IpAddress.read(text).stream()).toList();
+    return report.all(Key.CLIENT).stream().flatMap(text -> IpAddress.read(text).stream()).toList();
   }
 }

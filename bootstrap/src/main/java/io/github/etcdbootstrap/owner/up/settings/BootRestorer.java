@@ -50,12 +50,12 @@ record BootRestorer(TargetCard card, SettingsCopy copy) {
     }
     String path = card.survey().bootFolder() + "/cmdline.txt";
     String[] lines = read(path).map(Content::text).orElse("").split("\r?\n", 2);
-    String running = " " + card.survey().value("running").orElse("") + " ";
+    String running = " " + card.survey().runningCmdline().orElse("") + " ";
     StringBuilder first = new StringBuilder(lines[0].stripTrailing());
     List<String> names = new ArrayList<>();
     for (String word : words) {
       String name = BootSettings.nameOfWord(word);
-      boolean isThere = card.survey().values("word").contains(word);
+      boolean isThere = card.survey().ownersWords().contains(word);
       if (lines[0].isBlank()) {
         card.note(name, TargetCard.Fate.FAILED, "this card has no such file");
       } else if (isThere && running.contains(" " + word + " ")) {
@@ -73,7 +73,7 @@ record BootRestorer(TargetCard card, SettingsCopy copy) {
   }
 
   private boolean hasOwnValue(String word) {
-    return card.survey().values("word").stream()
+    return card.survey().ownersWords().stream()
         .filter(own -> !copy.lines(SettingsCopy.CMDLINE).contains(own))
         .anyMatch(own -> own.split("=")[0].equals(word.split("=")[0]));
   }

@@ -43,13 +43,12 @@ final class BootSettings {
   static Map<String, Content> parts(
       CardSurvey card, Optional<Content> userConfig, Optional<SettingsCopy> earlier) {
     Map<String, Content> parts = new TreeMap<>();
-    String running = " " + withOneSerialName(card.value("running").orElse("")) + " ";
+    String running = " " + withOneSerialName(card.runningCmdline().orElse("")) + " ";
     List<String> proven = earlier.map(copy -> copy.lines(SettingsCopy.CMDLINE)).orElse(List.of());
     Stream<String> others =
-        Stream.of(card.value("cmdline").orElse("").split("\\s+"))
-            .filter(OWNERS_TOO.asMatchPredicate());
+        Stream.of(card.cmdline().orElse("").split("\\s+")).filter(OWNERS_TOO.asMatchPredicate());
     Map<Boolean, List<String>> words =
-        Stream.concat(card.values("word").stream(), others)
+        Stream.concat(card.ownersWords().stream(), others)
             .collect(
                 Collectors.partitioningBy(
                     word ->
@@ -75,26 +74,26 @@ final class BootSettings {
     Optional<Content> proven = earlier.flatMap(copy -> copy.part(SettingsCopy.USER_CONFIG));
     boolean wasThereInEarlierBoot =
         earlier
-            .filter(copy -> copy.card().equals(card.value("card")))
+            .filter(copy -> copy.card().equals(card.id()))
             .filter(copy -> copy.part(untried).equals(Optional.of(file)))
-            .filter(copy -> card.values("ctime").containsAll(copy.lines(SettingsCopy.CTIME)))
-            .filter(copy -> !copy.lines(SettingsCopy.BOOT).equals(card.values("boot")))
+            .filter(copy -> card.userConfigCtime().containsAll(copy.lines(SettingsCopy.CTIME)))
+            .filter(copy -> !copy.lines(SettingsCopy.BOOT).equals(card.bootId()))
             .isPresent();
     if (wasThereInEarlierBoot
-        || card.value("booted").isPresent()
+        || card.hasBootedWithUserConfig()
         || proven.map(BootSettings::safe).equals(Optional.of(safe(file)))) {
       parts.put(SettingsCopy.USER_CONFIG, file);
     } else {
       proven.ifPresent(old -> parts.put(SettingsCopy.USER_CONFIG, old));
       parts.put(untried, file);
-      SettingsCopy.put(parts, SettingsCopy.BOOT, card.values("boot"));
-      SettingsCopy.put(parts, SettingsCopy.CTIME, card.values("ctime"));
+      SettingsCopy.put(parts, SettingsCopy.BOOT, card.bootId());
+      SettingsCopy.put(parts, SettingsCopy.CTIME, card.userConfigCtime());
     }
   }
 
   /** Returns the owner's lines in config.txt, which Alpine overwrites at each update. */
   static List<String> ownersConfigLines(CardSurvey card) {
-    return card.values("config").stream()
+    return card.configLines().stream()
         .filter(IN_ALPINES_CONFIG.asMatchPredicate().negate())
         .toList();
   }

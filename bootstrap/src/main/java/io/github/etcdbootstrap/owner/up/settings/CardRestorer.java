@@ -143,7 +143,7 @@ final class CardRestorer {
       lines.addAll(copy.lines(SettingsCopy.NOT_KEPT));
       lines.addAll(SettingsText.lines(leftOut));
       lines.removeIf(line -> FileCollector.isNoLoss(line) || line.endsWith(ServiceRules.REMOVED));
-      for (String own : card.survey().values("repository")) {
+      for (String own : card.survey().repositories()) {
         String name = SettingsCopy.nameOf(SettingsCopy.REPOSITORIES, own);
         lines.removeIf(line -> line.startsWith(name + ": "));
       }

@@ -1,10 +1,11 @@
 package io.github.etcdbootstrap.owner.up.settings;
 
 import io.github.etcdbootstrap.core.model.Content;
+import io.github.etcdbootstrap.core.text.KeyLines;
 import io.github.etcdbootstrap.core.text.Parse;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.ssh.HostScript;
-import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -19,7 +20,37 @@ import java.util.stream.Stream;
 final class CardSurvey {
   private static final String BOOT = "/boot";
 
-  private final Map<String, List<String>> values = new TreeMap<>();
+  private enum Key {
+    ACCOUNT,
+    ADDED,
+    AUDITED,
+    BOOT,
+    BOOTED,
+    BOOT_FOLDER,
+    CARD,
+    CHANGED,
+    CMDLINE,
+    CONFIG,
+    CTIME,
+    DELETED,
+    ERROR,
+    FSTAB,
+    HOST_KEY,
+    K3S,
+    MOUNTED,
+    ORIGIN,
+    PACKAGE,
+    PASSWORD,
+    REPOSITORY,
+    RUNNING,
+    SERVICE,
+    UUID,
+    VARIABLE,
+    WORD
+  }
+
+  private final String facts;
+  private final KeyLines<Key> lines;
   private final String answer;
   private final Set<String> added;
   private final Set<String> changed;
@@ -31,16 +62,12 @@ final class CardSurvey {
   private CardSurvey(String text) {
     String[] parts = text.split("\nanswer \\.(\n|$)", 2);
     answer = parts.length == 2 ? parts[1] : "";
-    for (String line : parts[0].split("\n")) {
-      String[] words = line.split(" ", 2);
-      if (words.length == 2) {
-        values.computeIfAbsent(words[0], any -> new ArrayList<>()).add(words[1]);
-      }
-    }
-    added = new TreeSet<>(values.getOrDefault("added", List.of()));
+    facts = parts[0];
+    lines = new KeyLines<>(Key.class, facts);
+    added = new TreeSet<>(lines.all(Key.ADDED));
     changed = new TreeSet<>();
-    values("changed").forEach(path -> changed.add(path.replaceFirst("/$", "")));
-    unreadable = values("error").stream().map(RemoteFileReader::pathOfError).toList();
+    values(Key.CHANGED).forEach(path -> changed.add(path.replaceFirst("/$", "")));
+    unreadable = values(Key.ERROR).stream().map(RemoteFileReader::pathOfError).toList();
   }
 
   static CardSurvey of(ReachedHost host) {
@@ -62,21 +89,94 @@ final class CardSurvey {
 
   /** Returns all lines of the survey. */
   Stream<String> facts() {
-    return values.keySet().stream()
-        .flatMap(key -> values.get(key).stream().map(value -> key + " " + value));
+    return Stream.of(facts.split("\n"))
+        .filter(line -> line.contains(" "))
+        .sorted(Comparator.comparing(line -> line.split(" ", 2)[0]));
   }
 
-  List<String> values(String key) {
-    return values.getOrDefault(key, List.of()).stream().map(String::strip).toList();
+  private List<String> values(Key key) {
+    return lines.all(key).stream().map(String::strip).toList();
   }
 
-  Optional<String> value(String key) {
+  private Optional<String> value(Key key) {
     return values(key).stream().findFirst();
+  }
+
+  /** Returns the kernel's command line of this boot. */
+  Optional<String> runningCmdline() {
+    return value(Key.RUNNING);
+  }
+
+  /** Returns the line in cmdline.txt. */
+  Optional<String> cmdline() {
+    return value(Key.CMDLINE);
+  }
+
+  /** Returns the owner's words in cmdline.txt. */
+  List<String> ownersWords() {
+    return values(Key.WORD);
+  }
+
+  /** Returns the ID that a card gets once it has the owner's settings. */
+  Optional<String> id() {
+    return value(Key.CARD);
+  }
+
+  List<String> userConfigCtime() {
+    return values(Key.CTIME);
+  }
+
+  List<String> bootId() {
+    return values(Key.BOOT);
+  }
+
+  List<String> configLines() {
+    return values(Key.CONFIG);
+  }
+
+  List<String> repositories() {
+    return values(Key.REPOSITORY);
+  }
+
+  List<String> packages() {
+    return values(Key.PACKAGE);
+  }
+
+  List<String> hostKeys() {
+    return values(Key.HOST_KEY);
+  }
+
+  List<String> uuids() {
+    return values(Key.UUID);
+  }
+
+  List<String> runlevelLinks() {
+    return values(Key.SERVICE);
+  }
+
+  List<String> k3sVariables() {
+    return values(Key.VARIABLE);
+  }
+
+  List<String> accounts() {
+    return values(Key.ACCOUNT);
+  }
+
+  List<String> accountsWithPassword() {
+    return values(Key.PASSWORD);
+  }
+
+  List<String> deleted() {
+    return values(Key.DELETED);
+  }
+
+  boolean hasBootedWithUserConfig() {
+    return value(Key.BOOTED).isPresent();
   }
 
   /** Returns false on a system without apk's database, where each file may be the owner's. */
   boolean isAudited() {
-    return value("audited").isPresent();
+    return value(Key.AUDITED).isPresent();
   }
 
   /**
@@ -116,7 +216,7 @@ final class CardSurvey {
    */
   List<String> pathsOfPackageWith(String path) {
     Map<String, Set<String>> origins = new TreeMap<>();
-    for (String line : values("origin")) {
+    for (String line : values(Key.ORIGIN)) {
       String[] words = (line + " ").split(" ", 2);
       origins.computeIfAbsent(words[1].strip(), any -> new HashSet<>()).add(words[0]);
     }
@@ -126,7 +226,7 @@ final class CardSurvey {
   }
 
   List<FstabLine> fstab() {
-    return FstabLine.all(values("fstab"));
+    return FstabLine.all(values(Key.FSTAB));
   }
 
   /** Returns the lines of fstab for the partitions of the system's disk. */
@@ -150,12 +250,12 @@ final class CardSurvey {
   /** Returns the device of each mount point. */
   Map<String, String> mounted() {
     Map<String, String> devices = new HashMap<>();
-    FstabLine.all(values("mounted")).forEach(line -> devices.put(line.point(), line.source()));
+    FstabLine.all(values(Key.MOUNTED)).forEach(line -> devices.put(line.point(), line.source()));
     return devices;
   }
 
   boolean isOnOtherDisk(String path) {
-    return values.getOrDefault("mounted", List.of()).stream()
+    return lines.all(Key.MOUNTED).stream()
         .map(line -> FstabLine.unescaped(line.substring(line.indexOf(' ') + 1)))
         .anyMatch(point -> !point.matches("/(boot|etc|usr)?") && FileTree.isWithin(path, point));
   }
@@ -175,7 +275,7 @@ final class CardSurvey {
   }
 
   String bootFolder() {
-    return value("boot-folder").orElse(BOOT);
+    return value(Key.BOOT_FOLDER).orElse(BOOT);
   }
 
   String userConfig() {
@@ -183,19 +283,19 @@ final class CardSurvey {
   }
 
   String k3sData() {
-    return value("k3s").orElse(PathRules.K3S_DATA);
+    return value(Key.K3S).orElse(PathRules.K3S_DATA);
   }
 
   /** Names the packages in apk's world and the enabled services, unless `up` may remove them. */
   List<String> packagesAndServices() {
     return Stream.concat(
-            names("package", SettingsCopy.PACKAGES), names("service", SettingsCopy.SERVICES))
+            names(Key.PACKAGE, SettingsCopy.PACKAGES), names(Key.SERVICE, SettingsCopy.SERVICES))
         .distinct()
         .sorted()
         .toList();
   }
 
-  private Stream<String> names(String key, String list) {
+  private Stream<String> names(Key key, String list) {
     return values(key).stream()
         .filter(line -> !ServiceRules.isManagedByUp(line))
         .map(line -> SettingsCopy.nameOf(list, line));
@@ -203,6 +303,6 @@ final class CardSurvey {
 
   /** Returns the names of the services that are in a runlevel. */
   List<String> services() {
-    return values("service").stream().map(ServiceRules::name).distinct().toList();
+    return values(Key.SERVICE).stream().map(ServiceRules::name).distinct().toList();
   }
 }

@@ -74,7 +74,7 @@ final class CopyMaker {
     unkept.putAll(refused);
     addUnkeptLines();
     Optional<SettingsCopy> earlier =
-        last.filter(copy -> copy.isOfPi(host) || copy.card().equals(card.value("card")));
+        last.filter(copy -> copy.isOfPi(host) || copy.card().equals(card.id()));
     Optional<Content> userConfig = tree.content(tree.real(card.userConfig()));
     if (pi.unreadable().contains(tree.real(card.userConfig()))) {
       userConfig = earlier.flatMap(copy -> copy.part(SettingsCopy.USER_CONFIG));
@@ -90,14 +90,14 @@ final class CopyMaker {
   }
 
   private SettingsCopy withLists(SettingsCopy copy, Map<String, String> refused) {
-    Stream<String> packages = card.values("package").stream().filter(ServiceRules::isOwnersPackage);
+    Stream<String> packages = card.packages().stream().filter(ServiceRules::isOwnersPackage);
     List<String> incomplete = new ArrayList<>();
     for (String file : OwnK3sSettings.settings(tree)) {
       firstRefused(OwnK3sSettings.namedBy(file, tree), refused)
           .ifPresent(path -> incomplete.add(file + "\t" + path));
     }
-    return copy.with(SettingsCopy.CARD, card.values("card"))
-        .with(SettingsCopy.HOST_KEYS, card.values("host-key"))
+    return copy.with(SettingsCopy.CARD, card.id().stream().toList())
+        .with(SettingsCopy.HOST_KEYS, card.hostKeys())
         .with(SettingsCopy.MAC, host.report().macAddresses())
         .with(SettingsCopy.FSTAB, mounts.stream().map(FstabLine::text).toList())
         .with(SettingsCopy.PARTITIONS, card.partitions().stream().map(FstabLine::text).toList())
@@ -105,7 +105,7 @@ final class CopyMaker {
         .with(SettingsCopy.SECRET_LISTS, LISTS.stream().filter(tree::isRootsAlone).toList())
         .with(SettingsCopy.K3S_DATA, List.of(card.k3sData()))
         .with(SettingsCopy.PACKAGES, packages.toList())
-        .with(SettingsCopy.REPOSITORIES, ServiceRules.ownersRepositories(card.values("repository")))
+        .with(SettingsCopy.REPOSITORIES, ServiceRules.ownersRepositories(card.repositories()))
         .with(SettingsCopy.SERVICES, services(refused))
         .with(SettingsCopy.HOSTS, hostsLines())
         .with(SettingsCopy.PRESENT, card.packagesAndServices())
@@ -131,7 +131,7 @@ final class CopyMaker {
   /** Returns and names the packages and services that this card had at an earlier run. */
   private Set<String> removed() {
     Set<String> names = new TreeSet<>();
-    if (last.filter(copy -> copy.card().equals(card.value("card"))).isPresent()) {
+    if (last.filter(copy -> copy.card().equals(card.id())).isPresent()) {
       names.addAll(last.get().lines(SettingsCopy.PRESENT));
       names.addAll(last.get().lines(SettingsCopy.REMOVED));
     }
@@ -142,7 +142,7 @@ final class CopyMaker {
 
   private List<String> uuids() {
     List<String> devices = mounts.stream().map(FstabLine::source).toList();
-    return card.values("uuid").stream()
+    return card.uuids().stream()
         .filter(line -> devices.contains(line.split(" ")[0]))
         .sorted()
         .distinct()
@@ -156,7 +156,7 @@ final class CopyMaker {
   /** Returns the links of the services that can come back whole, and names the others. */
   private List<String> services(Map<String, String> refused) {
     List<String> links = new ArrayList<>();
-    for (String link : card.values("service").stream().sorted().toList()) {
+    for (String link : card.runlevelLinks().stream().sorted().toList()) {
       String name = ServiceRules.name(link);
       Set<String> files = owners.ofService(name);
       Optional<String> missing = firstRefused(files, refused);
@@ -236,7 +236,7 @@ final class CopyMaker {
   }
 
   private void addUnkeptLines() {
-    List<String> repositories = card.values("repository");
+    List<String> repositories = card.repositories();
     List<String> own = ServiceRules.ownersRepositories(repositories);
     for (String line : repositories) {
       if (!own.contains(line) && !ServiceRules.isDefaultRepository(line)) {

@@ -74,7 +74,7 @@ public record FetchSettings(UpContext context) implements FleetStep {
                 host ->
                     fleet.succeeded().contains(host)
                         || fleet.usable(HostRole.AGENT).contains(host)
-                        || host.report().value("settings-id").isPresent())
+                        || host.report().settingsId().isPresent())
             .toList();
     Set<ReachedHost> unknown = Collections.synchronizedSet(new HashSet<>());
     List<Found> found = read(hosts, warns ? context.view()::say : said -> {}, unknown);
@@ -161,7 +161,7 @@ public record FetchSettings(UpContext context) implements FleetStep {
         last.flatMap(
             copy -> Fingerprint.parse(folder(host).fingerprint(), basis(host, paths, copy)));
     CardSurvey card = CardSurvey.of(host, known.map(Fingerprint::requests).orElse(""));
-    Optional<String> id = card.value("card");
+    Optional<String> id = card.id();
     if (id.isEmpty() && last.filter(copy -> !copy.isOf(card)).isPresent()) {
       return Optional.empty();
     } else if (known.isPresent()

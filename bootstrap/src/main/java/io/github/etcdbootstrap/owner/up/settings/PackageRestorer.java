@@ -13,7 +13,7 @@ record PackageRestorer(TargetCard card, SettingsCopy copy) {
   void addRepositories() {
     for (String line : copy.lines(SettingsCopy.REPOSITORIES)) {
       String name = SettingsCopy.nameOf(SettingsCopy.REPOSITORIES, line);
-      if (!card.isOpen(name) || card.survey().values("repository").contains(line)) {
+      if (!card.isOpen(name) || card.survey().repositories().contains(line)) {
         continue;
       }
       Commands.Outcome checked = card.run(Content.of(line + "\n"), "check_repository");
@@ -30,8 +30,7 @@ record PackageRestorer(TargetCard card, SettingsCopy copy) {
   }
 
   void addPackages() {
-    List<String> world =
-        card.survey().values("package").stream().map(ServiceRules::packageName).toList();
+    List<String> world = card.survey().packages().stream().map(ServiceRules::packageName).toList();
     boolean lacksRepository = card.isWaitingFor(copy, SettingsCopy.REPOSITORIES);
     for (String line : copy.lines(SettingsCopy.PACKAGES)) {
       String name = SettingsCopy.nameOf(SettingsCopy.PACKAGES, line);

@@ -98,7 +98,7 @@ public record RestoreSettings(UpContext context, HostRole role) implements Fleet
 
   /** Returns the copy of the card before this one, unless this one has had its turn. */
   private Optional<OldCard> oldCard(ReachedHost host) {
-    Optional<String> id = host.report().value("settings-id");
+    Optional<String> id = host.report().settingsId();
     if (id.isPresent() && pending(host).isEmpty()) {
       return Optional.empty();
     }
@@ -114,7 +114,7 @@ public record RestoreSettings(UpContext context, HostRole role) implements Fleet
 
   /** Returns the names of what an earlier run could not bring back on this card. */
   private Set<String> pending(ReachedHost host) {
-    return host.report().value("settings-id").flatMap(folder(host)::pending).orElse(Set.of());
+    return host.report().settingsId().flatMap(folder(host)::pending).orElse(Set.of());
   }
 
   private SettingsFolder folder(ReachedHost host) {
@@ -154,7 +154,7 @@ public record RestoreSettings(UpContext context, HostRole role) implements Fleet
 
   /** Notes here what is left to do, before the card gets the ID that ends its turn. */
   private void noteTurn(ReachedHost host, List<String> pending) {
-    Optional<String> known = host.report().value("settings-id");
+    Optional<String> known = host.report().settingsId();
     String id = known.orElseGet(FetchSettings::newId);
     folder(host).noteRestored(id, pending);
     if (known.isEmpty()) {
@@ -261,7 +261,7 @@ public record RestoreSettings(UpContext context, HostRole role) implements Fleet
       Optional<ReachedHost> again =
           HostSurvey.poll(context.ssh(), List.of(host.destination()), context.terminal())
               .awaited()
-              .filter(now -> !now.report().value("boot").equals(host.report().value("boot")));
+              .filter(now -> !now.report().boot().equals(host.report().boot()));
       if (again.isPresent()) {
         HostSurvey.lockAgain(again.get());
         context.view().idle(host.destination(), "restarted");

@@ -238,7 +238,7 @@ public record SettingsCopy(Map<String, Content> parts) {
 
   /** Returns true if the copy is of this card, though the card may have lost its ID. */
   boolean isOf(CardSurvey card) {
-    return !Collections.disjoint(lines(HOST_KEYS), card.values("host-key"));
+    return !Collections.disjoint(lines(HOST_KEYS), card.hostKeys());
   }
 
   boolean isOfPi(ReachedHost host) {

@@ -80,7 +80,7 @@ final class UnkeptChanges {
    */
   Map<String, String> besides(FileTree kept, Set<String> refused) {
     addMovedFolders(kept);
-    card.values("variable").forEach(this::addVariable);
+    card.k3sVariables().forEach(this::addVariable);
     if (card.isAudited()) {
       addPaths(kept, refused);
       addLines();
@@ -168,10 +168,10 @@ final class UnkeptChanges {
 
   private void addLines() {
     String logins = PathRules.Never.LOGINS.reason;
-    card.values("account").forEach(name -> unkept.put("the account " + name, logins));
-    card.values("password").forEach(name -> unkept.put("the password of " + name, logins));
+    card.accounts().forEach(name -> unkept.put("the account " + name, logins));
+    card.accountsWithPassword().forEach(name -> unkept.put("the password of " + name, logins));
 
-    card.values("deleted").stream()
+    card.deleted().stream()
         .filter(path -> !rules.isNotTheOwners(path) && !card.differs(FileTree.parent(path)))
         .forEach(path -> unkept.put(path, "you have deleted it, and a new card has it again"));
   }

@@ -41,7 +41,7 @@ record Machine(ReachedHost host, boolean isMember, Optional<String> node, boolea
   }
 
   Optional<String> cardId() {
-    return host.report().value("card-id").filter(id -> id.matches("[0-9a-f]{12}"));
+    return host.report().cardId();
   }
 
   HostFailure failure(String cause, String remedy) {

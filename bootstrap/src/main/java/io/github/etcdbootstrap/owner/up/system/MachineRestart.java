@@ -100,8 +100,8 @@ record MachineRestart(
 
   /** Returns why the etcd of a host is not healthy, as far as the host tells. */
   private static String reason(ReachedHost host) {
-    if (host.report().version().isPresent()) {
-      return host.report().metric("server_has_leader") == 0
+    if (host.report().etcd().version().isPresent()) {
+      return !host.report().etcd().hasLeader()
           ? "it runs, but has no leader"
           : "it runs, but fails its health check";
     }
@@ -175,7 +175,7 @@ record MachineRestart(
   }
 
   private boolean hasRestarted(HostReport report) {
-    return !report.value("boot").equals(machine.host().report().value("boot"));
+    return !report.boot().equals(machine.host().report().boot());
   }
 
   /**

@@ -109,7 +109,7 @@ record MachineUpdater(
     try {
       wanted.install(view());
       tryNewLogin();
-      boolean isOutdated = machine().host().again().report().value("outdated").isPresent();
+      boolean isOutdated = machine().host().again().report().isOutdated();
       stopTimer();
       return isOutdated || wanted.hasFirmware();
     } catch (SshException e) {

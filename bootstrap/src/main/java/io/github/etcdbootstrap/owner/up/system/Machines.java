@@ -25,7 +25,7 @@ record Machines(List<Machine> all) {
             .map(host -> new Machine(host, false, nodes.node(host).map(K3sNode::name)));
     Stream<Machine> last =
         fleet.hosts().stream()
-            .sorted(Comparator.comparing(host -> host.report().isLeader()))
+            .sorted(Comparator.comparing(host -> host.report().etcd().isLeader()))
             .map(host -> new Machine(host, true, nodes.node(host).map(K3sNode::name)));
     return new Machines(Stream.concat(first, last).toList());
   }

@@ -6,7 +6,6 @@ import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.owner.up.gate.MemberGate;
-import io.github.etcdbootstrap.owner.up.host.HostReport;
 import io.github.etcdbootstrap.owner.up.host.KnownReasons;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
@@ -26,9 +25,7 @@ import java.util.stream.Stream;
  * @param release the release of Alpine to which it would go; empty to stay
  * @param report the output of the script `update`
  */
-record PackageUpdate(ReachedHost host, Optional<String> release, HostReport report) {
-  /** The free space in megabytes that the card needs. Etcd and K3s need most of it. */
-  private static final int LEAST_FREE = 500;
+record PackageUpdate(ReachedHost host, Optional<String> release, UpdatePlan report) {
 
   /** A line of apk such as `Upgrading musl (1.2.5-r8 -> 1.2.5-r9)`. */
   private static final Pattern CHANGE = Pattern.compile("(\\w+) (\\S+).*");
@@ -56,16 +53,16 @@ record PackageUpdate(ReachedHost host, Optional<String> release, HostReport repo
     String[] words = Stream.concat(Stream.of("plan"), release.stream()).toArray(String[]::new);
     HostCall plan = HostScript.UPDATE.call(words).within(PLAN_TIMEOUT);
     return new PackageUpdate(
-        host, release, new HostReport(host.ask("the state of its system", plan)));
+        host, release, UpdatePlan.parse(host.ask("the state of its system", plan)));
   }
 
   boolean isEmpty() {
-    return release.isEmpty() && report.values("change").isEmpty() && !wasCut();
+    return release.isEmpty() && report.changes().isEmpty() && !wasCut();
   }
 
   /** Returns whether the power was cut during an earlier update, which is not finished. */
   boolean wasCut() {
-    return report.value("cut").isPresent();
+    return report.wasCut();
   }
 
   /** Returns whether the host has to restart, although the kernel and its programs are current. */
@@ -74,7 +71,7 @@ record PackageUpdate(ReachedHost host, Optional<String> release, HostReport repo
   }
 
   private List<String> packages(String change) {
-    return report.values("change").stream()
+    return report.changes().stream()
         .map(CHANGE::matcher)
         .filter(line -> line.matches() && line.group(1).matches(change))
         .map(line -> SafeText.text(line.group(2)))
@@ -85,7 +82,7 @@ record PackageUpdate(ReachedHost host, Optional<String> release, HostReport repo
   String words() {
     List<String> removed = packages("Purging");
     List<String> older = packages("Downgrading");
-    int others = report.values("change").size() - removed.size();
+    int others = report.changes().size() - removed.size();
     return Stream.of(
             release.map("go to Alpine "::concat),
             Optional.of("finish an interrupted update").filter(any -> wasCut()),
@@ -103,8 +100,8 @@ record PackageUpdate(ReachedHost host, Optional<String> release, HostReport repo
   /** Returns the repositories that do not follow the new release, and provide no new package. */
   private List<String> kept() {
     List<String> sources =
-        report.values("from").stream().flatMap(line -> Stream.of(line.split(" "))).toList();
-    return report.values("other").stream()
+        report.sources().stream().flatMap(line -> Stream.of(line.split(" "))).toList();
+    return report.otherRepositories().stream()
         .map(String::strip)
         .filter(line -> !sources.contains(line))
         .map(SafeText::uri)
@@ -136,40 +133,31 @@ record PackageUpdate(ReachedHost host, Optional<String> release, HostReport repo
 
   /** Returns what would make the update fail. An interrupted one was checked before it began. */
   List<Problem> problems() {
-    Optional<AlpineRelease> current =
-        report.value("alpine").filter(any -> !wasCut()).flatMap(AlpineRelease::find);
+    Optional<AlpineRelease> current = report.current().filter(any -> !wasCut());
     Optional<AlpineRelease> wanted = release.flatMap(AlpineRelease::find);
     Optional<ReleaseCheck> check =
         current.map(now -> new ReleaseCheck(host, now, wanted.orElse(now), report));
     List<Problem> all = new ArrayList<>();
     check
         .flatMap(ReleaseCheck::skippedRelease)
-        .or(() -> report.value("unreachable").map(why -> failure(unreadable(why), why)))
-        .or(
-            () ->
-                report.value("conflict").map(why -> failure("apk cannot update its packages", why)))
+        .or(() -> report.unreachable().map(why -> failure(unreadable(why), why)))
+        .or(() -> report.conflict().map(why -> failure("apk cannot update its packages", why)))
         .or(() -> check.flatMap(ReleaseCheck::otherRelease))
         .ifPresent(all::add);
-    room("free", "its card", LEAST_FREE).ifPresent(all::add);
+    report.card().flatMap(room -> lack(room, "its card")).ifPresent(all::add);
     if (packages("\\w+").stream().anyMatch(name -> name.matches("linux-.*|" + FIRMWARE))) {
-      room("boot", "its boot partition", 0).ifPresent(all::add);
+      report.boot().flatMap(room -> lack(room, "its boot partition")).ifPresent(all::add);
     }
     return all;
   }
 
-  /** Checks a line with the free megabytes, and those that are needed if it says so. */
-  private Optional<Problem> room(String key, String place, int least) {
-    String[] words = report.value(key).orElse("").split(" ");
-    if (!words[0].matches("\\d{1,9}")) {
-      return Optional.empty();
-    }
-    int free = Integer.parseInt(words[0]);
-    int needed = words.length > 1 ? Integer.parseInt(words[1]) : least;
-    return free >= needed
+  private Optional<Problem> lack(UpdatePlan.Room room, String place) {
+    return room.free() >= room.needed()
         ? Optional.empty()
         : Optional.of(
             host.problem(
-                "%s has %d MB free, and the update needs %d MB".formatted(place, free, needed),
+                "%s has %d MB free, and the update needs %d MB"
+                    .formatted(place, room.free(), room.needed()),
                 "delete files that you do not need there, then run the same command again"));
   }
 

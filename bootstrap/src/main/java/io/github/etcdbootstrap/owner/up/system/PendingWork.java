@@ -55,7 +55,7 @@ record PendingWork(
       return Optional.of(new PendingWork(machine, work, update, update.get().problems()));
     } else if ((isWanted || isUpdating)
         && restarts.isEmpty()
-        && machine.host().report().value("outdated").isPresent()) {
+        && machine.host().report().isOutdated()) {
       return Optional.of(of(machine, Work.RESTART));
     }
     if (restarts.filter(wanted -> !wanted.isDone(machine)).isPresent()) {
@@ -71,7 +71,7 @@ record PendingWork(
   }
 
   private static Optional<AlpineRelease> releaseOf(Machine machine) {
-    return machine.host().report().value("system").flatMap(AlpineRelease::find);
+    return machine.host().report().system().flatMap(AlpineRelease::find);
   }
 
   /** Returns whether a machine runs a later release than was requested, as a new card may. */

@@ -2,7 +2,6 @@ package io.github.etcdbootstrap.owner.up.system;
 
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.core.text.SafeText;
-import io.github.etcdbootstrap.owner.up.host.HostReport;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import java.util.List;
 import java.util.Optional;
@@ -18,7 +17,7 @@ import java.util.stream.Stream;
  * @param report the plan of the script `update`
  */
 record ReleaseCheck(
-    ReachedHost host, AlpineRelease current, AlpineRelease wanted, HostReport report) {
+    ReachedHost host, AlpineRelease current, AlpineRelease wanted, UpdatePlan report) {
   private static final Pattern NEW_RELEASE =
       Pattern.compile("\\w+ alpine-release \\(.* -> (.*)\\)");
 
@@ -40,7 +39,7 @@ record ReleaseCheck(
   /** Returns the problem if apk would install another release, or packages of another one. */
   Optional<Problem> otherRelease() {
     Optional<String> version =
-        report.values("change").stream()
+        report.changes().stream()
             .map(NEW_RELEASE::matcher)
             .filter(Matcher::matches)
             .map(line -> line.group(1))
@@ -75,7 +74,7 @@ record ReleaseCheck(
 
   /** Returns a repository with a package that only other branches of Alpine offer. */
   private Optional<String> foreignSource() {
-    return report.values("from").stream()
+    return report.sources().stream()
         .map(line -> List.of(line.strip().split(" +")))
         .filter(urls -> urls.stream().allMatch(this::isForeign))
         .map(urls -> urls.get(0))
@@ -91,7 +90,7 @@ record ReleaseCheck(
     Stream<String> names =
         Stream.concat(
             Stream.of(branch.group(1)),
-            report.values("index").stream()
+            report.indexes().stream()
                 .filter(line -> line.endsWith("[" + url + "]"))
                 .map(line -> line.split(" ")[0]));
     return branch.group(1).equals("edge")

@@ -49,7 +49,7 @@ record RequestedRestarts(Instant since, Map<String, String> boots) {
   }
 
   private static String boot(Machine machine) {
-    return machine.host().report().value("boot").orElse("");
+    return machine.host().report().boot().orElse("");
   }
 
   boolean isDone(Machine machine) {

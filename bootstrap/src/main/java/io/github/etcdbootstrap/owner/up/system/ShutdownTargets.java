@@ -170,10 +170,10 @@ record ShutdownTargets(List<Machine> machines, List<Problem> leftOut) {
   /** Returns the members whose etcd answers: the healthy ones, then those with the newest data. */
   List<ReachedHost> runningMembers() {
     return hosts().stream()
-        .filter(host -> host.report().isHealthy() || host.report().dataRevision() > 0)
+        .filter(host -> host.report().isHealthy() || host.report().etcd().revision() > 0)
         .sorted(
             Comparator.comparing((ReachedHost host) -> !host.report().isHealthy())
-                .thenComparing(host -> -host.report().dataRevision()))
+                .thenComparing(host -> -host.report().etcd().revision()))
         .toList();
   }
 }

@@ -15,14 +15,22 @@ import io.github.etcdbootstrap.core.host.OutputListener;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.program.Program;
+import io.github.etcdbootstrap.core.text.KeyLines;
 import io.github.etcdbootstrap.owner.up.contract.Contract.Case;
-import io.github.etcdbootstrap.owner.up.host.HostReport;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 
 /** The scripts that change Alpine or take a machine down. The agent is gone after them. */
 record MachineCases(Contract on) {
+  /** The arguments with which the script `install` erases a card. */
+  private enum Card {
+    DISK,
+    SECTORS,
+    BOOT,
+    NUMBER
+  }
+
   List<Case> all() {
     return List.of(
         new Case("ssh keys", this::keys),
@@ -55,7 +63,7 @@ record MachineCases(Contract on) {
     on.expect(4, UPDATE.call("run").withInput(Program.script("ssh/gate")), 0);
     on.expect(4, UPDATE.call("keep"), 0);
     on.expect(4, UPDATE.call("plan"), 0, "!change .*");
-    String boot = on.look(4, "outdated kernel", "updated \\d+").value("boot").orElseThrow();
+    String boot = on.look(4, "outdated kernel", "updated \\d+").boot().orElseThrow();
     on.takeDown(4, "restart");
     on.await(4, LOOK.call(), 0, "!boot " + boot, "!outdated .*");
   }
@@ -83,8 +91,9 @@ record MachineCases(Contract on) {
     Content overlay = on.fleet.insertImage();
     on.await(pi, LOOK.call(), 0, "root tmpfs", "card \\S+");
     on.expect(pi, CARD.call("x-k3s-m-6").withInput(overlay), 0);
-    HostReport card =
-        new HostReport(
+    KeyLines<Card> card =
+        new KeyLines<>(
+            Card.class,
             on.expect(
                 pi,
                 INSTALL.call(),
@@ -95,9 +104,7 @@ record MachineCases(Contract on) {
                 "number \\S+",
                 "!(lacks|installed) .*"));
     List<String> words =
-        Stream.of("disk", "sectors", "boot", "number")
-            .map(key -> card.value(key).orElseThrow())
-            .toList();
+        Stream.of(Card.values()).map(key -> card.first(key).orElseThrow()).toList();
     on.expect(pi, INSTALL.call(words), 0);
     on.expect(pi, INSTALL.call(), 0, "installed yes");
     on.expect(pi, SET_CLOCK.call("2000000000"), 0);

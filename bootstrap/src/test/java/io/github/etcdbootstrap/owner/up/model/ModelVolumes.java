@@ -3,8 +3,8 @@ package io.github.etcdbootstrap.owner.up.model;
 import io.github.etcdbootstrap.core.k3s.LocalVolume;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.HostPath;
+import io.github.etcdbootstrap.core.text.KeyLines;
 import io.github.etcdbootstrap.core.text.Unchecked;
-import io.github.etcdbootstrap.owner.up.host.HostReport;
 import io.github.etcdbootstrap.owner.up.host.HostSnapshot;
 import java.security.MessageDigest;
 import java.util.Base64;
@@ -109,7 +109,7 @@ public record ModelVolumes(ModelPi pi) {
 
   /** Runs `k3s-volumes`. With `--for-up`, the input has the settings. */
   String run(List<String> words, String input) {
-    Settings settings = input.isEmpty() ? own() : new Settings(new HostReport(input));
+    Settings settings = input.isEmpty() ? own() : new Settings(new KeyLines<>(Key.class, input));
     switch (words.get(0)) {
       case "install" -> pi.write(JOB, "installed");
       case "remove" -> pi.delete(JOB, SETTINGS + "/settings");
@@ -133,18 +133,25 @@ public record ModelVolumes(ModelPi pi) {
     return "";
   }
 
-  private record Settings(HostReport lines) {
-    String get(String key) {
-      return lines.value(key).orElse("");
+  private enum Key {
+    NAME,
+    PASSWORD,
+    STORE,
+    FOLDER
+  }
+
+  private record Settings(KeyLines<Key> lines) {
+    String get(Key key) {
+      return lines.first(key).orElse("");
     }
 
     String repository() {
-      return "/var/lib/volume-store/copies/%s/%s".formatted(get("name"), get("password"));
+      return "/var/lib/volume-store/copies/%s/%s".formatted(get(Key.NAME), get(Key.PASSWORD));
     }
 
     String login() {
-      byte[] derived = Content.of(Content.of("login " + get("password")).sum().hex()).bytes();
-      return get("name")
+      byte[] derived = Content.of(Content.of("login " + get(Key.PASSWORD)).sum().hex()).bytes();
+      return get(Key.NAME)
           + ":{SHA}"
           + Base64.getEncoder()
               .encodeToString(
@@ -154,7 +161,8 @@ public record ModelVolumes(ModelPi pi) {
 
   private Settings own() {
     return new Settings(
-        new HostReport(
+        new KeyLines<>(
+            Key.class,
             pi.read(SETTINGS + "/settings") + "\npassword " + pi.read(SETTINGS + "/password")));
   }
 
@@ -166,7 +174,7 @@ public record ModelVolumes(ModelPi pi) {
 
   /** Returns the stores that this node could not use tonight. */
   public List<String> unusableStores() {
-    return own().lines.values("store").stream()
+    return own().lines.all(Key.STORE).stream()
         .filter(
             store ->
                 reach(store, own())
@@ -178,7 +186,7 @@ public record ModelVolumes(ModelPi pi) {
   /** Copies a volume as the nightly job does, and returns whether any store took it. */
   public boolean copy(String folder) {
     List<ModelPi> stores =
-        own().lines.values("store").stream()
+        own().lines.all(Key.STORE).stream()
             .flatMap(store -> reach(store, own()).stream())
             .filter(store -> store.disk().isWritable())
             .toList();
@@ -207,7 +215,7 @@ public record ModelVolumes(ModelPi pi) {
   }
 
   private String list(Settings settings) {
-    return settings.lines.values("store").stream()
+    return settings.lines.all(Key.STORE).stream()
         .flatMap(
             address ->
                 reach(address, settings)
@@ -223,7 +231,7 @@ public record ModelVolumes(ModelPi pi) {
     ModelPi store =
         reach(source[0], settings)
             .orElseThrow(() -> new ScriptExit(1, "the store does not answer"));
-    String folder = settings.get("folder");
+    String folder = settings.get(Key.FOLDER);
     if (pi.has(folder + "/data")) {
       pi.write(
           "%s.before-%s/data".formatted(folder, HostSnapshot.timestamp(pi.fleet.now())),
