@@ -139,7 +139,8 @@ record UpSteps(
     Optional<Destination> removed =
         options.job(Job.RemovalJob.class).map(job -> context.line().hosts().get(0));
     return List.of(
-        Stage.essential(new ReadBackup(restore), new LookAtHosts(context, removed.isEmpty())),
+        Stage.essential(
+            new ReadBackup(restore), new LookAtHosts(context, options.agents(), removed.isEmpty())),
         Stage.essential(new LockHosts(context, MEMBER)).when(Fleet::isFirstPass),
         Stage.essential(
             new CheckFilesForK3s(k3s().files()),
@@ -147,11 +148,7 @@ record UpSteps(
             new CheckK3sInput(seed().folder(), k3s().line(), !options.jobs().isEmpty(), view()),
             new ReadOwnStore(seed().folder(), view()),
             new RemoveHost(context, removed, options.yes()),
-            new FindAgents(
-                context,
-                options.agents(),
-                fleet ->
-                    !fleet.healthy().isEmpty() || lockout.isPresent() || Lockout.isRunning(seed())),
+            new FindAgents(context, options.agents()),
             new CheckK3sOptions(context, k3s(), !options.agents().isEmpty()),
             new AdoptSpareCards(
                 context, options.edits().spare(), lockout.flatMap(Job.LockoutJob::stolen)),
@@ -192,7 +189,7 @@ record UpSteps(
             new ApplyOnHosts(context),
             new FindLeader(context),
             new ShrinkDatabases(context, options.job(Job.DefragJob.class).isPresent()),
-            new FindAgents(context, options.agents(), fleet -> !fleet.usable().isEmpty())),
+            new FindAgents(context, options.agents())),
         Stage.of(
             Subject.K3S_SERVERS,
             "restoring K3s' volumes and starting K3s",
@@ -314,17 +311,17 @@ record UpSteps(
             new ReportK3sNeeds(view()),
             new ShareTimeZone(OwnersTimeZone.ofThisMachine()),
             new EnableVolumeBackups(context, /* isForStores= */ false),
-            new EnableVolumeBackups(context, /* isForStores= */ true),
-            new NoteVolumeDisks(context)),
+            new EnableVolumeBackups(context, /* isForStores= */ true)),
         Stage.of(
                 Subject.VOLUMES,
                 "restoring the volume",
                 new RestoreVolume(context, options.job(Job.VolumeRestoreJob.class), options.yes()))
             .when(not(Fleet::isCancelled)),
-        Stage.essential(
-            new ShareSeed(context),
-            new NameExpiringCertificates(seed(), view()),
-            new FetchSettings(context)),
+        Stage.essential(new ShareSeed(context), new NameExpiringCertificates(seed(), view())),
+        Stage.of(
+            Subject.OTHER,
+            "noting your settings and disks",
+            new FetchSettings(context).beside(new NoteVolumeDisks(context))),
         Stage.of(
                 Subject.SYSTEM,
                 "finishing updates and restarts",
@@ -363,8 +360,8 @@ record UpSteps(
 
   /** Returns the steps of a job that runs in place of all others, and so repairs nothing. */
   Optional<Stage> alone() {
-    FleetStep look = new LookAtHosts(context, /* adoptsSpareCards= */ false);
-    FleetStep agents = new FindAgents(context, List.of(), any -> true);
+    FleetStep look = new LookAtHosts(context, List.of(), /* adoptsSpareCards= */ false);
+    FleetStep agents = new FindAgents(context, List.of());
     if (options.job(Job.DestroyJob.class).isPresent()) {
       return Optional.of(
           Stage.essential(

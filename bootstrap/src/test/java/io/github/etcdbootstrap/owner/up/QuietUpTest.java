@@ -12,7 +12,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Holds what `up` does to a cluster that needs nothing. */
 class QuietUpTest {
@@ -54,5 +58,40 @@ class QuietUpTest {
           .as("%s fails: %s", run.calls().get(failing), run)
           .isTrue();
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3, 30})
+  void needsTwelveRoundsForAnyNumberOfAgents(int agents) {
+    ModelFleet fleet = ModelFleets.complete();
+    fleet
+        .type(
+            Stream.generate(() -> " --agent " + fleet.addPi().login())
+                .limit(agents - 1)
+                .collect(Collectors.joining("", "up", "")))
+        .expect(0);
+
+    ModelRun run = fleet.type("up").expect(0);
+
+    System.out.printf("%d agents: %d rounds, %d calls%n", agents, run.rounds(), run.calls().size());
+    assertThat(run.rounds()).as("%s", run.calls()).isLessThanOrEqualTo(12);
+    assertThat(run.pisOf("lock")).startsWith(1, 2, 3).hasSize(3 + agents);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "up",
+        "up --plan",
+        "up root@192.168.7.13",
+        "up root@192.168.7.14",
+        "up --volume-copies off",
+        "host remove x-k3s-m-3 --yes"
+      })
+  void waitsOnceForAllSilentPis(String line) {
+    ModelFleet fleet = ModelFleets.withTwoAgents();
+    Stream.of(3, 4, 7).map(fleet::pi).forEach(ModelPi::cutPower);
+
+    assertThat(fleet.type(line).timeouts()).isEqualTo(1);
   }
 }

@@ -1,6 +1,7 @@
 package io.github.etcdbootstrap.owner.up.agent;
 
 import io.github.etcdbootstrap.core.model.Member;
+import io.github.etcdbootstrap.core.seed.PreparedCards;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
@@ -14,6 +15,7 @@ import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.FleetStep;
 import io.github.etcdbootstrap.owner.up.step.HostRole;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,15 +23,13 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Connects to the K3s agents, and keeps them apart from the members before any host is changed, so
- * that none becomes the other one by accident. An agent is repaired as one, however it was named.
+ * Connects to the K3s agents that have not been tried yet, and keeps all apart from the members
+ * before any host is changed, so that none becomes the other one by accident. An agent is repaired
+ * as one, however it was named.
  *
  * @param typed the hosts that become agents
- * @param isNeeded tells whether any step can use the listed agents; one that is off takes seconds
- *     to give no answer
  */
-public record FindAgents(UpContext context, List<Destination> typed, Predicate<Fleet> isNeeded)
-    implements FleetStep {
+public record FindAgents(UpContext context, List<Destination> typed) implements FleetStep {
   @Override
   public Changes changes(Fleet fleet) {
     Progress view = context.view();
@@ -47,17 +47,15 @@ public record FindAgents(UpContext context, List<Destination> typed, Predicate<F
           "%s is a K3s agent, and is repaired as one. To make it a member, first run: %s"
               .formatted(agent.label(), removal(agent.name())));
     }
-    // An agent may have started or stopped while the members were changed.
-    HostSurvey known =
-        fleet.isChanged()
-            ? new HostSurvey(fleet.survey(HostRole.AGENT).again().hosts(), List.of())
-            : fleet.survey(HostRole.AGENT);
-    HostSurvey first =
-        withMore(known.plus(new HostSurvey(likeMembers.hosts(), List.of())), typed.stream());
+    HostSurvey known = known(fleet);
+    HostSurvey asAgents =
+        new HostSurvey(
+            likeMembers.hosts(), likeMembers.only(list().all()::containsValue).missing());
+    HostSurvey first = withMore(known.plus(asAgents.only(to -> !known.has(to))), typed.stream());
     List<String> reached = first.hosts().stream().map(ReachedHost::name).toList();
     Stream<Destination> listed =
         list().all().entrySet().stream()
-            .filter(agent -> isNeeded.test(fleet) && !isMember(agent.getKey(), agent.getValue()))
+            .filter(agent -> !isMember(agent.getKey(), agent.getValue()))
             .filter(agent -> !reached.contains(agent.getKey()))
             .map(Map.Entry::getValue);
     HostSurvey agents = withMore(first, listed);
@@ -71,12 +69,32 @@ public record FindAgents(UpContext context, List<Destination> typed, Predicate<F
         .thenRun(() -> updateList(agents));
   }
 
+  /**
+   * Returns the agents that were tried before, and still belong to the cluster. One may have
+   * stopped while the members were changed. A silent one is only tried again if it is expected to
+   * boot.
+   */
+  private HostSurvey known(Fleet fleet) {
+    Collection<Destination> listed = list().all().values();
+    HostSurvey known =
+        fleet
+            .survey(HostRole.AGENT)
+            .only(
+                to ->
+                    listed.contains(to)
+                        || typed.contains(to)
+                        || context.line().hosts().contains(to));
+    if (!fleet.isChanged()) {
+      return known;
+    }
+    List<PreparedCards.Card> cards = new PreparedCards(context.seed().folder()).unused();
+    Predicate<Destination> boots =
+        to -> typed.contains(to) || cards.stream().anyMatch(card -> to.leadsTo(card.host()));
+    return new HostSurvey(known.again().hosts(), known.only(boots.negate()).missing());
+  }
+
   private HostSurvey withMore(HostSurvey known, Stream<Destination> logins) {
-    List<Destination> more =
-        logins
-            .filter(login -> known.only(login::equals).equals(HostSurvey.NONE))
-            .distinct()
-            .toList();
+    List<Destination> more = logins.filter(login -> !known.has(login)).distinct().toList();
     return known.plus(HostSurvey.of(context.ssh(), more, context.terminal(), context.view()));
   }
 

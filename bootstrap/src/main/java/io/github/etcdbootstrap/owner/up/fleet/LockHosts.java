@@ -13,11 +13,13 @@ public record LockHosts(UpContext context, HostRole role) implements UnplannedSt
 
   @Override
   public Fleet run(Fleet fleet) {
+    if (role == HostRole.MEMBER) {
+      return fleet.with(fleet.survey().locked(context.view()));
+    }
     // An agent that was typed like a member was locked as one.
-    Predicate<Destination> isLocked =
-        to -> role == HostRole.AGENT && context.line().hosts().contains(to);
+    Predicate<Destination> isLocked = context.line().hosts()::contains;
     HostSurvey all = fleet.survey(role);
     return fleet.with(
-        role, all.only(isLocked).plus(all.only(isLocked.negate()).locked(context.view())));
+        role, all.only(isLocked).plus(all.only(isLocked.negate()).lockedTogether(context.view())));
   }
 }

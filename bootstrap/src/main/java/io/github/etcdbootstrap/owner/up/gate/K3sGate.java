@@ -18,7 +18,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -157,9 +156,7 @@ public record K3sGate(
 
   /** Asks several hosts at once. */
   public Map<ReachedHost, K3sState> states(List<ReachedHost> hosts) {
-    Map<ReachedHost, K3sState> states = new ConcurrentHashMap<>();
-    HostTasks.forEach(hosts, host -> states.put(host, state(host)));
-    return states;
+    return HostTasks.byHost(hosts, this::state);
   }
 
   /**

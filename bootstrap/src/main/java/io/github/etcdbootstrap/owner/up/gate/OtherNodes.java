@@ -16,7 +16,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -64,12 +63,12 @@ record OtherNodes(K3sGate gate, List<ReachedHost> reached, List<String> absent) 
 
   /** Waits a little for all to be ready, and returns a refusal with this reason if they are not. */
   Optional<Refusal> objection(String reason) {
-    Map<ReachedHost, K3sState> states = new ConcurrentHashMap<>();
+    Map<ReachedHost, K3sState> states = new HashMap<>();
     Deadline.in(gate.context().clock(), PATIENCE)
         .await(
             PAUSE,
             () -> {
-              HostTasks.forEach(reached, host -> states.put(host, state(host)));
+              states.putAll(HostTasks.byHost(reached, this::state));
               return !absent.isEmpty() || states.values().stream().allMatch(K3sState.READY::equals);
             });
     List<String> down = new ArrayList<>(absent);

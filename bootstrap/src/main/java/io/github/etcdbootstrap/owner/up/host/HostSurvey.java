@@ -178,6 +178,11 @@ public record HostSurvey(List<ReachedHost> hosts, List<Missing> missing) {
         missing.stream().filter(host -> which.test(host.destination())).toList());
   }
 
+  /** Returns whether this login was tried, with or without success. */
+  public boolean has(Destination login) {
+    return !only(login::equals).equals(NONE);
+  }
+
   /** Returns the hosts of both surveys. */
   public HostSurvey plus(HostSurvey more) {
     return new HostSurvey(
@@ -264,15 +269,24 @@ public record HostSurvey(List<ReachedHost> hosts, List<Missing> missing) {
   public HostSurvey locked(Progress progress) {
     boolean waited =
         hosts.stream()
-            .filter(host -> host.identity().root())
             .sorted(Comparator.comparing(host -> host.report().address().toString()))
             .map(host -> lock(host, progress))
             .reduce(false, Boolean::logicalOr);
     return waited ? new HostSurvey(HostTasks.map(hosts, ReachedHost::again), missing) : this;
   }
 
+  /**
+   * Locks agents all at once. The members' locks, which come first, keep two runs from a deadlock.
+   */
+  public HostSurvey lockedTogether(Progress progress) {
+    return HostTasks.map(hosts, host -> lock(host, progress)).contains(true) ? again() : this;
+  }
+
   /** Locks a host, and returns true if it had to wait for another machine, or for an update. */
   private static boolean lock(ReachedHost host, Progress progress) {
+    if (!host.identity().root()) {
+      return false;
+    }
     AtomicBoolean waited = new AtomicBoolean();
     hold(
         host,

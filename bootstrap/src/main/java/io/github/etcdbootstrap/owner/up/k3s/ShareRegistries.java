@@ -11,6 +11,7 @@ import io.github.etcdbootstrap.owner.up.host.HostFiles;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.ssh.HostScript;
+import io.github.etcdbootstrap.owner.up.ssh.HostTasks;
 import io.github.etcdbootstrap.owner.up.step.Changes;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.FleetStep;
@@ -18,6 +19,7 @@ import io.github.etcdbootstrap.owner.up.step.HostChange;
 import io.github.etcdbootstrap.owner.up.step.HostRole;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -53,10 +55,12 @@ public record ShareRegistries(UpContext context, HostRole role) implements Fleet
             .anyMatch(server -> server.report().hasK3s() && need(server) == Need.WRITE)) {
       return Changes.NONE;
     }
+    List<ReachedHost> nodes =
+        fleet.usable(role).stream().filter(host -> host.report().hasK3s()).toList();
+    Map<ReachedHost, Need> needs = HostTasks.byHost(nodes, this::need);
     return gate.rollout(
-            fleet.usable(role).stream()
-                .filter(host -> host.report().hasK3s() && need(host) != Need.NOTHING),
-            host -> change(gate, host, need(host)))
+            nodes.stream().filter(host -> needs.get(host) != Need.NOTHING),
+            host -> change(gate, host, needs.get(host)))
         .ifFailed(
             any ->
                 "The seed's registries.yaml has not reached all nodes yet. To take it back, undo your edit of %s, then run: %s"

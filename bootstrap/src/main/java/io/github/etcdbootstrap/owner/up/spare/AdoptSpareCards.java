@@ -90,7 +90,12 @@ public record AdoptSpareCards(UpContext context, Optional<String> named, Optiona
             .ifPresent(member -> found.adopt(pi, member));
       }
     }
-    return found.adopted.isEmpty() ? fleet : fleet.with(adopt(found.adopted, fleet));
+    if (found.adopted.isEmpty()) {
+      return fleet;
+    }
+    // A later step connects to the agents that were silent until now.
+    HostSurvey agents = new HostSurvey(fleet.survey(HostRole.AGENT).hosts(), List.of());
+    return fleet.with(adopt(found.adopted, fleet)).with(HostRole.AGENT, agents);
   }
 
   private Fleet withoutReplacedPis(Fleet fleet) {
@@ -151,7 +156,9 @@ public record AdoptSpareCards(UpContext context, Optional<String> named, Optiona
                 cluster ->
                     Stream.concat(
                         cluster.members().stream().filter(m -> isSilent(m, fleet.survey())),
-                        cards.all().isEmpty() ? Stream.empty() : silentAgents(fleet)))
+                        cards.all().isEmpty() || fleet.healthy().isEmpty()
+                            ? Stream.empty()
+                            : silentAgents(fleet)))
             .filter(host -> stolen.filter(host.name()::matchesHostname).isEmpty())
             .toList();
     Found found = new Found(new LinkedHashMap<>(), new ArrayList<>(), new ArrayList<>(silent));

@@ -4,9 +4,11 @@ import io.github.etcdbootstrap.core.port.Daemon;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -16,16 +18,19 @@ import java.util.function.Supplier;
 /** Runs the same task for several hosts at the same time. */
 public final class HostTasks {
   private static final Executor THREADS = task -> Daemon.start("host", task);
-  private static final ThreadLocal<Executor> FOR_HOSTS = ThreadLocal.withInitial(() -> THREADS);
+  private static final ThreadLocal<Supplier<Executor>> FOR_HOSTS =
+      ThreadLocal.withInitial(() -> () -> THREADS);
 
   private HostTasks() {}
 
   /**
    * Does some work in which {@link #map} takes the hosts in turn, so that it can be repeated
    * exactly.
+   *
+   * @param inTurn returns an executor for the tasks of one such call
    */
-  public static <R> R withoutThreads(Supplier<R> work) {
-    FOR_HOSTS.set(Runnable::run);
+  public static <R> R withoutThreads(Supplier<Executor> inTurn, Supplier<R> work) {
+    FOR_HOSTS.set(inTurn);
     try {
       return work.get();
     } finally {
@@ -35,12 +40,20 @@ public final class HostTasks {
 
   /** Runs {@code work} for all hosts, waits for all of them, and returns the results in order. */
   public static <T, R> List<R> map(List<T> hosts, Function<T, R> work) {
+    Executor executor = FOR_HOSTS.get().get();
     List<CompletableFuture<R>> tasks =
         hosts.stream()
-            .map(host -> CompletableFuture.supplyAsync(() -> work.apply(host), FOR_HOSTS.get()))
+            .map(host -> CompletableFuture.supplyAsync(() -> work.apply(host), executor))
             .toList();
     await(CompletableFuture.allOf(tasks.toArray(CompletableFuture[]::new)));
     return tasks.stream().map(CompletableFuture::join).toList();
+  }
+
+  /** Does the same, and returns the result for each host. */
+  public static <T, R> Map<T, R> byHost(List<T> hosts, Function<T, R> work) {
+    Map<T, R> results = new ConcurrentHashMap<>();
+    forEach(hosts, host -> results.put(host, work.apply(host)));
+    return results;
   }
 
   /** Runs {@code work} for all hosts, and waits for all of them. */

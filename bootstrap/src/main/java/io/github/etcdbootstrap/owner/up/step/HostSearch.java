@@ -6,6 +6,7 @@ import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.seed.AgentList;
 import io.github.etcdbootstrap.owner.up.seed.Inventory;
 import io.github.etcdbootstrap.owner.up.seed.SshLogins;
 import io.github.etcdbootstrap.owner.up.seed.StartingHosts;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Finds the hosts of a run, and connects to them.
@@ -31,12 +33,57 @@ public record HostSearch(
   /** A Pi needs up to two minutes. */
   private static final Duration START_TIMEOUT = Duration.ofMinutes(10);
 
-  /** Connects to the named hosts and to all members, and waits for those that are starting. */
-  public HostSurvey look() {
-    HostSurvey first = surveyAll(this::look);
+  /**
+   * Connects to the named hosts, to all members and to the agents, and waits for the members that
+   * are starting. All silent hosts share one timeout.
+   *
+   * @param typedAgents the hosts that become agents
+   */
+  public Fleet lookAtAll(Fleet fleet, List<Destination> typedAgents) {
+    List<Destination> typed =
+        Stream.concat(line.hosts().stream(), typedAgents.stream()).distinct().toList();
+    AgentList list = new AgentList(seed.folder());
+    // A host that the seed does not know may be one of its Pis, whose old address then needs no
+    // try.
+    HostSurvey first =
+        look(typed.stream().filter(to -> !isMember(to) && list.find(to).isEmpty()).toList());
+    List<Destination> members =
+        seed.spec()
+            .map(spec -> others(spec, first.hosts(), Set.copyOf(line.hosts())))
+            .orElse(List.of());
+    List<Destination> agents = new ArrayList<>(list.all().values());
+    agents.removeIf(this::isMember);
+    typed.forEach(to -> list.find(to).ifPresent(agents::remove));
+    first.hosts().forEach(host -> list.find(host).ifPresent(agents::remove));
+    HostSurvey all =
+        lookOnce(
+            first, Stream.of(typed, members, agents).flatMap(List::stream).distinct().toList());
+
+    HostSurvey reached = surveyAll(hosts -> lookOnce(all, hosts));
+    return fleet
+        .with(awaitStart(reached))
+        .with(HostRole.AGENT, all.only(to -> agents.contains(to) || typedAgents.contains(to)));
+  }
+
+  /** Does the same without the agents. */
+  public HostSurvey lookAtMembers() {
+    return awaitStart(surveyAll(this::look));
+  }
+
+  private HostSurvey awaitStart(HostSurvey first) {
     return new StartingHosts(seed, line.timeout(), clock, view)
         .await(first, this::lookAgain)
         .distinct(seed.spec().isPresent());
+  }
+
+  private boolean isMember(Destination login) {
+    return seed.spec().stream().flatMap(spec -> spec.members().stream()).anyMatch(login::leadsTo);
+  }
+
+  /** Returns these hosts in their order, and connects to those that have not been tried yet. */
+  private HostSurvey lookOnce(HostSurvey tried, List<Destination> hosts) {
+    HostSurvey all = tried.plus(look(hosts.stream().filter(to -> !tried.has(to)).toList()));
+    return hosts.stream().map(to -> all.only(to::equals)).reduce(HostSurvey.NONE, HostSurvey::plus);
   }
 
   private HostSurvey look(List<Destination> hosts) {

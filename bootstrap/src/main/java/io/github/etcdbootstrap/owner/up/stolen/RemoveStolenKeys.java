@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.owner.up.stolen;
 import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.login.StolenKeys;
+import io.github.etcdbootstrap.owner.up.ssh.HostTasks;
 import io.github.etcdbootstrap.owner.up.step.Changes;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.FleetStep;
@@ -10,6 +11,7 @@ import io.github.etcdbootstrap.owner.up.step.HostRole;
 import io.github.etcdbootstrap.owner.up.step.Subject;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Takes ssh keys that were stolen earlier off hosts that still let them in. During a lockout, its
@@ -24,8 +26,8 @@ public record RemoveStolenKeys(UpContext context, HostRole role) implements Flee
             ? List.of()
             : fleet.survey(role).hosts();
     List<String> words =
-        hosts.stream()
-            .flatMap(host -> keys.plan(host).map((host.label() + ": ")::concat).stream())
+        HostTasks.map(hosts, host -> keys.plan(host).map((host.label() + ": ")::concat)).stream()
+            .flatMap(Optional::stream)
             .toList();
     return words.isEmpty()
         ? Changes.NONE

@@ -2,30 +2,49 @@ package io.github.etcdbootstrap.owner.up.volumes;
 
 import io.github.etcdbootstrap.core.k3s.K3sNode;
 import io.github.etcdbootstrap.core.k3s.LocalVolume;
-import io.github.etcdbootstrap.core.port.Folder;
+import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.ssh.HostTasks;
+import io.github.etcdbootstrap.owner.up.step.Changes;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
-import io.github.etcdbootstrap.owner.up.step.UnplannedStep;
+import io.github.etcdbootstrap.owner.up.step.FleetStep;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
 /** Notes the disks of those volumes in the seed whose node does not report them itself. */
-public record NoteVolumeDisks(UpContext context) implements UnplannedStep {
+public record NoteVolumeDisks(UpContext context) implements FleetStep {
+  /**
+   * A failure is thrown with the changes, so that it does not stop a step that runs beside this
+   * one.
+   */
   @Override
-  public Fleet run(Fleet fleet) {
-    List<LocalVolume> listed = fleet.stored().volumes();
-    for (ReachedHost host : listed.isEmpty() ? List.<ReachedHost>of() : fleet.allUsable()) {
-      fleet.nodes().node(host).ifPresent(node -> note(context.seed().folder(), host, node, listed));
+  public Changes changes(Fleet fleet) {
+    try {
+      List<LocalVolume> listed = fleet.stored().volumes();
+      List<ReachedHost> hosts =
+          fleet.allUsable().stream()
+              .filter(host -> !listed.isEmpty() && fleet.nodes().node(host).isPresent())
+              .toList();
+      List<Runnable> notes =
+          HostTasks.map(hosts, host -> ask(host, fleet.nodes().node(host).orElseThrow(), listed));
+      return Changes.NONE.thenRun(() -> notes.forEach(Runnable::run));
+    } catch (HostFailure e) {
+      return Changes.NONE.thenRun(
+          () -> {
+            throw e;
+          });
     }
-    return fleet;
   }
 
-  /** A folder that is empty or missing keeps its last note, since its disk may be away. */
-  static void note(Folder seed, ReachedHost host, K3sNode node, List<LocalVolume> listed) {
+  /**
+   * Returns the work that saves the answer. A folder that is empty or missing keeps its last note,
+   * since its disk may be away.
+   */
+  private Runnable ask(ReachedHost host, K3sNode node, List<LocalVolume> listed) {
     List<String> folders = unreported(node, listed);
-    VolumeDisks disks = new VolumeDisks(seed, node);
+    VolumeDisks disks = new VolumeDisks(context.seed().folder(), node);
     Map<String, String> noted = new TreeMap<>(disks.inSeed());
     noted.keySet().retainAll(folders);
     for (VolumeFolders.Place place : new VolumeFolders(host).places(folders)) {
@@ -35,7 +54,7 @@ public record NoteVolumeDisks(UpContext context) implements UnplannedStep {
         noted.putIfAbsent(place.folder(), place.disk());
       }
     }
-    disks.save(noted);
+    return () -> disks.save(noted);
   }
 
   private static List<String> unreported(K3sNode node, List<LocalVolume> listed) {

@@ -76,8 +76,14 @@ public final class ModelFleet implements Clock {
   /** Creates Pis with nothing but Alpine. */
   public ModelFleet(Path home) {
     this.home = home;
-    IntStream.rangeClosed(1, PIS).forEach(number -> pis.add(new ModelPi(this, number)));
-    pis.forEach(ModelPi::newCard);
+    IntStream.range(0, PIS).forEach(any -> addPi());
+  }
+
+  public ModelPi addPi() {
+    ModelPi pi = new ModelPi(this, pis.size() + 1);
+    pis.add(pi);
+    pi.newCard();
+    return pi;
   }
 
   private ModelFleet(ModelFleet other, Path home) {

@@ -91,7 +91,7 @@ final class ModelLook {
             .substring(0, 12));
     say("reached", pi.address);
     say("address", pi.address + " eth0 24");
-    say("mac", "dc:a6:32:00:00:0" + pi.number);
+    say("mac", "dc:a6:32:00:00:%02d".formatted(pi.number));
     say("updated", ModelFleet.START.getEpochSecond());
     sayIf(pi.has(ModelSystem.JAVA), "java", ModelSystem.JAVA);
     sayIf(!pi.system().kernel().equals(pi.read(ModelSystem.KERNEL)), "outdated", "kernel");

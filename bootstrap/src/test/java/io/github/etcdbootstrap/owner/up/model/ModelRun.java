@@ -10,8 +10,11 @@ import java.util.regex.Pattern;
  *
  * @param out all that it has printed, without the path of the seed
  * @param calls such as `x-k3s-m-1 k3s restart`, in their order
+ * @param rounds the logins and calls in sequence
+ * @param timeouts the waits in sequence for a Pi that does not answer
  */
-public record ModelRun(String line, int exit, String out, List<String> calls) {
+public record ModelRun(
+    String line, int exit, String out, List<String> calls, int rounds, int timeouts) {
   public ModelRun expect(int code) {
     assertThat(exit).as(this::toString).isEqualTo(code);
     return this;

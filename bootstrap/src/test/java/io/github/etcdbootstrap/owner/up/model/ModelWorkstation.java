@@ -29,6 +29,8 @@ final class ModelWorkstation implements Workstation, RemoteHosts, ModelFleet.Obs
 
   private final ModelFleet fleet;
   private final ModelScreen view;
+  private final Rounds rounds = new Rounds();
+  private final Rounds timeouts = new Rounds();
   private final List<String> calls = new CopyOnWriteArrayList<>();
 
   ModelWorkstation(ModelFleet fleet, List<String> answers) {
@@ -43,12 +45,15 @@ final class ModelWorkstation implements Workstation, RemoteHosts, ModelFleet.Obs
     try {
       int exit =
           HostTasks.withoutThreads(
+              () -> rounds.sideBySide(timeouts.sideBySide(Runnable::run)),
               () -> exitOf(Shell.split(line.replace("~/", fleet.home + "/") + seed)));
       return new ModelRun(
           line,
           exit,
           String.join("\n", view.said).replace(seed, "").replace(fleet.home + "/", "~/"),
-          List.copyOf(calls));
+          List.copyOf(calls),
+          rounds.count(),
+          timeouts.count());
     } finally {
       fleet.observers.remove(this);
     }
@@ -68,12 +73,17 @@ final class ModelWorkstation implements Workstation, RemoteHosts, ModelFleet.Obs
 
   @Override
   public void after(ModelPi pi, HostCall call) {
+    rounds.add();
     calls.add(pi + " " + call.toString().replaceAll(" +", " "));
   }
 
   @Override
   public RemoteHost connect(Destination to, boolean mayAsk) {
     synchronized (fleet) {
+      rounds.add();
+      if (fleet.at(to.host()).isEmpty()) {
+        timeouts.add();
+      }
       return fleet.at(to.host()).orElseThrow(() -> ModelConnection.silent(to)).connect();
     }
   }
