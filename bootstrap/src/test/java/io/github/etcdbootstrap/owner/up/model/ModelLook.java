@@ -36,6 +36,7 @@ final class ModelLook {
         Program.script("ssh/look")
             .text()
             .replaceFirst("(?s).*\nsha256sum (.*?) 2>/dev/null.*", "$1")
+            .replace("\"$@\"", "$lib/*")
             .replace("$etc", "/etc/etcd-bootstrap")
             .replace("$lib", "/usr/local/lib/etcd-bootstrap")
             .replace("$k3s", ModelK3s.SETTINGS);
