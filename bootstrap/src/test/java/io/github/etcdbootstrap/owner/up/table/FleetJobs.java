@@ -238,7 +238,7 @@ final class FleetJobs {
             .takenBackBy(noRegistries)
             .doneOn(NODES, pi -> pi.k3s().registries().contains("mirror")),
         onHostsToo("k3s-address")
-            .stoppedBy(SERVERS_START)
+            .stoppedBy(BAD_START)
             .takenBackBy(noAddress)
             .doneOn(MEMBERS, pi -> pi.sharedAddress().canHold(ADDRESS)),
         FleetJob.of(
