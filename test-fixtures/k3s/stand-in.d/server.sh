@@ -1,4 +1,4 @@
-# shellcheck shell=sh disable=SC2154,SC2034,SC2086 # The parts share their variables, which have no blanks.
+# shellcheck shell=dash disable=SC2154,SC2034,SC2086 # The parts share their variables, which have no blanks.
 # The start of a server, and its main loop.
 
 # The first server locks its key with an empty value until it has saved its CAs there. If it failed meanwhile, the next
