@@ -43,8 +43,7 @@ public record HostSearch(
     List<Destination> typed =
         Stream.concat(line.hosts().stream(), typedAgents.stream()).distinct().toList();
     AgentList list = new AgentList(seed.folder());
-    // A host that the seed does not know may be one of its Pis, whose old address then needs no
-    // try.
+    // An unknown host may be a Pi that has moved. Its old address is then not tried.
     HostSurvey first =
         look(typed.stream().filter(to -> !isMember(to) && list.find(to).isEmpty()).toList());
     List<Destination> members =
