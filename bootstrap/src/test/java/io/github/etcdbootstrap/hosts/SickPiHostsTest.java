@@ -70,7 +70,10 @@ class SickPiHostsTest {
     // Without a route K3s keeps exiting. A Pi gets it back when it boots.
     servers.forEach(
         server -> cluster.on(server.host(), "rm /etc/conf.d/k3s; touch /run/same-boot"));
-    cluster.on(1, "echo ip route add $(ip route | grep ^default) >%1$s; chmod +x %1$s; ip route del default".formatted("/etc/local.d/route.start"));
+    cluster.on(
+        1,
+        "echo ip route add $(ip route | grep ^default) >%1$s; chmod +x %1$s; ip route del default"
+            .formatted("/etc/local.d/route.start"));
     laptop.run("host reboot x-k3s-m-1 --yes").expect(0);
     cluster.on(1, "[ ! -e /run/same-boot ]");
   }

@@ -191,7 +191,12 @@ final class FleetOwner implements AutoCloseable {
    */
   ModelRun typeJob(FleetJob which, String line, List<Integer> meant) {
     ModelRun run = type(line, which.row.answer);
-    if (run.exit() == 0 && !which.done.test(fleet, meant) && !isDisturbed) {
+    // A renewal waits for a Pi that is off, which is only a warning.
+    boolean isPostponed =
+        which.toString().equals("k3s-certificates")
+            && fleet.pis.stream().anyMatch(pi -> !pi.isOn)
+            && run.out().contains("their renewal is postponed");
+    if (run.exit() == 0 && !which.done.test(fleet, meant) && !isDisturbed && !isPostponed) {
       judge.findings.add("exit 0, but not done: " + line);
     }
     mayRepeatJob = REPEAT.matcher(run.out()).find();
