@@ -81,7 +81,7 @@ final class PiRows {
         .sorted()
         .forEach(name -> addAgent(name, take(nodes, node -> node.name().equalsIgnoreCase(name))));
     for (K3sNode node : nodes) {
-      // Of two unknown nodes with one address, the one that is ready stands for the Pi.
+      // The ready node stands for the Pi if two unknown ones share its address.
       if (piAt(node).isEmpty()) {
         K3sNode own =
             K3sNode.find(nodes, "", node.address())
