@@ -8,9 +8,9 @@ during() {
     hurt 'during: killed while it unpacks'       137 ''                                                    when '/usr/local/lib/etcd/.staging-*/etcd' kill_run
     hurt 'during: rc-service cannot start'       1   'rc-service'                                          fails_to start /sbin/rc-service
     [[ $class != ci ]] || return 0
-    hurt 'during: /usr/local/lib fills up'       1   'no room left on the disk of /usr/local/lib'          fills_up /usr/local/lib 110m /usr/local/lib/etcd/.staging-*/etcd
-    hurt 'during: /etc fills up'                 1   'no room left on the disk of /etc'                    fills_up /etc 12m '/usr/local/lib/etcd/.staging-*' 9
-    hurt 'during: /var/lib/etcd-bootstrap fills up' 1 'no room left on the disk of /var/lib/etcd-bootstrap' fills_up /var/lib/etcd-bootstrap 4m '/usr/local/lib/etcd/.staging-*'
+    hurt 'during: /usr/local/lib fills up'       1   'no room left on the disk of /usr/local/lib'          fills_up /usr/local/lib 120 /usr/local/lib/etcd/.staging-*/etcd
+    hurt 'during: /etc fills up'                 1   'no room left on the disk of /etc'                    fills_up /etc 12 '/usr/local/lib/etcd/.staging-*' 9
+    hurt 'during: /var/lib/etcd-bootstrap fills up' 1 'no room left on the disk of /var/lib/etcd-bootstrap' fills_up /var/lib/etcd-bootstrap 4 '/usr/local/lib/etcd/.staging-*'
     hurt 'during: the stick is pulled while it is read' 1 '/media/usb is no longer the disk or share'   when '/usr/local/lib/etcd/.staging-*/*.tar.gz' pull_stick
     hurt 'during: the stick is pulled before the birth' 1 '/media/usb.* (is no longer the disk or share|cannot be written: the folder is gone)' when /etc/conf.d/etcd pull_stick
     hurt 'during: the stick turns read-only'     1   '/media/usb/.* cannot be written: Read-only'  when '/usr/local/lib/etcd/.staging-*/etcd' stick_read_only
@@ -149,9 +149,9 @@ halting() { program=("${test_main[@]}" io.github.etcdbootstrap.cli.HaltingMain "
 
 # Mounts a small disk at FOLDER and fills it up while the run unpacks the release. So there is enough space when the
 # program checks it, but none, or only BLOCKS of 4 KiB, when it writes.
-fills_up() { # FOLDER SIZE PATTERN [BLOCKS]
+fills_up() { # FOLDER MEGABYTES PATTERN [BLOCKS]
     local folder=$1 left=${4:-0}
-    on sh -ec "mkdir -p $folder /srv/was; cp -a $folder/. /srv/was; mount -t tmpfs -o size=$2,mode=755 none $folder; cp -a /srv/was/. $folder; rm -r /srv/was"
+    on sh -ec "mkdir -p $folder /srv/was; cp -a $folder/. /srv/was; $(small_disk "$folder" "$2"); cp -a /srv/was/. $folder; rm -r /srv/was"
     undo "on sh -c 'rm -f $folder/filler; mkdir -p /srv/was; cp -a $folder/. /srv/was; umount $folder; cp -a /srv/was/. $folder; rm -r /srv/was'"
     when "$3" on sh -c "free=\$(df -k $folder | awk 'END { print int(\$4 / 4) }'); dd if=/dev/zero of=$folder/filler bs=4k count=\$((free - $left))"
 }

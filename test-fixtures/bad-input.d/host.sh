@@ -11,7 +11,7 @@ unfit_hosts() {
     bad  'host: /etc/hosts is too large'   2 '/etc/hosts is larger than 1 MiB, so the members. block cannot be written there' hosts_are_many
     bad  'host: port 2379 is taken'        2 'port 2379, .* is taken by nc .PID [0-9]+.'               port_taken 2379
     bad  'host: /etc is read-only'         2 'the file system at /etc is read-only, but .*/etc/'                                   read_only /etc
-    bad  'host: no room for the release'   2 'no room on the file system at /usr/local/lib for /usr/local/lib/etcd/v3.5.2, .*: free (19|20) MiB, needed 89 MiB' no_room /usr/local/lib 20m
+    bad  'host: no room for the records'   2 'no room on the file system at /var/lib/etcd-bootstrap'  no_room_for_records
     bad  'host: a link in place of the data folder' 2 '/var/lib/etcd is a link to /mnt/etcd, expected a folder' link_at /var/lib/etcd /mnt/etcd
     bad  'host: install.yml is garbage'    2 '/var/lib/etcd-bootstrap/install.yml'                    install_is 'garbage\n'
     bad  'host: passwd is garbage'         2 '/etc/passwd has no user root'                                            passwd_is_garbage
@@ -35,6 +35,7 @@ unfit_hosts() {
     bad  'host: the root is read-only'     2 'the file system at / is read-only, but /usr/local/lib/etcd/v3.5.2, .* must be written there'                                      read_only /
     bad  'host: /usr/local is read-only'   2 'the file system at /usr/local is read-only'                             read_only /usr/local
     bad  'host: /var/lib is read-only'     2 'the file system at /var/lib is read-only'                               read_only /var/lib
+    bad  'host: no room for the release'   2 'no room on the file system at /usr/local/lib for /usr/local/lib/etcd/v3.5.2, .*: free 1[0-9] MiB, needed 89 MiB' no_room_on_disk /usr/local/lib 20
     bad  'host: no room for the data'      2 'no room on the file system at /var/lib/etcd for /var/lib/etcd: free [0-9]+ MiB, needed 151 MiB' no_room_on_disk /var/lib/etcd 64
     bad  'host: no room in /etc'           2 'no room on the file system at /etc for .*: free 0 MiB, needed 1 MiB'                            no_room_in_etc
     bad  'host: no room in two places, both reported' 2 "no room on the file system at /usr/local/lib${nl}no room on the file system at /var/lib/etcd-bootstrap" no_room_twice
@@ -115,20 +116,30 @@ no_room() { # FOLDER SIZE
     damage "mkdir -p $1; mount -t tmpfs -o size=$2,mode=755 none $1" "umount $1"
 }
 
-# Mounts a small ext4, because the data folder must not be on a tmpfs. Its image is outside the folders that are
-# compared, since the kernel may write to it at any time.
+# Prints the line that mounts a small ext4, because the data, the programs and the service must not be on a tmpfs. Its
+# image is outside the folders that are compared, since the kernel may write to it at any time.
+small_disk() { # FOLDER MEGABYTES
+    local folder=$1 size=$2
+    echo "truncate -s ${size}M /disk.img; busybox mke2fs -q -F -b 4096 -m 0 /disk.img >/dev/null 2>&1; mount -o loop /disk.img $folder; rm /disk.img; rmdir $folder/lost+found"
+}
+
 no_room_on_disk() { # FOLDER MEGABYTES
-    damage "mkdir -p $1; truncate -s $2M /disk.img; busybox mke2fs -q -F /disk.img >/dev/null 2>&1; mount -o loop /disk.img $1" \
-        "umount $1; rmdir $1; rm /disk.img"
+    local folder=$1 size=$2
+    [[ -d $root$folder ]] || damage "mkdir -p $folder" "rmdir $folder"
+    damage "$(small_disk "$folder" "$size")" "umount $folder"
 }
 
 no_room_in_etc() {
-    damage 'cp -a /etc /srv/etc; mount -t tmpfs -o size=8m,mode=755 none /etc; cp -a /srv/etc/. /etc; dd if=/dev/zero of=/etc/filler bs=4k 2>/dev/null || true' \
+    damage "cp -a /etc /srv/etc; $(small_disk /etc 8); cp -a /srv/etc/. /etc; dd if=/dev/zero of=/etc/filler bs=4k 2>/dev/null || true" \
         'umount /etc; rm -r /srv/etc'
 }
 
 no_room_twice() {
-    no_room /usr/local/lib 20m
+    no_room_on_disk /usr/local/lib 20
+    no_room_for_records
+}
+
+no_room_for_records() {
     damage 'mkdir -p /var/lib/etcd-bootstrap; mount -t tmpfs -o size=16k,mode=755 none /var/lib/etcd-bootstrap; dd if=/dev/zero of=/var/lib/etcd-bootstrap/filler bs=4k 2>/dev/null || true' \
         'umount /var/lib/etcd-bootstrap; rmdir /var/lib/etcd-bootstrap'
 }

@@ -31,14 +31,14 @@ formed() {
     bad  'plan: formed: a lower version'         3 ''                                                 also_plan lower
     [[ $class != ci ]] || return 0
     bad  'formed: a lower version, at a boot'         4 'refused: '                                   lower_at_boot
-    bad  'formed: no room for a newer version' 2 'no room on the file system at /usr/local/lib for /usr/local/lib/etcd/v3.5.16, .*: free (19|20) MiB, needed 89 MiB' newer_without_room
+    bad  'formed: no room for a newer version' 2 'no room on the file system at /usr/local/lib for /usr/local/lib/etcd/v3.5.16, .*: free 1[0-9] MiB, needed 89 MiB' newer_without_room
     bad  'formed: a missing file on a read-only disk' 2 'the file system at /etc is read-only, but /etc/profile.d/etcd.sh must be written there' gone_from_read_only
     bad  'formed: birth.yml is gone'       4 'refused: the seed in /media/usb does not know the cluster' run_and stopped_without birth.yml
 }
 
 lower() { yml_edit 's/^  version.*/  version: 3.5.1/;/sha256/d'; }
 lower_at_boot() { lower; arguments=(apply --unattended); }
-newer_without_room() { yml_edit 's/^  version.*/  version: 3.5.16/;/sha256/d'; no_room /usr/local/lib 20m; }
+newer_without_room() { yml_edit 's/^  version.*/  version: 3.5.16/;/sha256/d'; no_room_on_disk /usr/local/lib 20; }
 gone_from_read_only() { keep /etc/profile.d/etcd.sh; rm "$root/etc/profile.d/etcd.sh"; read_only /etc; }
 
 stopped_without() { on rc-service etcd stop >/dev/null; undo "on rc-service etcd start"; without "$@"; }
