@@ -64,10 +64,14 @@ run_cells() { # PATTERNS
   run_class JobsHostsTest "-Djobs.cells=$1"
 }
 
+with_recommended_etcd() { # CLASSES [OPTION-OF-MAVEN...]
+  run_class "$@" "-Dtables.etcd=$(test-fixtures/etcd/recommended)"
+}
+
 # Three such clusters for each core would not start in time.
 with_k3s_itself() { # CLASSES
   test-fixtures/k3s/release
-  run_class "$1" -Dk3s=real -Dclasses.per.core=1
+  with_recommended_etcd "$1" -Dk3s=real -Dclasses.per.core=1
 }
 
 simulate() { # HISTORIES-OF-EACH-KIND-AND-SIZE
@@ -84,8 +88,8 @@ fleet_histories() { # COUNT
 }
 
 kill_hosts() { # COUNT
-  test-fixtures/etcd/release 3.5.36 amd64
-  run_class KilledHostsTest "-Dkill.count=$1" "-Dkill.seed=$seed" -Dkill.fleets=3
+  test-fixtures/etcd/release 3.6.17 amd64
+  with_recommended_etcd KilledHostsTest "-Dkill.count=$1" "-Dkill.seed=$seed" -Dkill.fleets=3
 }
 
 # Runs some of the cases that `bad-input ci` leaves out.

@@ -42,10 +42,12 @@ suite k3s-itself --all k3s with_k3s_itself K3sCardHostsTest
 covers k3s-itself 'test-fixtures/k3s/release*' 'test-fixtures/k3s/go.*' test-fixtures/k3s/behavior
 suite k3s-itself-options --long k3s with_k3s_itself K3sOptionsHostsTest,K3sNeedsHostsTest,K3sVerdictHostsTest
 suite k3s-itself-hung --long k3s with_k3s_itself HungK3sHostsTest
-suite k3s-itself-options --long k3s with_k3s_itself K3sOptionsHostsTest,K3sNeedsHostsTest
 suite k3s-itself-keys --long k3s with_k3s_itself StolenHostsTest,RotateHostsTest
 suite k3s-itself-cards --long k3s with_k3s_itself BadDayVolumesHostsTest,UpAgentHostsTest
 suite k3s-itself-restarts --long k3s with_k3s_itself 'ShutdownHostsTest,UpdateHostsTest#all*'
+
+suite restore-recommended --all upgrades with_recommended_etcd UpRestoreHostsTest
+covers restore-recommended conf/etcd-checksums.csv
 
 for version in 3.6.17 3.7.4; do
   suite "amnesia-$version" --long upgrades run_class AmnesiaHostsTest "-Dtables.etcd=$version"

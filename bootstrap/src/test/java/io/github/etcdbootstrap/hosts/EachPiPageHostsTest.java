@@ -54,15 +54,15 @@ class EachPiPageHostsTest {
 
   @Test
   void asWritten() throws IOException {
-    owner.installBuilt(ChecksumTable.inJar(owner.home, ChecksumTable::withCurrent));
-    places.publish(TestCluster.CURRENT, Path.of(TestSeed.releaseFor("amd64", TestCluster.CURRENT)));
-    makeStick(line -> line.replaceFirst(VERSION, " --etcd " + TestCluster.CURRENT));
+    owner.installBuilt(ChecksumTable.inJar(owner.home, ChecksumTable::withRecommended));
+    places.publish(TestCluster.RECOMMENDED, Path.of(TestSeed.releaseFor("amd64", TestCluster.RECOMMENDED)));
+    makeStick(UnaryOperator.identity());
 
     for (int host : ALL) {
       assertThat(runOn(host).expect(0).err()).doesNotContain("checksum");
     }
 
-    assertHealthy(TestCluster.CURRENT);
+    assertHealthy(TestCluster.RECOMMENDED);
     assertThat(owner.home.resolve("pis/seed-ca/ca-key.pem")).exists();
   }
 

@@ -1,5 +1,6 @@
 package io.github.etcdbootstrap.hosts;
 
+import io.github.etcdbootstrap.Phrases;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.etcdbootstrap.Covers;
@@ -81,7 +82,7 @@ class ReadmeHostsTest {
     Map<String, String> answers = Map.of(PASSPHRASE, "secret", "no:", "Y");
     Result up =
         owner.type(String.join(" && ", steps.get(2)) + " --k3s-airgap " + k3s, answers).expect(0);
-    assertThat(up.out()).containsOnlyOnce(PASSPHRASE);
+    assertThat(up.out()).containsOnlyOnce(PASSPHRASE).contains("etcd: " + TestCluster.RECOMMENDED + ", " + Phrases.RECOMMENDED_RELEASE);
     // The mirror here has no restic, so the verdict differs from that in the manual.
     List<String> screen = FinalScreen.of(up).lines().toList();
     assertThat(screen).filteredOn(line -> line.contains(" ready v1.")).hasSize(3);
@@ -97,7 +98,7 @@ class ReadmeHostsTest {
 
   private void publishDownloads() throws Exception {
     places = new DownloadPlaces();
-    places.publish(TestCluster.CURRENT, Path.of(TestSeed.releaseFor("amd64", TestCluster.CURRENT)));
+    places.publish(TestCluster.RECOMMENDED, Path.of(TestSeed.releaseFor("amd64", TestCluster.RECOMMENDED)));
     Path releases = Files.createDirectories(places.served("alpine/v3.20/releases/aarch64"));
     Files.createSymbolicLink(places.served("alpine/latest-stable"), Path.of("v3.20"));
     Path tarball = releases.resolve("alpine-rpi-3.20.3-aarch64.tar.gz");
@@ -130,7 +131,7 @@ class ReadmeHostsTest {
         "tar -C %s --exclude=target --exclude=.git -cf - . | tar -C %s --no-same-owner -xf -";
     run("sh", "-c", copy.formatted(TOP, origin));
     Path table = origin.resolve(ChecksumTable.FILE);
-    Files.writeString(table, ChecksumTable.withCurrent(Files.readString(table)));
+    Files.writeString(table, ChecksumTable.withRecommended(Files.readString(table)));
     return origin;
   }
 

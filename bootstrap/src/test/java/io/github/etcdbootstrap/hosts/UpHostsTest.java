@@ -107,7 +107,7 @@ class UpHostsTest {
   void createsAClusterAndThenChangesNothing() throws IOException {
     Result first = countingJvms(() -> laptop.onTerminal("", "up", String.join(" ", ALL)).expect(0));
 
-    assertThat(first.out()).contains("etcd: " + NEWER + ", " + Phrases.RECOMMENDED_RELEASE + ".");
+    assertThat(first.out()).contains("etcd: " + NEWER + ".");
     assertThat(FinalScreen.of(first))
         .containsSubsequence(
             "x-k3s-m-1, x-k3s-m-2, x-k3s-m-3:", Phrases.ALL_IS_WELL, "x-k3s-m-3 ", "Next:");

@@ -23,9 +23,9 @@ public record MinorStep(EtcdVersion to, EtcdVersion floor) {
 
   /**
    * Examples for messages: recent releases of each minor version. Those of 3.5 and 3.6 are the
-   * newest with known checksums.
+   * newest with known checksums. The first is the recommended one.
    */
-  private static final List<String> LATE = List.of("3.7.4", "3.6.15", "3.5.33");
+  private static final List<String> LATE = List.of("3.6.15", "3.7.4", "3.5.33");
 
   /** Returns the upgrade to this minor version; empty for the first one, and for unknown ones. */
   public static Optional<MinorStep> into(EtcdVersion version) {
@@ -50,13 +50,13 @@ public record MinorStep(EtcdVersion to, EtcdVersion floor) {
 
   /**
    * Returns a recent release as an example, from the minor version that {@code text} mentions, or
-   * from 3.5.
+   * the recommended one.
    */
   public static String example(String text) {
     return LATE.stream()
         .filter(late -> text.matches("(|.*[^\\d.])" + late.substring(0, 3) + "(|\\D.*)"))
         .findFirst()
-        .orElse(LATE.get(LATE.size() - 1));
+        .orElse(LATE.get(0));
   }
 
   /**

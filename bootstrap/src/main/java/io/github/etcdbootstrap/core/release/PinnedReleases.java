@@ -119,9 +119,9 @@ public record PinnedReleases(Map<String, Sha256> sums, Set<String> inferred) {
     return Optional.ofNullable(sums.get(version + "," + architecture));
   }
 
-  /** The version for a new cluster: the newest known 3.5. */
+  /** The version for a new cluster: the newest known 3.6. For an existing one, see newestOf. */
   public EtcdVersion recommended() {
-    return newestOf(EtcdVersion.DEFAULT);
+    return newestOf(new EtcdVersion(3, 6, 0));
   }
 
   /**

@@ -104,8 +104,8 @@ public final class K3sCommand extends MemberCommand implements Callable<Integer>
     MemberName self = session.config().self().name();
     Optional<String> aside = own.flatMap(any -> setup.aside());
     if (!setup.isInstalled()) {
-      Optional<String> tooOld =
-          VersionNotes.beforeK3s(etcd(session), PinnedReleases.load().recommended());
+      EtcdVersion running = etcd(session);
+Optional<String> tooOld = VersionNotes.beforeK3s(running, PinnedReleases.load().newestOf(running));
       tooOld.ifPresent(console::warning);
       setup.warnings().forEach(console::warning);
       String line = aside.map(command -> command + "; ").orElse("") + install;

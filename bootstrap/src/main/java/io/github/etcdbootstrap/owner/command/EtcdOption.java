@@ -21,7 +21,7 @@ final class EtcdOption {
   @Option(
       names = "--etcd",
       paramLabel = "VERSION",
-      description = "The version of etcd, such as 3.5.33.")
+      description = "The version of etcd, such as 3.6.15.")
   private Optional<String> version = Optional.empty();
 
   /** Returns the inventory with the chosen version, if there is one. */

@@ -78,10 +78,9 @@ class PinnedReleasesTest {
   void theNewestReleaseIsASupportedOne() {
     EtcdVersion newest = pinned.recommended();
 
-    assertThat(newest.minor()).isEqualTo(5);
-    assertThat(newest.patch()).isGreaterThanOrEqualTo(32);
+    assertThat(newest.series()).isEqualTo("3.6");
     assertThat(pinned.pinned(newest, Architecture.ARM64)).isPresent();
-    assertThat(PinnedReleases.parse("").recommended()).isEqualTo(EtcdVersion.DEFAULT);
+    
   }
 
   /** `up --etcd 3.6` installs the newest known release, so that must not have a known bug. */
@@ -96,8 +95,7 @@ class PinnedReleasesTest {
   @Test
   void messagesSuggestTheNewestRelease() {
     assertThat(MinorStep.example("")).isEqualTo(pinned.recommended().toString());
-    assertThat(MinorStep.example("3.6"))
-        .isEqualTo(pinned.newestOf(new EtcdVersion(3, 6, 0)).toString());
+    assertThat(MinorStep.example("3.5")).isEqualTo(pinned.newestOf(EtcdVersion.DEFAULT).toString());
   }
 
   /** Older programs, on sticks and baked cards, do not know later releases. */

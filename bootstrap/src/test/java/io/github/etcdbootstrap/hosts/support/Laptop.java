@@ -26,6 +26,9 @@ import org.junit.jupiter.api.Assumptions;
 
 /** The owner's machine, which is on the network of the hosts and has an ssh key for them. */
 public final class Laptop implements AutoCloseable {
+/** The version in a new seed. */
+static final String ETCD = System.getProperty("tables.etcd", TestSeed.FIRST);
+
   private static final Duration UP = Duration.ofMinutes(10);
   private static final String SERVER =
       Path.of("..", "test-fixtures", "ssh-server").toAbsolutePath().normalize().toString();
@@ -141,7 +144,7 @@ public final class Laptop implements AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    want(TestSeed.FIRST);
+    want(ETCD);
   }
 
   /** Sets the version of etcd in cluster.yml, and copies its tarball to the seed. */
@@ -173,13 +176,11 @@ public final class Laptop implements AutoCloseable {
       Files.copy(JAR, jar);
       Files.createDirectories(seed(""));
       try (FileSystem inside = FileSystems.newFileSystem(jar, Map.of())) {
-        Path sums = inside.getPath("conf", "etcd-checksums.csv");
+        Path sums = inside.getPath(ChecksumTable.FILE);
         for (String version : versions) {
           Path release = Path.of(TestSeed.releaseFor("amd64", version));
           Files.copy(release, seed(release.getFileName().toString()));
-          String sum = TestSeed.releaseFor("amd64", "--sum", version);
-          String lines = "%1$s,amd64,%2$s\n%1$s,arm64,%2$s\n".formatted(version, sum);
-          Files.writeString(sums, lines, StandardOpenOption.APPEND);
+          Files.writeString(sums, ChecksumTable.with(Files.readString(sums), version));
         }
       }
     } catch (IOException e) {

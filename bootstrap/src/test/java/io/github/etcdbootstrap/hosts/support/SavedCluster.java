@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * saves the cards for the tests in all JVMs.
  */
 public enum SavedCluster {
-  /** Runs the first version of etcd. */
+  /** Runs the first version of etcd, or that of `-Dtables.etcd`. */
   ETCD {
     @Override
     void create(Laptop laptop) {
@@ -67,7 +67,7 @@ public enum SavedCluster {
   void restore(Laptop laptop) {
     TestHosts hosts = laptop.hosts;
     laptop.forgetChecksums();
-    SavedFolder.named(name() + (this == K3S && K3sOnLaptop.IS_REAL ? "-itself" : ""))
+    SavedFolder.named(name() + "-" + Laptop.ETCD + (this == K3S && K3sOnLaptop.IS_REAL ? "-itself" : ""))
         .use(saved -> save(laptop, saved), saved -> load(saved, laptop));
     hosts.boot(MEMBERS);
     Integer[] others =

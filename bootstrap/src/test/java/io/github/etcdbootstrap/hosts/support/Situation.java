@@ -19,7 +19,8 @@ import java.util.stream.Stream;
  */
 record Situation(String name, Writes writes, Prepare prepare, Work work) {
   /** Another current version, between which the cluster switches. */
-  static final String OTHER_VERSION = TestCluster.CURRENT.equals("3.5.35") ? "3.5.36" : "3.5.35";
+  /** Another release of the same minor version. */
+static final String OTHER_VERSION = TestCluster.CURRENT.startsWith("3.6.") ? otherOf("3.6.15", "3.6.17") : otherOf("3.5.35", "3.5.36");
 
   private static final String ANOTHER_AUTHORITY = "another authority";
   private static final String CA = "ca.pem";
@@ -167,4 +168,6 @@ record Situation(String name, Writes writes, Prepare prepare, Work work) {
   public String toString() {
     return name;
   }
+
+private static String otherOf(String one, String two) { return TestCluster.CURRENT.equals(one) ? two : one; }
 }

@@ -1,5 +1,6 @@
 package io.github.etcdbootstrap.hosts.support;
 
+import io.github.etcdbootstrap.core.release.PinnedReleases;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import java.io.IOException;
@@ -24,6 +25,9 @@ public final class TestCluster implements AutoCloseable {
    * them. `-Dtables.etcd=3.5.2` selects the oldest supported version.
    */
   public static final String CURRENT = System.getProperty("tables.etcd", "3.5.35");
+
+/** The version that an owner gets without naming one. */
+public static final String RECOMMENDED = PinnedReleases.load().recommended().toString();
 
   /** The default of etcdctl, five seconds, is too short on a busy machine. */
   public static final String PATIENT = "ETCDCTL_COMMAND_TIMEOUT=60s";

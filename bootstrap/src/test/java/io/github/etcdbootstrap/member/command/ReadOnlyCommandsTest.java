@@ -1,5 +1,6 @@
 package io.github.etcdbootstrap.member.command;
 
+import io.github.etcdbootstrap.core.model.EtcdVersion;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.etcdbootstrap.Phrases;
@@ -186,7 +187,7 @@ class ReadOnlyCommandsTest extends ReadOnlyCommandFixture {
         .contains(
             "x-k3s-m-2 does not answer. The cluster cannot work now",
             "note: etcd 3.5.2 has bugs that can lose data\n  do: write `etcd: {version: "
-                + PinnedReleases.load().recommended(),
+                + PinnedReleases.load().newestOf(EtcdVersion.DEFAULT),
             "snapshot     none yet, the first is taken within an hour\n")
         .endsWith(MembersTable.of(sessions.world.cluster.statuses));
     assertThat(sessions.run("status", "--verbose").out())

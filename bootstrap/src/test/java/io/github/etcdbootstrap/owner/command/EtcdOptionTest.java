@@ -32,13 +32,13 @@ class EtcdOptionTest {
 
   @ParameterizedTest
   @CsvSource({
-    "3.7, 3.7.4",
-    "3.6.x, 3.6.15",
-    "3.6.0-rc.1, 3.6.15",
-    "latest, '3.5.33, which is recommended'",
-    "3.4.30, '3.5.33, which is recommended'",
-    "4.0, '3.5.33, which is recommended'",
-    "'', '3.5.33, which is recommended'"
+    "3.7, 3.7.4","3.5.x, 3.5.33",
+    "3.6.x, '3.6.15, which is recommended'",
+    "3.6.0-rc.1, '3.6.15, which is recommended'",
+    "latest, '3.6.15, which is recommended'",
+    "3.4.30, '3.6.15, which is recommended'",
+    "4.0, '3.6.15, which is recommended'",
+    "'', '3.6.15, which is recommended'"
   })
   void suggestsAReleaseForAnUnclearVersion(String typed, String example) {
     assertThatThrownBy(() -> parse(typed).wanted())
