@@ -55,7 +55,8 @@ class EachPiPageHostsTest {
   @Test
   void asWritten() throws IOException {
     owner.installBuilt(ChecksumTable.inJar(owner.home, ChecksumTable::withRecommended));
-    places.publish(TestCluster.RECOMMENDED, Path.of(TestSeed.releaseFor("amd64", TestCluster.RECOMMENDED)));
+    places.publish(
+        TestCluster.RECOMMENDED, Path.of(TestSeed.releaseFor("amd64", TestCluster.RECOMMENDED)));
     makeStick(UnaryOperator.identity());
 
     for (int host : ALL) {

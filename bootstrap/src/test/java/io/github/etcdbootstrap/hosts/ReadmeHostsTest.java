@@ -1,9 +1,9 @@
 package io.github.etcdbootstrap.hosts;
 
-import io.github.etcdbootstrap.Phrases;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.etcdbootstrap.Covers;
+import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.hosts.support.ChecksumTable;
 import io.github.etcdbootstrap.hosts.support.DownloadPlaces;
 import io.github.etcdbootstrap.hosts.support.FinalScreen;
@@ -82,7 +82,9 @@ class ReadmeHostsTest {
     Map<String, String> answers = Map.of(PASSPHRASE, "secret", "no:", "Y");
     Result up =
         owner.type(String.join(" && ", steps.get(2)) + " --k3s-airgap " + k3s, answers).expect(0);
-    assertThat(up.out()).containsOnlyOnce(PASSPHRASE).contains("etcd: " + TestCluster.RECOMMENDED + ", " + Phrases.RECOMMENDED_RELEASE);
+    assertThat(up.out())
+        .containsOnlyOnce(PASSPHRASE)
+        .contains("etcd: " + TestCluster.RECOMMENDED + ", " + Phrases.RECOMMENDED_RELEASE);
     // The mirror here has no restic, so the verdict differs from that in the manual.
     List<String> screen = FinalScreen.of(up).lines().toList();
     assertThat(screen).filteredOn(line -> line.contains(" ready v1.")).hasSize(3);
@@ -98,7 +100,8 @@ class ReadmeHostsTest {
 
   private void publishDownloads() throws Exception {
     places = new DownloadPlaces();
-    places.publish(TestCluster.RECOMMENDED, Path.of(TestSeed.releaseFor("amd64", TestCluster.RECOMMENDED)));
+    places.publish(
+        TestCluster.RECOMMENDED, Path.of(TestSeed.releaseFor("amd64", TestCluster.RECOMMENDED)));
     Path releases = Files.createDirectories(places.served("alpine/v3.20/releases/aarch64"));
     Files.createSymbolicLink(places.served("alpine/latest-stable"), Path.of("v3.20"));
     Path tarball = releases.resolve("alpine-rpi-3.20.3-aarch64.tar.gz");

@@ -61,7 +61,7 @@ class VitalsScriptTest {
   void reportsTheArgumentsOfK3sService() throws IOException {
     host.put("etc/init.d/k3s", "command_args=\"server '--disable' traefik >>log\"\n");
 
-    assertThat(at(100).texts("k3s-argument")).containsExactly("--disable", "traefik");
+    assertThat(at(100).k3s().arguments()).containsExactly("--disable", "traefik");
   }
 
   @Test
@@ -178,10 +178,10 @@ class VitalsScriptTest {
   @Test
   void seesTheLockOfUpThatAContainerDoesNotList() throws IOException {
     Path lock = host.put("run/etcd-bootstrap/up.lock", "");
-    assertThat(at(900).has("up")).isFalse();
+    assertThat(at(900).isLockedByUp()).isFalse();
 
     Files.createSymbolicLink(host.put("proc/7/fd/0", "").resolveSibling("9"), lock);
-    assertThat(at(900).has("up")).isTrue();
+    assertThat(at(900).isLockedByUp()).isTrue();
   }
 
   @Test
@@ -193,8 +193,8 @@ class VitalsScriptTest {
     Vitals vitals = at(900);
 
     assertThat(vitals.updated()).contains(LocalDate.parse("2027-01-15"));
-    assertThat(vitals.texts("outdated")).containsExactly("kernel");
-    assertThat(vitals.has("low-memory")).isTrue();
+    assertThat(vitals.isOutdated()).isTrue();
+    assertThat(problems()).anyMatch(problem -> problem.contains(" of memory"));
   }
 
   @Test
@@ -202,8 +202,8 @@ class VitalsScriptTest {
     host.put("var/lib/etcd-bootstrap/snapshots/scheduled-20270101T000000Z.db", "");
     Vitals vitals = at(900);
 
-    assertThat(vitals.has("backup")).isFalse();
-    assertThat(vitals.texts("damaged-backup")).containsExactly("scheduled-20270101T000000Z.db");
+    assertThat(vitals.backupAge()).isEmpty();
+    assertThat(vitals.files().damagedSnapshots()).containsExactly("scheduled-20270101T000000Z.db");
   }
 
   @Test
@@ -212,11 +212,11 @@ class VitalsScriptTest {
     host.put("etc/etcd/conf.yml", "data-dir: /var/lib/etcd\n");
     Files.setLastModifiedTime(host.put("bad", "x"), FileTime.fromMillis(5000));
     host.put("run/etcd-bootstrap/last-verify", "wrong\t/bad\t5 1\nmissing\t/gone\t\nslow\n");
-    assertThat(at(900).texts("verified")).containsExactly("wrong", "missing", "slow");
+    assertThat(at(900).problemsOfVerify()).containsExactly("wrong", "missing", "slow");
 
     host.put("bad", "y");
     host.put("gone", "");
-    assertThat(at(900).texts("verified")).containsExactly("slow");
+    assertThat(at(900).problemsOfVerify()).containsExactly("slow");
   }
 
   @Test
@@ -246,22 +246,22 @@ class VitalsScriptTest {
     host.put("boot/cmdline.txt", cmdline);
     Finding found =
         new VitalsFindings(at(900), new OwnersCommands("", false))
-            .withCommand("k3s-blocked")
+            .blockedK3s()
             .findFirst()
             .orElseThrow();
 
     host.run(found.remedy().text().replace("/boot", host.root + "/boot"));
-    assertThat(at(900).has("k3s-blocked")).isFalse();
+    assertThat(new VitalsFindings(at(900), new OwnersCommands("", false)).blockedK3s()).isEmpty();
   }
 
   @Test
   void onlyTheLockOfUpCountsAsARunningUp() throws IOException {
     host.put("proc/locks", "1: FLOCK  ADVISORY  WRITE 7 b3:02:4711 0 EOF\n");
-    assertThat(at(100).has("up")).as("after a boot, when there is no such file").isFalse();
+    assertThat(at(100).isLockedByUp()).as("after a boot, when there is no such file").isFalse();
     Object inode = Files.getAttribute(host.put("run/etcd-bootstrap/up.lock", ""), "unix:ino");
-    assertThat(at(100).has("up")).isFalse();
+    assertThat(at(100).isLockedByUp()).isFalse();
     host.put("proc/locks", "1: FLOCK  ADVISORY  WRITE 7 00:1a:" + inode + " 0 EOF\n");
-    assertThat(at(100).has("up")).isTrue();
+    assertThat(at(100).isLockedByUp()).isTrue();
   }
 
   /** A second with a minus sign is one at which the voltage was back. */

@@ -1,6 +1,7 @@
 package io.github.etcdbootstrap.core.status;
 
 import io.github.etcdbootstrap.core.model.HostPath;
+import io.github.etcdbootstrap.core.text.KeyLines;
 import io.github.etcdbootstrap.core.text.SafeText;
 import java.time.Duration;
 import java.time.Instant;
@@ -13,13 +14,8 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * What a Pi says about itself, by the script `pi-status` or the shorter `vitals`.
- *
- * @param shell spells the commands for that Pi
- * @param lines the lines of one report, each with a key and a value
- */
-public record Vitals(String host, PiShell shell, List<String> lines) {
+/** What a Pi says about itself, by the script `pi-status` or the shorter `vitals`. */
+public final class Vitals {
   /** The script that `status` runs on a Pi. */
   public static final String SCRIPT = "status/pi-status";
 
@@ -30,12 +26,33 @@ public record Vitals(String host, PiShell shell, List<String> lines) {
   private static final int LONGEST_TEXT = 500;
   private static final int MOST_LINES = 5000;
 
+  private final String host;
+  private final PiShell shell;
+  private final KeyLines<VitalsKey> lines;
+  private final EtcdMetrics etcd;
+
+  /** Parses one report. The shell spells the commands for that Pi. */
+  public Vitals(String host, PiShell shell, List<String> report) {
+    this(
+        host,
+        shell,
+        new KeyLines<>(VitalsKey.class, String.join("\n", report)),
+        EtcdMetrics.parse(report));
+  }
+
+  private Vitals(String host, PiShell shell, KeyLines<VitalsKey> lines, EtcdMetrics etcd) {
+    this.host = host;
+    this.shell = shell;
+    this.lines = lines;
+    this.etcd = etcd;
+  }
+
   /** Returns a listener for the script's lines that passes on each complete report. */
   public static Consumer<String> listener(String host, PiShell shell, Consumer<Vitals> receiver) {
     List<String> lines = new ArrayList<>();
     return line -> {
       if (line.equals(END)) {
-        receiver.accept(new Vitals(host, shell, List.copyOf(lines)));
+        receiver.accept(new Vitals(host, shell, lines));
         lines.clear();
       } else if (lines.size() < MOST_LINES) {
         lines.add(line);
@@ -43,19 +60,48 @@ public record Vitals(String host, PiShell shell, List<String> lines) {
     };
   }
 
-  /** Returns the values of a key as the Pi has sent them, which are not safe to print. */
-  public Stream<String> values(String key) {
-    return lines.stream()
-        .filter(line -> line.startsWith(key + " "))
-        .map(line -> line.substring(key.length() + 1));
+  public String host() {
+    return host;
   }
 
-  public Stream<String> texts(String key) {
+  public PiShell shell() {
+    return shell;
+  }
+
+  public EtcdMetrics etcd() {
+    return etcd;
+  }
+
+  public K3sVitals k3s() {
+    return new K3sVitals(this);
+  }
+
+  public FileVitals files() {
+    return new FileVitals(this);
+  }
+
+  public NetworkVitals network() {
+    return new NetworkVitals(this);
+  }
+
+  /** Returns the values of a key as the Pi has sent them, which are not safe to print. */
+  Stream<String> values(VitalsKey key) {
+    return lines.all(key).stream();
+  }
+
+  /** Returns the rest of each value that begins with this subject. */
+  Stream<String> values(VitalsKey key, String subject) {
+    return values(key)
+        .filter(value -> value.startsWith(subject + " "))
+        .map(value -> value.substring(subject.length() + 1));
+  }
+
+  Stream<String> texts(VitalsKey key) {
     return values(key).map(value -> SafeText.text(value, LONGEST_TEXT));
   }
 
-  public boolean has(String key) {
-    return values(key).findAny().isPresent();
+  boolean has(VitalsKey key) {
+    return lines.has(key);
   }
 
   /** Returns false if the Pi could not run the simplest programs, as with a failing card. */
@@ -63,104 +109,167 @@ public record Vitals(String host, PiShell shell, List<String> lines) {
     return clock().isPresent() && freeBytes().isPresent();
   }
 
-  private Stream<Long> numbers(String key) {
+  private Stream<Long> numbers(VitalsKey key) {
     return texts(key).filter(text -> text.matches("-?\\d{1,12}")).map(Long::valueOf);
   }
 
-  private Optional<Long> number(String key) {
+  private Optional<Long> number(VitalsKey key) {
     return numbers(key).findFirst();
   }
 
   public Optional<Duration> uptime() {
-    return number("uptime").map(Duration::ofSeconds);
+    return number(VitalsKey.UPTIME).map(Duration::ofSeconds);
   }
 
   /** Returns the time by the Pi's own clock. */
   public Optional<Instant> clock() {
-    return number("clock").map(Instant::ofEpochSecond);
+    return number(VitalsKey.CLOCK).map(Instant::ofEpochSecond);
   }
 
   public Optional<Long> cpuPercent() {
-    return number("cpu");
+    return number(VitalsKey.CPU);
   }
 
   public Optional<Long> memoryPercent() {
-    return number("memory")
+    return number(VitalsKey.MEMORY)
         .filter(all -> all > 0)
-        .flatMap(all -> number("available").map(free -> 100 * (all - free) / all));
+        .flatMap(all -> number(VitalsKey.AVAILABLE).map(free -> 100 * (all - free) / all));
   }
 
   /** Returns the day on which the newest of its packages was built. */
   public Optional<LocalDate> updated() {
-    return number("updated")
+    return number(VitalsKey.UPDATED)
         .map(seconds -> LocalDate.ofInstant(Instant.ofEpochSecond(seconds), ZoneOffset.UTC));
   }
 
   /** Returns the room on the fullest disk that the cluster uses. */
   public Optional<Long> freeBytes() {
-    return numbers("free").min(Long::compare).map(kilobytes -> kilobytes << 10);
+    return numbers(VitalsKey.FREE).min(Long::compare).map(kilobytes -> kilobytes << 10);
   }
 
   /** Returns the processor's temperature; empty without a sensor. */
   public Optional<Long> celsius() {
-    return number("celsius");
+    return number(VitalsKey.CELSIUS);
   }
 
   /** Returns `ok`, `weak` or `unknown`; empty without a sensor. */
   public Optional<String> power() {
-    if (has("power")) {
+    if (has(VitalsKey.POWER)) {
       return Optional.of("weak");
     }
-    return texts("voltage").findFirst().map(state -> state.equals("measured") ? "ok" : "unknown");
+    return texts(VitalsKey.VOLTAGE)
+        .findFirst()
+        .map(state -> state.equals("measured") ? "ok" : "unknown");
   }
 
   /** Returns the service of the K3s that is installed there. */
   public Optional<String> k3sService() {
-    return texts("k3s").findFirst();
+    return texts(VitalsKey.K3S).findFirst();
+  }
+
+  public boolean hasK3s() {
+    return has(VitalsKey.K3S);
   }
 
   /** Returns true if K3s is installed, but does not run. */
   public boolean hasStoppedK3s() {
-    return has("stopped");
+    return has(VitalsKey.STOPPED);
   }
 
   /** Returns true if a supervised service exits again and again, even if it runs right now. */
   public boolean keepsExiting(String service) {
-    return values("exiting").anyMatch(line -> line.startsWith(service + " "));
+    return exitingServices().contains(service);
   }
 
   /**
    * Returns the text of a file that the Pi has sent; empty if it has none. It may contain secrets.
    */
   public String textOf(HostPath file) {
-    return values("text " + file).map(line -> line + "\n").collect(Collectors.joining());
+    return values(VitalsKey.TEXT, file.value())
+        .map(line -> line + "\n")
+        .collect(Collectors.joining());
   }
 
   /** Returns false if the user who logged in cannot see backups, keys and the crontab. */
   public boolean isByRoot() {
-    return has("root");
+    return has(VitalsKey.ROOT);
   }
 
   /** Returns true if its etcd runs and has a leader, whether or not this machine reaches it. */
   public boolean hasEtcdLeader() {
-    return number("etcd_server_has_leader").orElse(0L) == 1;
+    return etcd.hasLeader();
   }
 
   /** Returns the age of the newest backup. One with a date in the future does not count. */
   public Optional<Duration> backupAge() {
-    return age("backup");
+    return age(VitalsKey.BACKUP);
   }
 
   /** Returns for how long the Pi should have taken backups. */
   public Optional<Duration> installationAge() {
-    return age("installed");
+    return age(VitalsKey.INSTALLED);
   }
 
-  private Optional<Duration> age(String key) {
+  private Optional<Duration> age(VitalsKey key) {
     return clock().stream()
         .flatMap(now -> numbers(key).map(time -> now.getEpochSecond() - time))
         .filter(seconds -> seconds >= 0)
         .min(Long::compare)
         .map(Duration::ofSeconds);
+  }
+
+  public boolean hasSnapshotTrouble() {
+    return has(VitalsKey.BACKUP_TROUBLE);
+  }
+
+  public boolean hasHungEtcd() {
+    return has(VitalsKey.ETCD_HANGS);
+  }
+
+  /** Returns why etcd would not start again. */
+  public Stream<String> etcdRefusals() {
+    return texts(VitalsKey.REFUSAL);
+  }
+
+  public Stream<String> problemsOfVerify() {
+    return texts(VitalsKey.VERIFIED);
+  }
+
+  public boolean isInMemory() {
+    return has(VitalsKey.IN_MEMORY);
+  }
+
+  /** Returns true if it runs an older kernel or program than is installed. */
+  public boolean isOutdated() {
+    return has(VitalsKey.OUTDATED);
+  }
+
+  public boolean isSynchronized() {
+    return has(VitalsKey.SYNCHRONIZED);
+  }
+
+  public boolean hasTimeService() {
+    return has(VitalsKey.NTP);
+  }
+
+  public boolean isLockedByUp() {
+    return has(VitalsKey.UP);
+  }
+
+  /** Returns this report for the `up` that holds the lock itself. */
+  public Vitals withoutLock() {
+    return new Vitals(host, shell, lines.without(VitalsKey.UP), etcd);
+  }
+
+  public List<String> exitingServices() {
+    return texts(VitalsKey.EXITING).map(line -> line.split(" ")[0]).toList();
+  }
+
+  public boolean hasCronProblem() {
+    return texts(VitalsKey.SERVICE).anyMatch(line -> line.contains("cron"));
+  }
+
+  public Optional<String> user() {
+    return texts(VitalsKey.USER).filter(name -> name.matches("[\\w.-]+")).findFirst();
   }
 }

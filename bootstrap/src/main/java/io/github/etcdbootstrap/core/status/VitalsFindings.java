@@ -13,7 +13,7 @@ public record VitalsFindings(Vitals vitals, OwnersCommands commands) {
   /** Returns the warnings about power and heat. */
   public List<Finding> powerAndHeat() {
     String shutdown = ". To switch it off for that: " + commands.of("host shutdown " + name());
-    return Stream.concat(vitals.texts("power"), vitals.texts("heat"))
+    return Stream.concat(vitals.texts(VitalsKey.POWER), vitals.texts(VitalsKey.HEAT))
         .map(line -> finding(Severity.WARNING, line, advice -> advice + shutdown))
         .toList();
   }
@@ -21,15 +21,20 @@ public record VitalsFindings(Vitals vitals, OwnersCommands commands) {
   /** Returns the disks that have failed. */
   public List<Finding> failedDisks() {
     return Stream.of(
-            vitals.texts("missing-disk").map(this::missingDisk),
-            vitals.texts("read-only-disk").map(this::readOnlyDisk),
-            vitals.texts("disk").map(line -> fullDisk(Severity.FAILURE, line)))
+            vitals.texts(VitalsKey.MISSING_DISK).map(this::missingDisk),
+            vitals.texts(VitalsKey.READ_ONLY_DISK).map(this::readOnlyDisk),
+            vitals.texts(VitalsKey.DISK).map(line -> fullDisk(Severity.FAILURE, line)))
         .flatMap(findings -> findings)
         .toList();
   }
 
+  /** Returns what keeps K3s from its next start until the owner acts. */
+  public Stream<Finding> blockedK3s() {
+    return withCommand(VitalsKey.K3S_BLOCKED);
+  }
+
   /** Returns the warnings of a kind that the Pi sends with their commands. */
-  public Stream<Finding> withCommand(String kind) {
+  private Stream<Finding> withCommand(VitalsKey kind) {
     return vitals.texts(kind).map(line -> finding(Severity.WARNING, line, vitals.shell()::of));
   }
 
@@ -40,18 +45,18 @@ public record VitalsFindings(Vitals vitals, OwnersCommands commands) {
 
   public List<Finding> warnings() {
     return Stream.of(
-            vitals.texts("low-disk").map(line -> fullDisk(Severity.WARNING, line)),
-            withCommand("service"),
-            vitals.texts("low-memory").map(this::lowMemory),
+            vitals.texts(VitalsKey.LOW_DISK).map(line -> fullDisk(Severity.WARNING, line)),
+            withCommand(VitalsKey.SERVICE),
+            vitals.texts(VitalsKey.LOW_MEMORY).map(this::lowMemory),
             powerAndHeat().stream(),
             warning(
                 FindingKind.SNAPSHOTS,
-                "backup-trouble",
+                VitalsKey.BACKUP_TROUBLE,
                 "%s has trouble with its snapshots: %s",
                 Layout.SNAPSHOT_SCRIPT.value()),
             warning(
                 FindingKind.UNSENT,
-                "unsent",
+                VitalsKey.UNSENT,
                 "%s could not send its last message: %s",
                 AlertState.TRY))
         .flatMap(findings -> findings)
@@ -91,7 +96,7 @@ public record VitalsFindings(Vitals vitals, OwnersCommands commands) {
     return finding(Severity.FAILURE, line, advice -> advice + cure);
   }
 
-  private Stream<Finding> warning(FindingKind kind, String key, String form, String retry) {
+  private Stream<Finding> warning(FindingKind kind, VitalsKey key, String form, String retry) {
     String remedy = "fix that, then: " + vitals.shell().of(retry);
     return vitals
         .texts(key)

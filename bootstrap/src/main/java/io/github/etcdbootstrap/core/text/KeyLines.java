@@ -31,6 +31,16 @@ public final class KeyLines<K extends Enum<K>> {
     }
   }
 
+  private KeyLines(Map<K, List<String>> values) {
+    this.values = values;
+  }
+
+  public KeyLines<K> without(K key) {
+    Map<K, List<String>> rest = new EnumMap<>(values);
+    rest.put(key, List.of());
+    return new KeyLines<>(rest);
+  }
+
   public static String word(Enum<?> key) {
     return key.name().toLowerCase(Locale.ROOT).replace('_', '-');
   }

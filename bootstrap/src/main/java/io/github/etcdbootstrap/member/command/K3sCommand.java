@@ -105,7 +105,8 @@ public final class K3sCommand extends MemberCommand implements Callable<Integer>
     Optional<String> aside = own.flatMap(any -> setup.aside());
     if (!setup.isInstalled()) {
       EtcdVersion running = etcd(session);
-Optional<String> tooOld = VersionNotes.beforeK3s(running, PinnedReleases.load().newestOf(running));
+      Optional<String> tooOld =
+          VersionNotes.beforeK3s(running, PinnedReleases.load().newestOf(running));
       tooOld.ifPresent(console::warning);
       setup.warnings().forEach(console::warning);
       String line = aside.map(command -> command + "; ").orElse("") + install;

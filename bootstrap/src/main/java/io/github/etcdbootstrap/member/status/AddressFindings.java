@@ -58,18 +58,13 @@ record AddressFindings(SharedAddress address, List<KnownPi> pis, OwnersCommands 
   }
 
   private boolean holds(KnownPi pi) {
-    return pi.vitals().stream()
-        .flatMap(vitals -> vitals.values("address"))
-        .anyMatch(own -> own.startsWith(address + "/"));
+    return pi.vitals().stream().anyMatch(vitals -> vitals.network().holds(address.address()));
   }
 
   /** A server in another network cannot have the address. */
   private boolean lacksKeepalived(Vitals vitals) {
     Ipv4Network shared = Ipv4Network.of(address.address());
     return !new PiFiles(vitals).isProgram(SharedAddress.CHECK)
-        && vitals
-            .values("address")
-            .flatMap(own -> Ipv4Network.read(own).stream())
-            .anyMatch(network -> network.contains(shared));
+        && vitals.network().networks().anyMatch(network -> network.contains(shared));
   }
 }

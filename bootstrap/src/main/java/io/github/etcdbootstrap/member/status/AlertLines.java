@@ -33,7 +33,7 @@ public record AlertLines(Answers answers, Overview overview) {
   }
 
   private boolean isUpRunning() {
-    return vitals().anyMatch(vitals -> vitals.has("up"));
+    return vitals().anyMatch(Vitals::isLockedByUp);
   }
 
   private boolean isSent(Finding finding) {

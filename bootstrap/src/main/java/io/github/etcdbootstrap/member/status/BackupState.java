@@ -55,7 +55,9 @@ record BackupState(Session session, List<KnownPi> pis, OwnersCommands commands) 
     } else if (members.isEmpty()) {
       return fact("not asked", Optional.empty());
     }
-    boolean isAnyLate = members.stream().anyMatch(pi -> isLate(pi) || pi.has("damaged-backup"));
+    boolean isAnyLate =
+        members.stream()
+            .anyMatch(pi -> isLate(pi) || pi.files().damagedSnapshots().findAny().isPresent());
     return fact(
         isAnyLate ? "none" : "none yet, the first is taken within an hour", Optional.empty());
   }
@@ -68,10 +70,10 @@ record BackupState(Session session, List<KnownPi> pis, OwnersCommands commands) 
   private static Stream<String> damaged(Vitals vitals) {
     Stream<String> verified =
         vitals
-            .texts("verified")
+            .problemsOfVerify()
             .filter(line -> line.startsWith(SnapshotAge.DAMAGED))
             .map(line -> line.substring(SnapshotAge.DAMAGED.length()));
-    return Stream.concat(vitals.texts("damaged-backup"), verified)
+    return Stream.concat(vitals.files().damagedSnapshots(), verified)
         .filter(Layout::isScheduledSnapshot);
   }
 
@@ -116,8 +118,8 @@ record BackupState(Session session, List<KnownPi> pis, OwnersCommands commands) 
   private boolean hasKnownCause(KnownPi pi, Vitals vitals) {
     return !pi.hasLeader()
         || PiFindings.hasOtherTime(vitals, now())
-        || vitals.has("backup-trouble")
-        || vitals.texts("service").anyMatch(line -> line.contains("cron"))
+        || vitals.hasSnapshotTrouble()
+        || vitals.hasCronProblem()
         || !new PiFiles(vitals).isProgram(Layout.SNAPSHOT_SCRIPT);
   }
 }

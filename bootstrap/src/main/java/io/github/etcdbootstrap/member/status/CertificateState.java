@@ -76,7 +76,7 @@ final class CertificateState {
   private Stream<Certificates.End> installed(KnownPi pi) {
     List<String> used = pi.member().map(member -> filesOf(member).all()).orElse(List.of());
     return pi.vitals().stream()
-        .flatMap(vitals -> vitals.values("certificate"))
+        .flatMap(vitals -> vitals.files().certificates())
         .flatMap(line -> read(line).stream())
         .filter(end -> !end.file().startsWith(Layout.ETC + "/") || used.contains(name(end)));
   }

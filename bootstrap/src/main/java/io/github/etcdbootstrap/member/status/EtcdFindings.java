@@ -171,8 +171,8 @@ record EtcdFindings(
   /** A repair leaves a process alone that runs with the right settings. */
   private static boolean hangs(KnownPi pi) {
     return pi.hasSilentEtcd()
-        && pi.says("etcd-hangs")
-        && !pi.says("refusal")
+        && pi.says(Vitals::hasHungEtcd)
+        && !pi.says(own -> own.etcdRefusals().findAny().isPresent())
         && !pi.keepsExiting(Layout.SERVICE);
   }
 
@@ -263,9 +263,7 @@ record EtcdFindings(
 
   private static boolean isCutOff(KnownPi from, KnownPi to) {
     IpAddress address = to.member().orElseThrow().address();
-    return from.vitals()
-        .filter(vitals -> !new PeerConnections(vitals).reaches(address))
-        .isPresent();
+    return from.vitals().filter(vitals -> !vitals.network().reaches(address)).isPresent();
   }
 
   private boolean runsOtherVersion(KnownPi pi) {

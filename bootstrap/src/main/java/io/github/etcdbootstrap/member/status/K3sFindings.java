@@ -25,7 +25,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -115,7 +114,7 @@ record K3sFindings(
   }
 
   private Finding exiting(KnownPi pi, String service) {
-    if (!pi.says("k3s-lost-lease")) {
+    if (!pi.says(own -> own.k3s().hasLostLease())) {
       return pi.exiting(FindingKind.K3S, "K3s", "/var/log/%s.log".formatted(service));
     }
     boolean hasLongerLeases =
@@ -185,7 +184,7 @@ record K3sFindings(
 
   /** Returns what keeps K3s from starting, now or the next time. */
   private List<Finding> obstacles(KnownPi pi) {
-    if (!pi.says("k3s")) {
+    if (!pi.says(Vitals::hasK3s)) {
       return List.of();
     }
     Vitals vitals = pi.vitals().orElseThrow();
@@ -193,16 +192,16 @@ record K3sFindings(
     // `up` installs a server again only if its service is gone.
     Remedy remove = pi.shell("", "rc-service k3s stop; rm /etc/init.d/k3s");
     return Stream.of(
-            new VitalsFindings(vitals, commands).withCommand("k3s-blocked"),
+            new VitalsFindings(vitals, commands).blockedK3s(),
             mistakeInOwnersFiles(vitals).stream(),
-            warnings(vitals, "k3s-lacks", pi.isK3sServer() ? remove.then(" && " + up) : up),
             warnings(
-                vitals,
-                "k3s-without-route",
+                vitals.k3s().missingProgram(), pi.isK3sServer() ? remove.then(" && " + up) : up),
+            warnings(
+                vitals.k3s().missingRoute(),
                 "see that /etc/network/interfaces or DHCP names a gateway, then: "
                     + commands.of("host reboot " + pi.name())),
-            pi.says("k3s-without-etcd")
-                ? warnings(vitals, "k3s-without-etcd", commands.setUpK3s())
+            vitals.k3s().missingDatastore().findAny().isPresent()
+                ? warnings(vitals.k3s().missingDatastore(), commands.setUpK3s())
                 : wrongSettings(pi))
         .flatMap(some -> some)
         .toList();
@@ -213,7 +212,7 @@ record K3sFindings(
    * when it starts.
    */
   static Optional<Finding> mistakeInOwnersFiles(Vitals vitals) {
-    String lines = vitals.values("k3s-config").collect(Collectors.joining("\n"));
+    String lines = vitals.k3s().encodedFiles();
     Map<HostPath, Content> files = Parse.of(ConfigFiles::decode, lines).orElseGet(HashMap::new);
     try {
       Optional.ofNullable(files.remove(Registries.FILE)).ifPresent(Registries::requireReadable);
@@ -240,17 +239,15 @@ record K3sFindings(
     }
   }
 
-  private static Stream<Finding> warnings(Vitals vitals, String kind, CharSequence remedy) {
-    return vitals
-        .texts(kind)
-        .map(text -> new Finding(FindingKind.MACHINE, Severity.WARNING, text, remedy));
+  private static Stream<Finding> warnings(Stream<String> problems, CharSequence remedy) {
+    return problems.map(text -> new Finding(FindingKind.MACHINE, Severity.WARNING, text, remedy));
   }
 
   /** Finds what K3s starts without, but should have. */
   private void judgeFiles(KnownPi pi, Vitals vitals, Findings findings) {
     String up = commands.repairK3s();
     PiFiles files = new PiFiles(vitals);
-    warnings(vitals, "k3s-need", commands.isOnPi() ? commands.setUpK3s() : up)
+    warnings(vitals.k3s().unmetNeeds(), commands.isOnPi() ? commands.setUpK3s() : up)
         .limit(1)
         .forEach(findings::add);
     if (pi.node().isPresent() && VolumeStatus.areCopied(seed) && !files.isProgram(VOLUME_JOB)) {

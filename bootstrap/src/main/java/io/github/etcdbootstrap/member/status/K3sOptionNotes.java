@@ -37,12 +37,12 @@ record K3sOptionNotes(List<KnownPi> pis, List<K3sNode> nodes, OwnersCommands com
 
   private List<K3sOption> inServices() {
     return KnownPi.vitalsOf(pis)
-        .flatMap(vitals -> K3sOption.parse(vitals.texts("k3s-argument").toList()).stream())
+        .flatMap(vitals -> K3sOption.parse(vitals.k3s().arguments().toList()).stream())
         .toList();
   }
 
   private static Optional<Finding> unread(KnownPi pi, Vitals vitals) {
-    List<String> files = vitals.texts("k3s-unread").toList();
+    List<String> files = vitals.k3s().unreadFiles().toList();
     // A restart with a file that K3s cannot read would take it down.
     if (files.isEmpty() || K3sFindings.mistakeInOwnersFiles(vitals).isPresent()) {
       return Optional.empty();

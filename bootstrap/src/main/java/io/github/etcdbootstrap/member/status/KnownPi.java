@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -99,8 +100,8 @@ record KnownPi(
     return reading.contact() == PiReading.Contact.NOT_ASKED;
   }
 
-  boolean says(String key) {
-    return vitals().filter(vitals -> vitals.has(key)).isPresent();
+  boolean says(Predicate<Vitals> fact) {
+    return vitals().filter(fact).isPresent();
   }
 
   List<Finding> failedDisks(OwnersCommands commands) {
@@ -180,7 +181,7 @@ record KnownPi(
 
   /** Returns true if `up` or a job is at work on these Pis now. */
   static boolean isUpRunning(List<KnownPi> pis) {
-    return pis.stream().anyMatch(pi -> pi.says("up"));
+    return pis.stream().anyMatch(pi -> pi.says(Vitals::isLockedByUp));
   }
 
   /** Returns true if all Pis that were asked have booted within this time. */

@@ -86,7 +86,7 @@ public record MemberStates(
                 .vitals()
                 .filter(
                     vitals ->
-                        vitals.has("etcd_server_has_leader")
+                        vitals.etcd().answers()
                             && !vitals.hasEtcdLeader()
                             && !vitals.keepsExiting(Layout.SERVICE))
                 .isPresent(),

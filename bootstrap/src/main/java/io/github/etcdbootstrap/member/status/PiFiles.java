@@ -7,7 +7,6 @@ import io.github.etcdbootstrap.core.model.Ownership;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.program.Program;
 import io.github.etcdbootstrap.core.status.Vitals;
-import io.github.etcdbootstrap.core.text.Parse;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -29,8 +28,8 @@ record PiFiles(Vitals vitals) {
 
   private Optional<Listed> listed(HostPath path) {
     return vitals
-        .values("file")
-        .filter(line -> line.endsWith(" " + path))
+        .files()
+        .listings(path)
         .map(FILE::matcher)
         .filter(Matcher::matches)
         .findFirst()
@@ -54,10 +53,7 @@ record PiFiles(Vitals vitals) {
   }
 
   boolean hasNewerProgram() {
-    return vitals
-        .values("built")
-        .flatMap(time -> Parse.time(time.strip()).stream())
-        .anyMatch(Program.buildTime()::isBefore);
+    return vitals.files().programBuildTime().filter(Program.buildTime()::isBefore).isPresent();
   }
 
   /**
@@ -65,12 +61,8 @@ record PiFiles(Vitals vitals) {
    */
   boolean hasThisProgram() {
     return hasSize(Layout.JAR, Program.jarSize())
-        && (sum(Layout.JAR).isEmpty() || hasContent(Layout.JAR, Program.runningJar()));
-  }
-
-  private Optional<String> sum(HostPath path) {
-    String end = " " + path;
-    return vitals.values("sum").filter(sum -> sum.endsWith(end)).findFirst();
+        && (vitals.files().sum(Layout.JAR).isEmpty()
+            || hasContent(Layout.JAR, Program.runningJar()));
   }
 
   private boolean hasSize(HostPath path, long size) {
@@ -92,7 +84,9 @@ record PiFiles(Vitals vitals) {
 
   /** Returns true if a file has this content. A user who cannot read it sees only its size. */
   boolean hasContent(HostPath path, Content content) {
-    return sum(path)
+    return vitals
+        .files()
+        .sum(path)
         .map(sum -> sum.startsWith(content.sum() + " "))
         .orElse(!vitals.isByRoot() && hasSize(path, content.size()));
   }

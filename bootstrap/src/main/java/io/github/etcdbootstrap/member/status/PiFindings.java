@@ -32,14 +32,14 @@ record PiFindings(List<KnownPi> pis, FileCheck check, Instant now, OwnersCommand
       Vitals vitals = pi.vitals().get();
       new VitalsFindings(vitals, commands).warnings().forEach(findings::add);
       // etcd and K3s are judged with their state.
-      for (String service : vitals.texts("exiting").map(line -> line.split(" ")[0]).toList()) {
+      for (String service : vitals.exitingServices()) {
         if (!service.matches("etcd|k3s.*")) {
           String log =
               service.equals("volume-store") ? "/var/log/volume-store.log" : "/var/log/messages";
           findings.add(pi.exiting(FindingKind.MACHINE, service, log));
         }
       }
-      if (pi.member().isPresent() && vitals.has("in-memory") && pi.hasLeader()) {
+      if (pi.member().isPresent() && vitals.isInMemory() && pi.hasLeader()) {
         findings.add(
             FindingKind.MEMBER,
             Severity.WARNING,
@@ -92,7 +92,7 @@ record PiFindings(List<KnownPi> pis, FileCheck check, Instant now, OwnersCommand
           found -> findings.add(found.kind(), found.severity(), found.text(), pi, found.remedy()));
       if (files.isEmpty()) {
         vitals
-            .texts("refusal")
+            .etcdRefusals()
             .forEach(
                 text ->
                     findings.add(new Finding(FindingKind.MACHINE, Severity.WARNING, text, repair)));
@@ -111,7 +111,7 @@ record PiFindings(List<KnownPi> pis, FileCheck check, Instant now, OwnersCommand
   /** A problem stands until its file changes, `verify` runs again, or a run has changed that Pi. */
   private void judgeLastVerify(KnownPi pi, Vitals vitals, Findings findings) {
     List<String> lines =
-        vitals.texts("verified").filter(line -> !line.startsWith(SnapshotAge.DAMAGED)).toList();
+        vitals.problemsOfVerify().filter(line -> !line.startsWith(SnapshotAge.DAMAGED)).toList();
     if (!lines.isEmpty()) {
       String more = lines.size() == 1 ? "" : " (the first of %d problems)".formatted(lines.size());
       boolean differs = lines.get(0).startsWith(LastVerify.DIFFERS);
@@ -129,8 +129,7 @@ record PiFindings(List<KnownPi> pis, FileCheck check, Instant now, OwnersCommand
 
   private void judgeUser(KnownPi pi, Vitals vitals, Findings findings) {
     if (!vitals.isByRoot() && KnownPi.vitalsOf(pis).anyMatch(Vitals::isByRoot)) {
-      String user =
-          vitals.texts("user").filter(name -> name.matches("[\\w.-]+")).findFirst().orElse("USER");
+      String user = vitals.user().orElse("USER");
       findings.add(
           FindingKind.FROM_OUTSIDE,
           Severity.UNKNOWN,
@@ -152,7 +151,7 @@ record PiFindings(List<KnownPi> pis, FileCheck check, Instant now, OwnersCommand
   private void judgeClocks(Findings findings) {
     boolean isWrongHere =
         KnownPi.vitalsOf(pis).allMatch(vitals -> hasOtherTime(vitals, now))
-            && KnownPi.vitalsOf(pis).anyMatch(vitals -> vitals.has("synchronized"));
+            && KnownPi.vitalsOf(pis).anyMatch(Vitals::isSynchronized);
     for (Vitals vitals : KnownPi.vitalsOf(pis).filter(one -> hasOtherTime(one, now)).toList()) {
       Duration offset = offset(vitals, now);
       // The offset is rounded, since the answer has taken some seconds.
@@ -177,7 +176,7 @@ record PiFindings(List<KnownPi> pis, FileCheck check, Instant now, OwnersCommand
   }
 
   private static boolean isAwaitingNtp(Vitals vitals) {
-    return vitals.has("ntp")
+    return vitals.hasTimeService()
         && vitals.uptime().filter(up -> up.compareTo(TIME_FOR_NTP) < 0).isPresent();
   }
 }

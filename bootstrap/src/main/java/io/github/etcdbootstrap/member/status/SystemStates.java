@@ -37,7 +37,7 @@ record SystemStates(
         .map(
             vitals ->
                 dated.with(
-                    vitals.has("outdated") ? SystemNote.State.OUTDATED : SystemNote.State.CURRENT))
+                    vitals.isOutdated() ? SystemNote.State.OUTDATED : SystemNote.State.CURRENT))
         .orElse(dated);
   }
 

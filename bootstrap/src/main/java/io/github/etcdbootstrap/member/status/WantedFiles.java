@@ -106,7 +106,7 @@ final class WantedFiles implements FileCheck {
   private List<NodeFile> besidesEtcd(KnownPi pi, List<KnownPi> pis) {
     Vitals vitals = pi.vitals().orElseThrow();
     List<NodeFile> files = new ArrayList<>();
-    if (pi.says("k3s")) {
+    if (pi.says(Vitals::hasK3s)) {
       files.add(Program.k3sNeedsScript());
     }
     if (vitals.isByRoot()) {
@@ -114,7 +114,7 @@ final class WantedFiles implements FileCheck {
           sent.to(
               session.config().spec(),
               vitals,
-              pi.node().filter(any -> pi.says("k3s")),
+              pi.node().filter(any -> pi.says(Vitals::hasK3s)),
               KnownPi.nodesOf(pis)));
     }
     return files;
@@ -145,7 +145,7 @@ final class WantedFiles implements FileCheck {
                     .filter(folder -> !there.isFolderOf(folder.path(), folder.ownership().user()))
                     .map(DesiredState.NodeFolder::path))
             .flatMap(some -> some);
-    return Stream.concat(paths.map(HostPath::value), vitals.texts("damaged")).toList();
+    return Stream.concat(paths.map(HostPath::value), vitals.files().damaged()).toList();
   }
 
   /** A run leaves this program out where etcd needs the room. */

@@ -11,6 +11,7 @@ import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.status.Finding;
 import io.github.etcdbootstrap.core.status.Finding.Severity;
 import io.github.etcdbootstrap.core.status.FindingKind;
+import io.github.etcdbootstrap.core.status.K3sVitals;
 import io.github.etcdbootstrap.core.status.OwnersCommands;
 import io.github.etcdbootstrap.core.status.Vitals;
 import io.github.etcdbootstrap.core.text.YamlString;
@@ -18,6 +19,7 @@ import io.github.etcdbootstrap.member.k3s.ServerSetup;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -78,11 +80,12 @@ record WantedK3sSettings(Seed seed, List<KnownPi> pis, OwnersCommands commands) 
   private List<Token> serverTokens() {
     return tokens(
         Stream.concat(
-            seed.read(Seed.K3S_TOKEN).map(Content::text).stream(), onServers("k3s-token")));
+            seed.read(Seed.K3S_TOKEN).map(Content::text).stream(),
+            onServers(K3sVitals::serverTokens)));
   }
 
-  private Stream<String> onServers(String key) {
-    return KnownPi.vitalsOf(pis).flatMap(vitals -> vitals.values(key));
+  private Stream<String> onServers(Function<K3sVitals, Stream<String>> tokens) {
+    return KnownPi.vitalsOf(pis).map(Vitals::k3s).flatMap(tokens);
   }
 
   private static List<Token> tokens(Stream<String> texts) {
@@ -91,8 +94,8 @@ record WantedK3sSettings(Seed seed, List<KnownPi> pis, OwnersCommands commands) 
 
   /** Returns the tokens that let an agent in; none if no server could be asked. */
   private List<String> agentPasswords() {
-    List<Token> own = tokens(onServers("k3s-agent-token"));
-    return (own.isEmpty() ? tokens(onServers("k3s-token")) : own)
+    List<Token> own = tokens(onServers(K3sVitals::agentTokens));
+    return (own.isEmpty() ? tokens(onServers(K3sVitals::serverTokens)) : own)
         .stream().map(Token::password).toList();
   }
 

@@ -63,13 +63,12 @@ public record FilesOfUp(OwnersFolder seed) {
   /** A server that lacks keepalived has a finding of its own, or is in another network. */
   private List<NodeFile> ofSharedAddress(ClusterSpec spec, Member self, Vitals vitals) {
     return Seed.k3sAddress(seed)
-        .filter(
-            any -> vitals.values("file").anyMatch(line -> line.endsWith(" " + SharedAddress.CHECK)))
+        .filter(any -> vitals.files().listings(SharedAddress.CHECK).findAny().isPresent())
         .flatMap(
             address ->
                 vitals
-                    .values("interface " + self.address())
-                    .findFirst()
+                    .network()
+                    .interfaceOf(self.address())
                     .map(name -> new AddressFiles(address, spec).all(self, name)))
         .orElse(List.of());
   }

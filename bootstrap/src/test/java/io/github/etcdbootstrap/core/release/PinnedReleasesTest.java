@@ -80,7 +80,6 @@ class PinnedReleasesTest {
 
     assertThat(newest.series()).isEqualTo("3.6");
     assertThat(pinned.pinned(newest, Architecture.ARM64)).isPresent();
-    
   }
 
   /** `up --etcd 3.6` installs the newest known release, so that must not have a known bug. */

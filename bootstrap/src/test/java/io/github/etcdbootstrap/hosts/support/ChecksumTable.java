@@ -15,12 +15,15 @@ public final class ChecksumTable {
   private ChecksumTable() {}
 
   /** Returns a table that accepts the tests' tarball of the recommended release. */
-public static String withRecommended(String table) { return with(table, TestCluster.RECOMMENDED); }
+  public static String withRecommended(String table) {
+    return with(table, TestCluster.RECOMMENDED);
+  }
 
-static String with(String table, String version) {
-String sum = TestSeed.releaseFor("amd64", "--sum", version);
-return table.replaceAll("(?m)^\\Q" + version + "\\E,.*\n", "") + "%1$s,amd64,%2$s\n%1$s,arm64,%2$s\n".formatted(version, sum);
-}
+  static String with(String table, String version) {
+    String sum = TestSeed.releaseFor("amd64", "--sum", version);
+    return table.replaceAll("(?m)^\\Q" + version + "\\E,.*\n", "")
+        + "%1$s,amd64,%2$s\n%1$s,arm64,%2$s\n".formatted(version, sum);
+  }
 
   /** Returns a table whose checksum of the default release is inferred, and wrong. */
   public static String withWrongInference(String table) {

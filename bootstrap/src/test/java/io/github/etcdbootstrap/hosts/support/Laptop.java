@@ -14,7 +14,6 @@ import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,8 +25,8 @@ import org.junit.jupiter.api.Assumptions;
 
 /** The owner's machine, which is on the network of the hosts and has an ssh key for them. */
 public final class Laptop implements AutoCloseable {
-/** The version in a new seed. */
-static final String ETCD = System.getProperty("tables.etcd", TestSeed.FIRST);
+  /** The version in a new seed. */
+  static final String ETCD = System.getProperty("tables.etcd", TestSeed.FIRST);
 
   private static final Duration UP = Duration.ofMinutes(10);
   private static final String SERVER =

@@ -67,7 +67,8 @@ public enum SavedCluster {
   void restore(Laptop laptop) {
     TestHosts hosts = laptop.hosts;
     laptop.forgetChecksums();
-    SavedFolder.named(name() + "-" + Laptop.ETCD + (this == K3S && K3sOnLaptop.IS_REAL ? "-itself" : ""))
+    SavedFolder.named(
+            name() + "-" + Laptop.ETCD + (this == K3S && K3sOnLaptop.IS_REAL ? "-itself" : ""))
         .use(saved -> save(laptop, saved), saved -> load(saved, laptop));
     hosts.boot(MEMBERS);
     Integer[] others =

@@ -20,7 +20,10 @@ import java.util.stream.Stream;
 record Situation(String name, Writes writes, Prepare prepare, Work work) {
   /** Another current version, between which the cluster switches. */
   /** Another release of the same minor version. */
-static final String OTHER_VERSION = TestCluster.CURRENT.startsWith("3.6.") ? otherOf("3.6.15", "3.6.17") : otherOf("3.5.35", "3.5.36");
+  static final String OTHER_VERSION =
+      TestCluster.CURRENT.startsWith("3.6.")
+          ? otherOf("3.6.15", "3.6.17")
+          : otherOf("3.5.35", "3.5.36");
 
   private static final String ANOTHER_AUTHORITY = "another authority";
   private static final String CA = "ca.pem";
@@ -169,5 +172,7 @@ static final String OTHER_VERSION = TestCluster.CURRENT.startsWith("3.6.") ? oth
     return name;
   }
 
-private static String otherOf(String one, String two) { return TestCluster.CURRENT.equals(one) ? two : one; }
+  private static String otherOf(String one, String two) {
+    return TestCluster.CURRENT.equals(one) ? two : one;
+  }
 }

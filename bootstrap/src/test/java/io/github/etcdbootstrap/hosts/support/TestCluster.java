@@ -1,8 +1,8 @@
 package io.github.etcdbootstrap.hosts.support;
 
-import io.github.etcdbootstrap.core.release.PinnedReleases;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import io.github.etcdbootstrap.core.release.PinnedReleases;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -26,8 +26,8 @@ public final class TestCluster implements AutoCloseable {
    */
   public static final String CURRENT = System.getProperty("tables.etcd", "3.5.35");
 
-/** The version that an owner gets without naming one. */
-public static final String RECOMMENDED = PinnedReleases.load().recommended().toString();
+  /** The version that an owner gets without naming one. */
+  public static final String RECOMMENDED = PinnedReleases.load().recommended().toString();
 
   /** The default of etcdctl, five seconds, is too short on a busy machine. */
   public static final String PATIENT = "ETCDCTL_COMMAND_TIMEOUT=60s";

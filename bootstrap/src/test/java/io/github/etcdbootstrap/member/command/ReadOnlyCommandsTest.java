@@ -1,6 +1,5 @@
 package io.github.etcdbootstrap.member.command;
 
-import io.github.etcdbootstrap.core.model.EtcdVersion;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.etcdbootstrap.Phrases;
@@ -8,6 +7,7 @@ import io.github.etcdbootstrap.core.message.MembersTable;
 import io.github.etcdbootstrap.core.message.MembersTableTest;
 import io.github.etcdbootstrap.core.model.Birth;
 import io.github.etcdbootstrap.core.model.Content;
+import io.github.etcdbootstrap.core.model.EtcdVersion;
 import io.github.etcdbootstrap.core.model.NodeFile;
 import io.github.etcdbootstrap.core.model.Ownership;
 import io.github.etcdbootstrap.core.port.Cluster.MemberList;

@@ -38,6 +38,7 @@ import java.util.stream.Stream;
 /** The answers of a healthy cluster with K3s, which a test then changes. */
 final class MadeUpCluster {
   final Map<String, PiReading> readings = new HashMap<>();
+  private final Map<String, List<String>> reports = new HashMap<>();
   final List<MemberStatus> members = new ArrayList<>();
   final List<K3sNode> nodes = new ArrayList<>();
   final List<NodeLimits> limits = new ArrayList<>();
@@ -112,14 +113,17 @@ final class MadeUpCluster {
             "backup " + (now() - 11_000));
     Stream<String> peers = IntStream.rangeClosed(11, 17).mapToObj("peer %02X07A8C0"::formatted);
     List<String> lines = Stream.of(Stream.of(more), usual, peers).flatMap(some -> some).toList();
+    send(name, lines);
+  }
+
+  private void send(String name, List<String> lines) {
+    reports.put(name, lines);
     readings.put(name, PiReading.of(new Vitals(name, PiShell.over("ssh root@" + name), lines)));
   }
 
   /** Takes the lines with this beginning out of a Pi's report. */
   void leaveOut(String name, String beginning) {
-    Vitals old = readings.get(name).vitals().orElseThrow();
-    List<String> lines = old.lines().stream().filter(line -> !line.startsWith(beginning)).toList();
-    readings.put(name, PiReading.of(new Vitals(name, old.shell(), lines)));
+    send(name, reports.get(name).stream().filter(line -> !line.startsWith(beginning)).toList());
   }
 
   void stopEtcd(int number) {

@@ -32,7 +32,8 @@ class EtcdOptionTest {
 
   @ParameterizedTest
   @CsvSource({
-    "3.7, 3.7.4","3.5.x, 3.5.33",
+    "3.7, 3.7.4",
+    "3.5.x, 3.5.33",
     "3.6.x, '3.6.15, which is recommended'",
     "3.6.0-rc.1, '3.6.15, which is recommended'",
     "latest, '3.6.15, which is recommended'",

@@ -8,6 +8,7 @@ import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.release.PinnedReleases;
 import io.github.etcdbootstrap.core.seed.MemberIdentity;
+import io.github.etcdbootstrap.core.status.EtcdMetrics;
 import io.github.etcdbootstrap.core.status.Finding;
 import io.github.etcdbootstrap.core.status.OwnersCommands;
 import io.github.etcdbootstrap.core.status.PiShell;
@@ -57,8 +58,7 @@ public record FinalMemberStates(ClusterSpec spec, Map<Member, Vitals> answers) {
   }
 
   private Optional<EtcdMetrics> report(Member member) {
-    return Optional.ofNullable(answers.get(member))
-        .map(vitals -> EtcdMetrics.parse(vitals.lines()));
+    return Optional.ofNullable(answers.get(member)).map(Vitals::etcd);
   }
 
   public String text() {

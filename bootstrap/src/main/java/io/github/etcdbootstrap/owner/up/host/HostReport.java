@@ -18,6 +18,7 @@ import io.github.etcdbootstrap.core.pki.K3sCertificate;
 import io.github.etcdbootstrap.core.port.Host;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.Refusal;
+import io.github.etcdbootstrap.core.status.EtcdMetrics;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Json;
 import io.github.etcdbootstrap.core.text.KeyLines;

@@ -124,12 +124,7 @@ public final class SshProbe implements PiProbe {
   }
 
   private Vitals withoutOwnLock(Vitals vitals) {
-    return holdsLocks
-        ? new Vitals(
-            vitals.host(),
-            vitals.shell(),
-            vitals.lines().stream().filter(line -> !line.equals("up runs")).toList())
-        : vitals;
+    return holdsLocks ? vitals.withoutLock() : vitals;
   }
 
   private void runScript(RemoteHost host, String name, String mode, Consumer<PiReading> receiver) {

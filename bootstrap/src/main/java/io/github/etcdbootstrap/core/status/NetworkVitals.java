@@ -1,24 +1,29 @@
-package io.github.etcdbootstrap.member.status;
+package io.github.etcdbootstrap.core.status;
 
 import io.github.etcdbootstrap.core.model.IpAddress;
-import io.github.etcdbootstrap.core.status.Vitals;
+import io.github.etcdbootstrap.core.model.Ipv4Network;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.HexFormat;
+import java.util.Optional;
+import java.util.stream.Stream;
 
-/** The connections between the etcd on a Pi and the other members, as its kernel lists them. */
-record PeerConnections(Vitals vitals) {
+/**
+ * A Pi's addresses, and the connections of its etcd to the other members, as its kernel lists them.
+ */
+public record NetworkVitals(Vitals vitals) {
+
   private static final HexFormat HEX = HexFormat.of().withUpperCase();
 
   /** The beginning of an IPv4 address in the kernel's table for IPv6. */
   private static final String MAPPED = "0000000000000000FFFF0000";
 
   /** Returns true if it is connected to a member, which still acknowledges what it is sent. */
-  boolean reaches(IpAddress member) {
-    return lists("peer", member) && !lists("stalled-peer", member);
+  public boolean reaches(IpAddress member) {
+    return lists(VitalsKey.PEER, member) && !lists(VitalsKey.STALLED_PEER, member);
   }
 
-  private boolean lists(String key, IpAddress member) {
+  private boolean lists(VitalsKey key, IpAddress member) {
     String digits = digits(member);
     return vitals
         .values(key)
@@ -33,5 +38,17 @@ record PeerConnections(Vitals vitals) {
       digits.append(HEX.toHexDigits(bytes.getInt()));
     }
     return digits.toString();
+  }
+
+  public boolean holds(IpAddress address) {
+    return vitals.values(VitalsKey.ADDRESS).anyMatch(own -> own.startsWith(address + "/"));
+  }
+
+  public Stream<Ipv4Network> networks() {
+    return vitals.values(VitalsKey.ADDRESS).flatMap(own -> Ipv4Network.read(own).stream());
+  }
+
+  public Optional<String> interfaceOf(IpAddress address) {
+    return vitals.values(VitalsKey.INTERFACE, address.toString()).findFirst();
   }
 }

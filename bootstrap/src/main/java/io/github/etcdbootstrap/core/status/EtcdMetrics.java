@@ -1,4 +1,4 @@
-package io.github.etcdbootstrap.owner.up.host;
+package io.github.etcdbootstrap.core.status;
 
 import io.github.etcdbootstrap.core.model.DatabaseSize;
 import io.github.etcdbootstrap.core.model.EtcdVersion;
@@ -17,6 +17,7 @@ import java.util.regex.Pattern;
  * @param revision the revision of the member's data, as in the names of snapshots
  */
 public record EtcdMetrics(
+    boolean answers,
     Optional<EtcdVersion> version,
     Optional<EtcdVersion> clusterVersion,
     boolean hasLeader,
@@ -32,7 +33,7 @@ public record EtcdMetrics(
   private static final Pattern VERSION =
       Pattern.compile("etcd_(server|cluster)_version\\{\\w+=\"([^\"]*)\"} 1");
 
-  static EtcdMetrics parse(List<String> lines) {
+  public static EtcdMetrics parse(List<String> lines) {
     Map<String, Long> numbers = new HashMap<>();
     Map<String, String> versions = new HashMap<>();
     for (String line : lines.stream().filter(any -> any.startsWith("etcd_")).toList()) {
@@ -45,6 +46,7 @@ public record EtcdMetrics(
       }
     }
     return new EtcdMetrics(
+        !numbers.isEmpty(),
         Optional.ofNullable(versions.get("server")).flatMap(EtcdVersion::read),
         Optional.ofNullable(versions.get("cluster"))
             .flatMap(minor -> EtcdVersion.read(minor + ".0")),
