@@ -81,7 +81,7 @@ public record CheckAgents(UpContext context, K3sRequest request, List<Destinatio
     return Stream.of(
             HostProblems.of(host).agentProblems(),
             otherK3s(host),
-            host.report().isK3sAgent() ? List.<Problem>of() : networks.problems(host))
+            host.report().k3s().isAgent() ? List.<Problem>of() : networks.problems(host))
         .flatMap(List::stream);
   }
 
@@ -98,8 +98,8 @@ public record CheckAgents(UpContext context, K3sRequest request, List<Destinatio
   /** Reports a K3s that this program has not installed, such as the agent of another cluster. */
   private static List<Problem> otherK3s(ReachedHost host) {
     boolean isOther =
-        host.report().runsK3s()
-            || host.report().isK3sAgent() && host.report().agentSettings().isEmpty();
+        host.report().k3s().runsServer()
+            || host.report().k3s().isAgent() && host.report().k3s().agentSettings().isEmpty();
     return isOther
         ? List.of(
             host.problem(

@@ -113,7 +113,7 @@ public record SetUpAgents(UpContext context, K3sRequest request, boolean isRollo
    * stays.
    */
   private static boolean needsInstallation(ReachedHost host, Fleet fleet) {
-    Optional<K3sVersion> running = host.report().agentVersion();
+    Optional<K3sVersion> running = host.report().k3s().agentVersion();
     return running.isEmpty()
         || fleet.nodes().oldestVersion().filter(running.get()::isOlderThan).isPresent();
   }
@@ -220,17 +220,17 @@ public record SetUpAgents(UpContext context, K3sRequest request, boolean isRollo
   private boolean hasSettings(ReachedHost host, Fleet fleet) {
     // An agent that has never joined knows no other server, so its own has to be one that answers.
     List<String> usable =
-        settings(fleet).limit(host.report().isK3sInFirstStart() ? 1 : Long.MAX_VALUE).toList();
+        settings(fleet).limit(host.report().k3s().isInFirstStart() ? 1 : Long.MAX_VALUE).toList();
     // An agent reads the CA of the servers when it starts. They get another if K3s starts over.
-    String known = host.report().k3sAuthority();
+    String known = host.report().k3s().authority();
     boolean trustsServers =
         known.isEmpty()
             || fleet.workingServers().stream()
                 .limit(1)
-                .map(server -> server.report().k3sAuthority())
+                .map(server -> server.report().k3s().authority())
                 .allMatch(used -> used.isEmpty() || used.equals(known));
     return usable.isEmpty()
-        || usable.contains(host.report().agentSettings())
+        || usable.contains(host.report().k3s().agentSettings())
             && trustsServers
             && !host.report().sums().containsKey(UNREAD);
   }

@@ -148,7 +148,7 @@ public record K3sGate(
    * @throws HostFailure if the host gives no answer
    */
   public K3sState state(ReachedHost host) {
-    K3sState state = host.report().hasK3s() ? script(host).state() : K3sState.DOWN;
+    K3sState state = host.report().k3s().isInstalled() ? script(host).state() : K3sState.DOWN;
     return state == K3sState.SILENT && !isAgent(host) && !host.report().isHealthy()
         ? K3sState.DOWN
         : state;
@@ -211,7 +211,7 @@ public record K3sGate(
   }
 
   private boolean isAgent(ReachedHost host) {
-    return host.report().isK3sAgent()
+    return host.report().k3s().isAgent()
         || members.stream().noneMatch(member -> member.destination().equals(host.destination()));
   }
 

@@ -98,7 +98,7 @@ record OtherNodes(K3sGate gate, List<ReachedHost> reached, List<String> absent) 
   private K3sState state(ReachedHost host) {
     try {
       // K3s may have been installed there since its last report.
-      return gate.state(host.report().hasK3s() ? host : host.again());
+      return gate.state(host.report().k3s().isInstalled() ? host : host.again());
     } catch (HostFailure e) {
       return K3sState.DOWN;
     }

@@ -54,9 +54,12 @@ public record HostProblems(ReachedHost host, HostReport report) {
         .orElseGet(
             () ->
                 Stream.concat(
-                        Stream.of(userProblem(), diskProblem().filter(any -> !report.isK3sAgent()))
+                        Stream.of(
+                                userProblem(), diskProblem().filter(any -> !report.k3s().isAgent()))
                             .flatMap(Optional::stream),
-                        report.k3sAgentProblem().isPresent() ? Stream.empty() : missingForAgent())
+                        report.k3s().agentProblem().isPresent()
+                            ? Stream.empty()
+                            : missingForAgent())
                     .map(host::forOwner)
                     .toList());
   }
@@ -111,7 +114,7 @@ public record HostProblems(ReachedHost host, HostReport report) {
     }
     if (!report.mayHaveRunEtcd()) {
       // A host that has run etcd may stay an agent, as long as it does not become a K3s server.
-      report.k3sAgentProblem().ifPresent(problems::add);
+      report.k3s().agentProblem().ifPresent(problems::add);
     }
     return problems.stream().map(host::forOwner).toList();
   }
@@ -202,7 +205,7 @@ public record HostProblems(ReachedHost host, HostReport report) {
       return List.of();
     }
     Set<Problem> problems = new LinkedHashSet<>();
-    if (report.runsEtcdOfK3s()) {
+    if (report.k3s().runsOwnEtcd()) {
       problems.add(PortConflicts.K3S_OWN_ETCD);
     }
     host.address()

@@ -1,9 +1,5 @@
 package io.github.etcdbootstrap.owner.up.host;
 
-import io.github.etcdbootstrap.core.k3s.Agent;
-import io.github.etcdbootstrap.core.k3s.Deployments;
-import io.github.etcdbootstrap.core.k3s.K3sNeeds;
-import io.github.etcdbootstrap.core.k3s.K3sVersion;
 import io.github.etcdbootstrap.core.model.Architecture;
 import io.github.etcdbootstrap.core.model.Birth;
 import io.github.etcdbootstrap.core.model.ChronySettings;
@@ -14,15 +10,12 @@ import io.github.etcdbootstrap.core.model.IpAddress;
 import io.github.etcdbootstrap.core.model.Mark;
 import io.github.etcdbootstrap.core.model.NodeFile;
 import io.github.etcdbootstrap.core.model.Sha256;
-import io.github.etcdbootstrap.core.pki.K3sCertificate;
 import io.github.etcdbootstrap.core.port.Host;
 import io.github.etcdbootstrap.core.port.Layout;
-import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.status.EtcdMetrics;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Json;
 import io.github.etcdbootstrap.core.text.KeyLines;
-import io.github.etcdbootstrap.core.text.Parse;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.core.text.SafeText;
 import java.time.Instant;
@@ -36,7 +29,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The state of a host, as the script `look` reports it. No other class knows its keys. */
+/** The state of a host, as the script `look` reports it. */
 public final class HostReport {
   private static final Pattern SUM = Pattern.compile("([0-9a-f]{64})  (/.+)");
   private static final Pattern PEER_URL = Pattern.compile("\"?https?://\\[?([^]]+)]?:\\d+\"?");
@@ -283,6 +276,10 @@ public final class HostReport {
     }
   }
 
+  public K3sReport k3s() {
+    return new K3sReport(this, lines);
+  }
+
   public EtcdMetrics etcd() {
     return etcd;
   }
@@ -317,51 +314,13 @@ public final class HostReport {
     return file.content().sum().equals(sums.get(file.path()));
   }
 
-  /** Returns true if there may be a K3s token. The command `k3s` decides which one is used. */
-  public boolean hasK3sToken() {
-    return lines.has(LookKey.K3S);
-  }
-
   /** Returns true if the store of volumes is down, or has an earlier certificate or logins. */
   public boolean hasStaleVolumeStore() {
     return lines.has(LookKey.STALE_STORE);
   }
 
-  public boolean runsK3s() {
-    return lines.has(LookKey.K3S_RUNS);
-  }
-
-  /** Returns whether the K3s server has just ended by itself. Its node may still look ready. */
-  public boolean isK3sRespawning() {
-    return lines.has(LookKey.K3S_RESPAWNS);
-  }
-
-  /** Returns whether K3s is installed, as a server or an agent. It may be stopped. */
-  public boolean hasK3s() {
-    return lines.has(LookKey.K3S_INSTALLED);
-  }
-
-  /** Returns whether a K3s server listens on its port, with or without its service. */
-  public boolean answersAsK3s() {
-    return lines.has(LookKey.K3S_ANSWERS);
-  }
-
-  public boolean isK3sAgent() {
-    return lines.has(LookKey.K3S_AGENT);
-  }
-
-  /** Returns whether the service of a server or an agent is started. */
-  public boolean hasStartedK3s() {
-    return runsK3s() || lines.has(LookKey.K3S_AGENT_RUNS);
-  }
-
-  /** Returns true if `up` has installed K3s, and its node has never been ready. */
-  public boolean isK3sInFirstStart() {
-    return lines.has(LookKey.K3S_FIRST_START);
-  }
-
   /** Returns the text of one of the files in the report; empty if the host lacks it. */
-  private String text(String file) {
+  String text(String file) {
     return file(file).map(Content::text).orElse("").strip();
   }
 
@@ -373,117 +332,8 @@ public final class HostReport {
     return ChronySettings.read(path -> file(path.name()).map(Content::text));
   }
 
-  public String kubeconfig() {
-    return text("k3s.yaml");
-  }
-
-  /** Returns the server and the token that `up` has given to an agent. */
-  public String agentSettings() {
-    return text("agent.yaml");
-  }
-
-  /** Returns the token that a server accepts of agents. */
-  public String agentToken() {
-    return text("agent-token");
-  }
-
-  /** Returns the CA of K3s' servers, as this node knows it. */
-  public String k3sAuthority() {
-    return text("server-ca.crt");
-  }
-
-  /** Returns the installed version of an agent whose service is started. */
-  public Optional<K3sVersion> agentVersion() {
-    return lines.first(LookKey.K3S_AGENT_RUNS).flatMap(K3sVersion::in);
-  }
-
-  /** Returns the K3s that runs there, with this name of the host for messages. */
-  Optional<K3sService> k3sService(String host) {
-    String[] said = lines.first(LookKey.K3S_SERVICE).orElse("").split(" ", 2);
-    Optional<HostPath> folder = HostPath.read(said[said.length - 1]);
-    return file("k3s.crt")
-        .filter(any -> said[0].matches("k3s(-agent)?") && folder.isPresent())
-        .flatMap(pem -> K3sCertificate.read(host, pem, ""))
-        .map(certificate -> new K3sService(said[0], folder.get(), isK3sAgent(), certificate));
-  }
-
-  /** Returns the file of K3s whose change was interrupted. */
-  public Optional<HostPath> k3sTrial() {
-    return lines.first(LookKey.K3S_TRIAL).flatMap(HostPath::read);
-  }
-
-  boolean runsEtcdOfK3s() {
-    return lines.has(LookKey.K3S_ETCD);
-  }
-
-  /**
-   * Returns the exit code of the check for K3s' shared address; empty if the host has no such
-   * check.
-   */
-  public Optional<Integer> sharedAddressCheck() {
-    return lines
-        .first(LookKey.K3S_READY)
-        .flatMap(line -> Parse.of(Integer::valueOf, line.split(" ")[0]));
-  }
-
-  public boolean runsOurKeepalived() {
-    return lines.first(LookKey.K3S_READY).filter(line -> line.endsWith(" runs")).isPresent();
-  }
-
-  public boolean hasOtherKeepalived() {
-    return lines.has(LookKey.KEEPALIVED);
-  }
-
-  public K3sNeeds k3sNeeds() {
-    return K3sNeeds.read(lines.all(LookKey.K3S_NEED));
-  }
-
-  /**
-   * Returns true if K3s ends at each start, because its file of passwords is newer than the one in
-   * the cluster.
-   */
-  public boolean hasEndedK3s() {
-    return lines.has(LookKey.K3S_ENDED);
-  }
-
-  /** Reports a K3s agent, because no K3s server can start beside it. */
-  public Optional<Problem> k3sAgentProblem() {
-    return lines
-        .first(LookKey.K3S_AGENT)
-        .map(text -> text.split(" ", 2))
-        .flatMap(
-            parts ->
-                HostPath.read(parts[0])
-                    .map(service -> new Agent(service, server(parts)).problem()));
-  }
-
-  private static Optional<String> server(String[] parts) {
-    return Stream.of(parts).skip(1).filter(url -> !url.isBlank()).findFirst();
-  }
-
-  /** Returns true if a restore has stopped K3s, and it has not been started since. */
-  public boolean hasStoppedK3s() {
-    return lines.has(LookKey.K3S_STOPPED);
-  }
-
-  /** Returns a refusal if K3s has deployments in its own database, which it would lose here. */
-  public Optional<Refusal> lostDeployments() {
-    return lines
-        .first(LookKey.K3S_DATA)
-        .map(text -> text.split(" ", 3))
-        .filter(parts -> parts.length == 3 && (parts[0] + parts[1]).matches("\\d{2,30}"))
-        .map(
-            parts ->
-                Deployments.in(
-                    HostPath.of(parts[2]),
-                    Optional.of(
-                        new Host.LastWrite(
-                            Instant.ofEpochSecond(Long.parseLong(parts[0])),
-                            Long.parseLong(parts[1])))));
-  }
-
   /** Returns one of the files in the report. */
-  private Optional<Content> file(String name) {
+  Optional<Content> file(String name) {
     return Optional.ofNullable(files.get(name));
   }
 

@@ -15,6 +15,6 @@ public record K3sService(
     String name, HostPath folder, boolean isAgent, K3sCertificate certificate) {
   /** Returns the K3s on a host; empty if none runs there. */
   public static Optional<K3sService> on(ReachedHost host) {
-    return host.report().k3sService(host.label());
+    return host.report().k3s().service(host.label());
   }
 }

@@ -1,6 +1,9 @@
 package io.github.etcdbootstrap.owner.up.host;
 
-/** The keys of the script `look`, which says what they mean. Only {@link HostReport} reads them. */
+/**
+ * The keys of the script `look`, which says what they mean. Only {@link HostReport} and its parts
+ * read them.
+ */
 enum LookKey {
   ADDRESS,
   APK,

@@ -7,7 +7,6 @@ import io.github.etcdbootstrap.core.model.SharedAddress;
 import io.github.etcdbootstrap.core.seed.MemberIdentity;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Problem;
-import io.github.etcdbootstrap.owner.up.host.HostReport;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import io.github.etcdbootstrap.owner.up.ssh.HostCall;
@@ -85,7 +84,7 @@ public record AddressCheck(SharedAddress address, ClusterSpec spec, List<Reached
   /** Reports a keepalived that this program has not set up. */
   static Optional<Problem> otherKeepalived(ReachedHost host) {
     return Optional.of(host.report())
-        .filter(HostReport::hasOtherKeepalived)
+        .filter(seen -> seen.k3s().hasOtherKeepalived())
         .map(
             any ->
                 host.problem(

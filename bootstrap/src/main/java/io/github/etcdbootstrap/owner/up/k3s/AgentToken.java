@@ -27,7 +27,7 @@ public record AgentToken(String text) {
    * is stopped, too. Empty if agents use the servers' own token, or if K3s has never run there.
    */
   public static Optional<AgentToken> of(ReachedHost server) {
-    String text = server.report().agentToken();
+    String text = server.report().k3s().agentToken();
     int user = text.indexOf(USER);
     return user < 0
         ? Optional.empty()

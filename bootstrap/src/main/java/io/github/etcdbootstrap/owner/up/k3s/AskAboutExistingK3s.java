@@ -33,7 +33,8 @@ public record AskAboutExistingK3s(K3sRequest k3s, Progress view) implements Flee
       view.say(
           host.label()
               + ": "
-              + MessageText.of(host.report().lostDeployments().orElseThrow()).stripTrailing());
+              + MessageText.of(host.report().k3s().lostDeployments().orElseThrow())
+                  .stripTrailing());
     }
     StepFailure.refuseUnless(K3sRequest.mayBeginWithout(deployed, view));
   }

@@ -29,7 +29,7 @@ public record AskAboutK3s(UpContext context, K3sRequest k3s, boolean isBeforeAlp
     boolean isDue =
         !isBeforeAlpine || fleet.hosts().stream().anyMatch(host -> host.report().isInMemory());
     List<ReachedHost> lacking =
-        fleet.hosts().stream().filter(host -> !host.report().runsK3s()).toList();
+        fleet.hosts().stream().filter(host -> !host.report().k3s().runsServer()).toList();
     Progress view = context.view();
     if (isDue
         && k3s.isWanted()

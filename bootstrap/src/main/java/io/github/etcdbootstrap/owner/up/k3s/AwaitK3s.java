@@ -55,7 +55,7 @@ public record AwaitK3s(UpContext context, Function<Fleet, Stream<ReachedHost>> h
                 "K3s does not answer: it hangs, or is very slow", gate.restartAdvice(host)));
       } else if (state == K3sState.READY) {
         view.finish(host.destination(), "its node is ready");
-        return host.report().isK3sAgent() ? Optional.empty() : Optional.of(() -> {});
+        return host.report().k3s().isAgent() ? Optional.empty() : Optional.of(() -> {});
       }
     } catch (HostFailure e) {
       return Optional.of(
@@ -76,13 +76,13 @@ public record AwaitK3s(UpContext context, Function<Fleet, Stream<ReachedHost>> h
   private static boolean isInDoubt(ReachedHost host, Fleet fleet) {
     HostReport report = host.report();
     if (!fleet.hosts().contains(host)) {
-      return report.hasK3s();
+      return report.k3s().isInstalled();
     }
-    return report.isK3sRespawning()
+    return report.k3s().isRespawning()
         || fleet
             .nodes()
             .server(host)
-            .map(node -> report.hasK3s() && (!node.isReady() || !report.answersAsK3s()))
-            .orElse(report.runsK3s() && report.isK3sInFirstStart());
+            .map(node -> report.k3s().isInstalled() && (!node.isReady() || !report.k3s().answers()))
+            .orElse(report.k3s().runsServer() && report.k3s().isInFirstStart());
   }
 }

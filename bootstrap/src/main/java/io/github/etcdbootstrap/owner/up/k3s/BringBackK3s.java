@@ -24,7 +24,8 @@ public record BringBackK3s(UpContext context, K3sRequest request) implements Fle
   public Changes changes(Fleet fleet) {
     List<ReachedHost> down =
         fleet.usable().stream()
-            .filter(host -> !host.report().runsK3s() && fleet.nodes().server(host).isPresent())
+            .filter(
+                host -> !host.report().k3s().runsServer() && fleet.nodes().server(host).isPresent())
             .filter(host -> !fleet.hasK3sFailed(host))
             .toList();
     ServerInstallation installation = new ServerInstallation(context, request, fleet);
@@ -36,7 +37,7 @@ public record BringBackK3s(UpContext context, K3sRequest request) implements Fle
   private Changes install(ServerInstallation installation, List<ReachedHost> down) {
     Progress view = context.view();
     for (ReachedHost host : down) {
-      if (host.report().hasStoppedK3s()) {
+      if (host.report().k3s().isStoppedByRestore()) {
         throw new NoAnswer(
             host.label() + ": it is unknown whether the volumes of its K3s are complete",
             "fix the problem above, then run the same command again");
@@ -49,7 +50,7 @@ public record BringBackK3s(UpContext context, K3sRequest request) implements Fle
     boolean isTokenKnown = context.seed().folder().read(Seed.K3S_TOKEN).isPresent();
     Stream<ReachedHost> withToken =
         installation.fleet().usable().stream()
-            .filter(host -> !isTokenKnown && host.report().runsK3s())
+            .filter(host -> !isTokenKnown && host.report().k3s().runsServer())
             .limit(1);
     List<HostResult> prepared =
         installation.prepare(
@@ -82,7 +83,7 @@ public record BringBackK3s(UpContext context, K3sRequest request) implements Fle
           try {
             change.action().run();
           } catch (StepFailure e) {
-            if (!request.areOptionsNamed() || !change.host().again().report().hasK3s()) {
+            if (!request.areOptionsNamed() || !change.host().again().report().k3s().isInstalled()) {
               throw e;
             }
           }

@@ -44,7 +44,7 @@ record K3sInstallChoice(InstallLine typed, K3sNodes nodes, Optional<SharedAddres
         known.isPresent()
             ? typed.options().stream().filter(SecretOptions::isSecret)
             : typed.arguments().stream();
-    boolean isRunning = host.report().runsK3s() && known.isPresent();
+    boolean isRunning = host.report().k3s().runsServer() && known.isPresent();
     List<String> needed = isRunning ? inherited : K3sSettings.missing(host, inherited);
     return Stream.concat(needed.stream(), own).toList();
   }

@@ -45,7 +45,8 @@ public record K3sPreparation(
    */
   public List<HostResult> run(List<ReachedHost> hosts, List<ReachedHost> agreed) {
     keepSavedToken(hosts);
-    List<ReachedHost> first = hosts.stream().filter(host -> host.report().hasK3sToken()).toList();
+    List<ReachedHost> first =
+        hosts.stream().filter(host -> host.report().k3s().hasToken()).toList();
     List<HostResult> ended = new ArrayList<>();
     first.forEach(host -> ended.add(prepare(host, agreed.contains(host))));
     boolean mayCreateToken = first.isEmpty() || seed().read(Seed.K3S_TOKEN).isPresent();
@@ -134,7 +135,7 @@ public record K3sPreparation(
    */
   private void sendAgentToken(ReachedHost host) {
     agentToken
-        .filter(token -> !host.report().runsK3s() && AgentToken.of(host).isEmpty())
+        .filter(token -> !host.report().k3s().runsServer() && AgentToken.of(host).isEmpty())
         .ifPresent(token -> token.saveOn(host));
   }
 

@@ -45,11 +45,11 @@ public record K3sRequest(
   List<ReachedHost> deployed(List<ReachedHost> hosts) {
     if (isWanted) {
       List<ReachedHost> withoutK3s =
-          hosts.stream().filter(host -> !host.report().runsK3s()).toList();
+          hosts.stream().filter(host -> !host.report().k3s().runsServer()).toList();
       Optional<NetworkCheck> networks = networkCheck(hosts);
       List<Problem> problems = new ArrayList<>();
       for (ReachedHost host : withoutK3s) {
-        host.report().k3sAgentProblem().map(host::forOwner).ifPresent(problems::add);
+        host.report().k3s().agentProblem().map(host::forOwner).ifPresent(problems::add);
         networks.ifPresent(check -> problems.addAll(check.problems(host)));
       }
       BadInput.throwIfAny(problems);
@@ -101,7 +101,7 @@ public record K3sRequest(
    */
   List<ReachedHost> agreed(List<ReachedHost> hosts) {
     return hosts.stream()
-        .filter(host -> beginEmpty || isWanted && host.report().lostDeployments().isPresent())
+        .filter(host -> beginEmpty || isWanted && host.report().k3s().lostDeployments().isPresent())
         .toList();
   }
 }

@@ -67,7 +67,7 @@ public final class K3sSettings {
   /** Returns the options that the K3s service has on any of these hosts. */
   static List<K3sOption> inServices(List<ReachedHost> hosts) {
     return hosts.stream()
-        .filter(host -> host.report().hasK3s())
+        .filter(host -> host.report().k3s().isInstalled())
         .map(
             host ->
                 new ServiceScript(

@@ -56,8 +56,8 @@ public record K3sTrust(UpContext context, boolean agreed, boolean isLockout) {
 
   /** Leaves out a server that {@link RepairAgentToken} has to repair. */
   private static boolean hasFailedToStart(K3sGate gate, ReachedHost host) {
-    return host.report().runsK3s()
-        && !host.report().hasEndedK3s()
+    return host.report().k3s().runsServer()
+        && !host.report().k3s().hasOutdatedPasswords()
         && gate.state(host) == K3sState.DOWN;
   }
 

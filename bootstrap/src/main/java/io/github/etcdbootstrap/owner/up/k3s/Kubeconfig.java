@@ -53,13 +53,13 @@ public record Kubeconfig(OwnersFolder seed) implements FleetStep {
     String current = KubeconfigFile.serverIn(seed).orElse("");
     List<ReachedHost> candidates =
         hosts.stream()
-            .filter(host -> host.address().isPresent() && host.report().answersAsK3s())
+            .filter(host -> host.address().isPresent() && host.report().k3s().answers())
             .sorted(Comparator.comparing(host -> !current.startsWith(url(host))))
             .toList();
     for (ReachedHost host : candidates) {
       try {
         KubeconfigFile settings =
-            KubeconfigFile.read(ON_SERVER.value(), Content.of(host.report().kubeconfig()));
+            KubeconfigFile.read(ON_SERVER.value(), Content.of(host.report().k3s().kubeconfig()));
         String local = settings.serverOfK3s().orElse("");
         if (local.startsWith(LOCAL)) {
           String server = local.replace(LOCAL, sharedUrl(host, hosts).orElseGet(() -> url(host)));

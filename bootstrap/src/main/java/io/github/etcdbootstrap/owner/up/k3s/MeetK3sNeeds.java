@@ -29,14 +29,14 @@ public record MeetK3sNeeds(HostRole role) implements FleetStep {
     return Changes.together(
         (role == HostRole.MEMBER ? fleet.succeeded() : fleet.usable(role))
             .stream()
-                .filter(host -> host.report().hasK3s() && lacksSomething(host.report()))
+                .filter(host -> host.report().k3s().isInstalled() && lacksSomething(host.report()))
                 .map(
                     host ->
                         new HostChange(
                                 host,
                                 "give K3s what it needs of Alpine",
                                 () -> {
-                                  requireDisk(host, host.report().k3sNeeds());
+                                  requireDisk(host, host.report().k3s().needs());
                                   meet(host);
                                 })
                             .shownAs("", "prepared Alpine for K3s")));
@@ -44,8 +44,8 @@ public record MeetK3sNeeds(HostRole role) implements FleetStep {
 
   private static boolean lacksSomething(HostReport report) {
     return !report.has(Program.k3sNeedsScript())
-        || !report.k3sNeeds().missing().isEmpty()
-        || report.k3sNeeds().missingDisk().isPresent();
+        || !report.k3s().needs().missing().isEmpty()
+        || report.k3s().needs().missingDisk().isPresent();
   }
 
   /**

@@ -112,7 +112,7 @@ public record RenewK3sCertificates(UpContext context, HostRole role) implements 
   private Stream<ReachedHost> due(Fleet fleet) {
     Optional<Instant> ofServers =
         fleet.usable().stream()
-            .filter(host -> role == HostRole.AGENT && !host.report().isK3sAgent())
+            .filter(host -> role == HostRole.AGENT && !host.report().k3s().isAgent())
             .flatMap(host -> certificate(host).stream())
             .map(own -> own.end().minus(Duration.ofDays(1)))
             .min(Comparator.naturalOrder());

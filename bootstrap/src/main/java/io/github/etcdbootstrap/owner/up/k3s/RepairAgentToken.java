@@ -27,9 +27,10 @@ public record RepairAgentToken(UpContext context) implements FleetStep {
     K3sNodes nodes = fleet.nodes();
     List<ReachedHost> servers =
         fleet.usable().stream()
-            .filter(host -> host.report().runsK3s() && nodes.server(host).isPresent())
+            .filter(host -> host.report().k3s().runsServer() && nodes.server(host).isPresent())
             .toList();
-    List<ReachedHost> ended = servers.stream().filter(host -> host.report().hasEndedK3s()).toList();
+    List<ReachedHost> ended =
+        servers.stream().filter(host -> host.report().k3s().hasOutdatedPasswords()).toList();
     if (ended.isEmpty() && !nodes.haveAgentToken()) {
       return Changes.NONE;
     }
@@ -62,7 +63,7 @@ public record RepairAgentToken(UpContext context) implements FleetStep {
   /** A server that has ended may have another value in its settings than in its data folder. */
   private static Optional<AgentToken> rightToken(List<ReachedHost> servers) {
     List<ReachedHost> running =
-        servers.stream().filter(host -> !host.report().hasEndedK3s()).toList();
+        servers.stream().filter(host -> !host.report().k3s().hasOutdatedPasswords()).toList();
     if (running.stream().flatMap(host -> AgentToken.of(host).stream()).distinct().count() > 1) {
       throw new HostFailure(
           "K3s has different tokens for agents on %s, and will fail there at its next start"
@@ -97,7 +98,7 @@ public record RepairAgentToken(UpContext context) implements FleetStep {
   private Changes save(List<ReachedHost> servers, List<ReachedHost> without) {
     ReachedHost first =
         servers.stream()
-            .filter(host -> !without.contains(host) && !host.report().hasEndedK3s())
+            .filter(host -> !without.contains(host) && !host.report().k3s().hasOutdatedPasswords())
             .findFirst()
             .orElse(servers.get(0));
     K3sGate gate = K3sGate.of(context, servers).exempt(K3sGate.Exemption.TOKEN_REPAIR);

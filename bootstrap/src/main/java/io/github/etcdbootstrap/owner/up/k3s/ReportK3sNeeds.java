@@ -21,7 +21,7 @@ public record ReportK3sNeeds(Progress view) implements UnplannedStep {
   }
 
   private void report(ReachedHost host) {
-    K3sNeeds needs = host.report().k3sNeeds();
+    K3sNeeds needs = host.report().k3s().needs();
     needs.deferred().forEach(need -> view.summary().deferred(need, host));
     String remedy = "see why: %s %s meet".formatted(host.remote().rootCommand(), Layout.K3S_NEEDS);
     for (String need : needs.missing()) {

@@ -45,7 +45,7 @@ record ServerInstallation(UpContext context, K3sRequest request, Fleet fleet) {
         .map(
             host ->
                 host.label()
-                    + (host.report().hasK3s() && fleet.nodes().server(host).isPresent()
+                    + (host.report().k3s().isInstalled() && fleet.nodes().server(host).isPresent()
                         ? ": start K3s"
                         : ": install K3s (%s)".formatted(release)))
         .toList();
@@ -128,7 +128,7 @@ record ServerInstallation(UpContext context, K3sRequest request, Fleet fleet) {
    */
   private boolean hasRefusedOtherOptions(ReachedHost host) {
     if (!request.isWanted()
-        || !host.report().isK3sInFirstStart()
+        || !host.report().k3s().isInFirstStart()
         || fleet.nodes().node(host).isPresent()) {
       return false;
     }
@@ -162,7 +162,7 @@ record ServerInstallation(UpContext context, K3sRequest request, Fleet fleet) {
         .then(
             after -> {
               List<ReachedHost> servers =
-                  after.usable().stream().filter(host -> host.report().runsK3s()).toList();
+                  after.usable().stream().filter(host -> host.report().k3s().runsServer()).toList();
               return fleet.nodes().haveAgentToken() && AgentToken.ofAny(servers).isEmpty()
                   ? new RepairAgentToken(context).replaceLost(servers)
                   : Changes.NONE;

@@ -55,7 +55,7 @@ public record ShareK3sAddress(UpContext context, Optional<Content> typed) implem
         fleet.usable().stream()
             .filter(
                 host ->
-                    host.report().runsK3s()
+                    host.report().k3s().runsServer()
                         && !Inventory.isNew(files.spec(), host)
                         && check.otherNetwork(host).isEmpty())
             .toList();
@@ -106,8 +106,8 @@ public record ShareK3sAddress(UpContext context, Optional<Content> typed) implem
   }
 
   private static boolean isKeeping(ReachedHost host) {
-    return host.report().runsOurKeepalived()
-        && !host.report().sharedAddressCheck().equals(Optional.of(OTHER_CERTIFICATE));
+    return host.report().k3s().runsOurKeepalived()
+        && !host.report().k3s().sharedAddressCheck().equals(Optional.of(OTHER_CERTIFICATE));
   }
 
   private void share(K3sGate gate, AddressFiles files, ReachedHost host, boolean isTaken) {
@@ -184,7 +184,7 @@ public record ShareK3sAddress(UpContext context, Optional<Content> typed) implem
         fleet.usable().stream()
             .filter(
                 host ->
-                    host.report().sharedAddressCheck().isPresent()
+                    host.report().k3s().sharedAddressCheck().isPresent()
                         || host.report().sums().containsKey(SharedAddress.K3S_SETTINGS))
             .toList();
     return sharing.isEmpty()
@@ -207,7 +207,7 @@ public record ShareK3sAddress(UpContext context, Optional<Content> typed) implem
         "stop",
         "keepalived cannot be removed",
         "fix that there, then run the same command again");
-    if (host.report().runsK3s() && gate.state(host) == K3sState.DOWN) {
+    if (host.report().k3s().runsServer() && gate.state(host) == K3sState.DOWN) {
       gate.permit(host).run(K3sAction.RESTART);
     }
   }

@@ -52,11 +52,12 @@ public record ShareRegistries(UpContext context, HostRole role) implements Fleet
     if (role == HostRole.AGENT
         && fleet.hasMemberFailed()
         && fleet.usable().stream()
-            .anyMatch(server -> server.report().hasK3s() && need(server) == Need.WRITE)) {
+            .anyMatch(
+                server -> server.report().k3s().isInstalled() && need(server) == Need.WRITE)) {
       return Changes.NONE;
     }
     List<ReachedHost> nodes =
-        fleet.usable(role).stream().filter(host -> host.report().hasK3s()).toList();
+        fleet.usable(role).stream().filter(host -> host.report().k3s().isInstalled()).toList();
     Map<ReachedHost, Need> needs = HostTasks.byHost(nodes, this::need);
     return gate.rollout(
             nodes.stream().filter(host -> needs.get(host) != Need.NOTHING),
@@ -98,7 +99,7 @@ public record ShareRegistries(UpContext context, HostRole role) implements Fleet
    * new card may have got an older one back from the old card.
    */
   public void beforeInstallation(ReachedHost host) {
-    Need need = host.report().hasK3s() ? Need.NOTHING : need(host.again());
+    Need need = host.report().k3s().isInstalled() ? Need.NOTHING : need(host.again());
     if (need != Need.NOTHING && need != Need.ASK) {
       warnOfMissingFiles(host);
       write(host);
@@ -115,7 +116,7 @@ public record ShareRegistries(UpContext context, HostRole role) implements Fleet
                 return;
               }
               warnOfMissingFiles(host);
-              if (need == Need.ADOPT || !host.report().hasStartedK3s()) {
+              if (need == Need.ADOPT || !host.report().k3s().isStarted()) {
                 write(host);
               } else {
                 new K3sTrial(gate, host, Registries.FILE).run(wanted().map(Registries::file));

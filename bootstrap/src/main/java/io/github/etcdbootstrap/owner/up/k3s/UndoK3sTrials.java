@@ -19,13 +19,13 @@ public record UndoK3sTrials(UpContext context, HostRole role) implements FleetSt
     // The change may be why K3s hangs, and the trial had the permit for this restart.
     K3sGate gate = K3sGate.of(context, fleet).exempt(K3sGate.Exemption.AGREED);
     return gate.rollout(
-            fleet.usable(role).stream().filter(host -> host.report().k3sTrial().isPresent()),
+            fleet.usable(role).stream().filter(host -> host.report().k3s().trial().isPresent()),
             host -> undo(gate, host))
         .leadingToMore();
   }
 
   private static HostChange undo(K3sGate gate, ReachedHost host) {
-    K3sTrial trial = new K3sTrial(gate, host, host.report().k3sTrial().orElseThrow());
+    K3sTrial trial = new K3sTrial(gate, host, host.report().k3s().trial().orElseThrow());
     String change = "the interrupted change of " + trial.subject();
     return new HostChange(
             host, "undo " + change + ", and restart K3s", () -> trial.undo(gate.permit(host)))

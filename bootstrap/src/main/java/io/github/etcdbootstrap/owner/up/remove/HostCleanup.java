@@ -108,7 +108,7 @@ public record HostCleanup(Progress view) {
     Optional<String> listed = nodes.nodeOn(machine, address);
     // If K3s runs nowhere, the attempt fails, and its warning has the command for later.
     nodes.readyFirst(others).stream()
-        .filter(host -> host.report().runsK3s())
+        .filter(host -> host.report().k3s().runsServer())
         .findFirst()
         .or(() -> listed.map(node -> healthy.get(0)))
         .ifPresent(server -> deleteNode(listed.orElse(machine.toLowerCase(Locale.ROOT)), server));

@@ -22,7 +22,7 @@ public record FinishRestore(UpContext context, boolean snapshot) implements Flee
     Changes start =
         Changes.together(
             fleet.succeeded().stream()
-                .filter(host -> host.report().hasStoppedK3s())
+                .filter(host -> host.report().k3s().isStoppedByRestore())
                 .map(host -> start(host, K3sGate.of(context, fleet.hosts()))));
     boolean isRestored =
         fleet.changes().restored().isPresent()

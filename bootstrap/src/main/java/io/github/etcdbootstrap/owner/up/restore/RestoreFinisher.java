@@ -43,7 +43,7 @@ public record RestoreFinisher(UpSeed seed, ClusterSpec spec, Progress view, Sugg
    */
   public static boolean isForK3s(UpSeed seed, List<ReachedHost> hosts) {
     return PendingRestore.read(seed.snapshots().folder()).isPresent()
-        && hosts.stream().anyMatch(host -> !host.report().hasK3sToken())
+        && hosts.stream().anyMatch(host -> !host.report().k3s().hasToken())
         && isOfK3s(hosts.get(0))
         && hasToken(seed, hosts);
   }
@@ -54,7 +54,7 @@ public record RestoreFinisher(UpSeed seed, ClusterSpec spec, Progress view, Sugg
 
   /** Returns true if the K3s token is on a host or beside the snapshots. */
   private static boolean hasToken(UpSeed seed, List<ReachedHost> hosts) {
-    return hosts.stream().anyMatch(host -> host.report().hasK3sToken())
+    return hosts.stream().anyMatch(host -> host.report().k3s().hasToken())
         || seed.snapshots().token(hosts.get(0).keys(SavedTokens.ENCRYPTED)).isPresent();
   }
 

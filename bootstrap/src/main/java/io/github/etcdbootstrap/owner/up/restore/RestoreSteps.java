@@ -46,7 +46,7 @@ record RestoreSteps(SeedSnapshots here, ClusterSpec spec, Progress view, Instant
       sendData(chosen);
     }
     PendingRestore kept = pending.isDataKept() ? pending : keepSnapshot(pending, hosts);
-    onEach(hosts, HostReport::runsK3s, this::stopK3s);
+    onEach(hosts, seen -> seen.k3s().runsServer(), this::stopK3s);
     // The host whose own data is used needs its etcd to read the log.
     onEach(
         hosts.stream().filter(host -> !pending.own() || host != chosen).toList(),
@@ -100,7 +100,7 @@ record RestoreSteps(SeedSnapshots here, ClusterSpec spec, Progress view, Instant
     Optional<ReachedHost> healthy =
         hosts.stream()
             .filter(host -> host.report().isHealthy())
-            .min(Comparator.comparing(host -> !host.report().hasK3sToken()));
+            .min(Comparator.comparing(host -> !host.report().k3s().hasToken()));
     if (healthy.isEmpty()) {
       return pending;
     }

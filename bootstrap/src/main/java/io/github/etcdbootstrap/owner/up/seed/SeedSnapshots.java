@@ -136,7 +136,7 @@ public record SeedSnapshots(OwnersFolder seed) {
 
   private String token(ReachedHost host, Set<String> encrypted) {
     String own =
-        host.report().hasK3sToken() ? host.read(host.k3sDataDir().child("server/token")) : "";
+        host.report().k3s().hasToken() ? host.read(host.k3sDataDir().child("server/token")) : "";
     return own.isEmpty() ? token(encrypted).map(Content::text).orElse("").strip() : own;
   }
 

@@ -103,7 +103,7 @@ final class CardRestorer {
     FileTree tree = copy.tree();
     return !tree.isFolder(path)
         && !path.startsWith("/etc/modules")
-        && (host.report().hasK3s() && OwnK3sSettings.settings(tree).contains(path)
+        && (host.report().k3s().isInstalled() && OwnK3sSettings.settings(tree).contains(path)
             || card.survey().services().stream()
                 .filter(service -> !service.matches("k3s(-agent)?"))
                 .anyMatch(service -> ServiceDependencies.of(service, tree).contains(path)));

@@ -118,13 +118,13 @@ public final class Fleet implements Cloneable {
   }
 
   public boolean isAnyServerUp() {
-    return usable().stream().anyMatch(host -> host.report().answersAsK3s());
+    return usable().stream().anyMatch(host -> host.report().k3s().answers());
   }
 
   /** Returns the servers that answer, without those whose K3s has failed. */
   public List<ReachedHost> workingServers() {
     return usable().stream()
-        .filter(host -> host.report().answersAsK3s() && !hasK3sFailed(host))
+        .filter(host -> host.report().k3s().answers() && !hasK3sFailed(host))
         .toList();
   }
 

@@ -66,7 +66,7 @@ public record AdmitReturnedHosts(UpContext context) implements FleetStep {
     view.say(
         "%s: left the cluster before that got another CA, and gets new keys. If somebody else has had it, give it a new card instead"
             .formatted(host.label()));
-    if (host.report().runsK3s()) {
+    if (host.report().k3s().runsServer()) {
       view.say(
           "%s: K3s was removed with its old keys. To install it there again: %s"
               .formatted(host.label(), context.next().with("--k3s")));

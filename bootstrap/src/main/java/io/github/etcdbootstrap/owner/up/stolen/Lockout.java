@@ -70,7 +70,8 @@ public final class Lockout {
       Optional<Theft> running = Theft.read(seed.folder());
       if (running.isEmpty()) {
         return repair.changes(fleet);
-      } else if (fleet.usable().stream().noneMatch(host -> host.report().hasEndedK3s())) {
+      } else if (fleet.usable().stream()
+          .noneMatch(host -> host.report().k3s().hasOutdatedPasswords())) {
         return Changes.NONE;
       }
       return repair

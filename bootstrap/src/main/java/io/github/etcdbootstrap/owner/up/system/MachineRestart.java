@@ -185,7 +185,7 @@ record MachineRestart(
    */
   void awaitNode(Machine after) {
     if (K3sService.on(machine.host()).isEmpty()
-        && (machine.node().isEmpty() || !machine.host().report().hasK3s())) {
+        && (machine.node().isEmpty() || !machine.host().report().k3s().isInstalled())) {
       return;
     }
     context.view().step(machine.destination(), "waiting for its K3s node");

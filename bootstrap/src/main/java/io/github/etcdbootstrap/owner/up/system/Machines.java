@@ -106,7 +106,7 @@ record Machines(List<Machine> all) {
   /** Returns the pods on a machine; empty if it has no node of K3s, or no server runs. */
   Optional<NodeDrainer> podsOf(Machine machine) {
     List<ReachedHost> servers =
-        healthyBeside(machine).filter(host -> host.report().runsK3s()).toList();
+        healthyBeside(machine).filter(host -> host.report().k3s().runsServer()).toList();
     return machine
         .node()
         .filter(any -> !servers.isEmpty())

@@ -149,7 +149,8 @@ public record ShutDownCluster(UpContext context, Duration grace, boolean yes) im
   private void await(List<HostShutdown> hosts, Step step) {
     for (HostShutdown host : hosts) {
       Machine machine = host.machine;
-      boolean hasWork = step == Step.ETCD ? machine.isMember() : machine.host().report().hasK3s();
+      boolean hasWork =
+          step == Step.ETCD ? machine.isMember() : machine.host().report().k3s().isInstalled();
       if (hasWork && host.lost().isEmpty()) {
         context.view().step(machine.destination(), step.words, step.timeout(grace));
       }

@@ -34,7 +34,7 @@ public record RestoreMissingVolumes(UpContext context) implements UnplannedStep 
     List<ReachedHost> members = fleet.succeeded();
     boolean isRestored =
         fleet.changes().restored().isPresent() && !fleet.usable().isEmpty()
-            || members.stream().anyMatch(host -> host.report().hasStoppedK3s());
+            || members.stream().anyMatch(host -> host.report().k3s().isStoppedByRestore());
     if (!isRestored || members.isEmpty()) {
       return fleet;
     }
@@ -50,7 +50,8 @@ public record RestoreMissingVolumes(UpContext context) implements UnplannedStep 
             .toList()) {
       tellOfUnlisted(host, nodes, listed);
       Optional<K3sNode> node = nodes.node(host);
-      if (node.isPresent() && (host.report().hasStoppedK3s() || K3sService.on(host).isPresent())) {
+      if (node.isPresent()
+          && (host.report().k3s().isStoppedByRestore() || K3sService.on(host).isPresent())) {
         volumes.restore(host, node.get(), listed);
       }
     }
