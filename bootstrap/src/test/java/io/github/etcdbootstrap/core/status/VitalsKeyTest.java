@@ -15,7 +15,7 @@ class VitalsKeyTest {
   /** Matches a key where the shell, awk, sed or stat prints it. */
   private static final Pattern PRINTED =
       Pattern.compile(
-          "(?:(?:echo |print |-c |tell\\()[\"']|s/\\^[^/\\n]*/|s\\|\\^[^|\\n]*\\||(?:_fact|prefixed) )([a-z][a-z0-9-]+)[ \"]");
+          "(?:(?:echo |print |-c |tell\\()[\"']|s/\\^[^/\\n]*/|s\\|\\^[^|\\n]*\\||(?:_fact|prefixed|keyed) )([a-z][a-z0-9-]+)[ \"]");
 
   @Test
   void theParserKnowsTheKeysOfTheScript() {
