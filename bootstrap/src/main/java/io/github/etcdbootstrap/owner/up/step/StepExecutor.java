@@ -13,8 +13,10 @@ import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import io.github.etcdbootstrap.owner.up.ssh.HostTasks;
 import io.github.etcdbootstrap.owner.up.ssh.SshException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Takes the steps of `up`, and makes their changes or prints them. It shows progress and failures,
@@ -24,6 +26,7 @@ import java.util.Optional;
 public final class StepExecutor {
   private final Progress view;
   private final Optional<PrintedPlan> plan;
+  private final Set<String> advised = new HashSet<>();
   private Fleet fleet;
   private Subject subject;
 
@@ -137,8 +140,7 @@ public final class StepExecutor {
     }
     failed.stream()
         .map(changes.advice())
-        .distinct()
-        .filter(text -> !text.isEmpty())
+        .filter(text -> !text.isEmpty() && advised.add(text))
         .forEach(view::say);
     fleet = fleet.lookAgain(tried);
     return failed.isEmpty();
