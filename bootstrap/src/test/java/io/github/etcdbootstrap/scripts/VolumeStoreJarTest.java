@@ -94,7 +94,9 @@ class VolumeStoreJarTest {
     host = new VolumeHost(root);
     host.useRestic("");
     host.set("hour 2", "store 127.0.0.1");
-    host.put("etc/etcd-bootstrap/volume-store/logins", "x-k3s-m-3:{SHA}" + login() + "\n");
+    host.put(
+        "etc/etcd-bootstrap/volume-store/logins",
+        "x-k3s-m-3:{SHA}" + login(VolumeHost.PASSWORD) + "\n");
     host.put("etc/etcd/conf.yml", CONF_YML);
     host.command("chown", "");
     // Other tests fill the real disk meanwhile, and a store restarts if its room changes.
@@ -104,8 +106,8 @@ class VolumeStoreJarTest {
   }
 
   /** Returns the checksum of the password that a host derives from that of its copies. */
-  private static String login() throws Exception {
-    byte[] sum = sum("SHA-256", "login " + VolumeHost.PASSWORD);
+  private static String login(String password) throws Exception {
+    byte[] sum = sum("SHA-256", "login " + password);
     return Base64.getEncoder().encodeToString(sum("SHA-1", HexFormat.of().formatHex(sum)));
   }
 
@@ -146,6 +148,24 @@ class VolumeStoreJarTest {
     assertThat(host.run("restore", host.volume)).as(host.text("out")).isZero();
     assertThat(host.folder().resolve("file")).hasContent("content");
     assertThat(host.file("restarted")).doesNotExist();
+  }
+
+  @Test
+  void theLoginOfANewPasswordReachesEarlierCopies() throws Exception {
+    startServer();
+    Files.writeString(host.folder().resolve("file"), "content");
+    assertThat(host.run("copy")).as(host.text("out")).isZero();
+    server.destroyForcibly().waitFor();
+    host.put("etc/etcd-bootstrap/volume-store/logins", "x-k3s-m-3:{SHA}" + login("new") + "\n");
+    startServer();
+    host.program(
+        "list-with", "#!/bin/sh\nprintf '%s\\n' \"$@\" | \"${0%/*}/k3s-volumes\" list --for-up\n");
+    String settings = "name x-k3s-m-3\nstore 127.0.0.1\npassword " + VolumeHost.PASSWORD;
+
+    host.runProgram("list-with", settings);
+    assertThat(host.text("out")).startsWith("failed ");
+    host.runProgram("list-with", settings, "login new");
+    assertThat(host.text("out")).startsWith(host.volume);
   }
 
   /** The manual's figures for a night come from this test, which copies to a member and a disk. */

@@ -15,6 +15,8 @@ import io.github.etcdbootstrap.owner.up.seed.UpSeed;
 import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,8 +33,15 @@ import java.util.stream.Stream;
  *
  * @param host runs restic. It gets the node's password for the time of a command
  * @param node the name of the node that made the copies
+ * @param stolen the stolen password of each listed copy that has one
  */
-record NodeStores(UpSeed seed, List<Member> members, ReachedHost host, String node, Progress view) {
+record NodeStores(
+    UpSeed seed,
+    List<Member> members,
+    ReachedHost host,
+    String node,
+    Progress view,
+    Map<VolumeCopy, String> stolen) {
   private static final String FAILED = "failed ";
   private static final String RESTORED = "restored from ";
   private static final String STORED = "/var/lib/volume-store/copies/";
@@ -41,15 +50,43 @@ record NodeStores(UpSeed seed, List<Member> members, ReachedHost host, String no
   /** A store in a line of the restore script, which only knows a member's address. */
   private static final Pattern STORE = Pattern.compile("(?<=restored from |the copy in )\\S+");
 
+  NodeStores(UpSeed seed, List<Member> members, ReachedHost host, String node, Progress view) {
+    this(seed, members, host, node, view, new HashMap<>());
+  }
+
   /**
-   * Lists all copies of the node.
+   * Lists all copies of the node. After a lockout, a volume keeps its earlier copies until it has a
+   * good new one.
    *
    * @param reached members that can be asked whether they store any copies, if their store is off
    * @throws HostFailure if the host cannot ask the stores
    */
   CopyList list(List<ReachedHost> reached) {
+    CopyList present = list(password(), reached);
+    List<VolumeCopy> all = new ArrayList<>(present.all());
+    Map<String, String> failed = new LinkedHashMap<>(present.failed());
+    for (String password : new VolumeKeys(seed.folder()).stillNeeded(node)) {
+      CopyList earlier = list(password, reached);
+      failed.putAll(earlier.failed());
+      for (VolumeCopy copy : earlier.all()) {
+        if (present.all().stream()
+            .noneMatch(newer -> newer.isGood() && newer.name().equals(copy.name()))) {
+          all.add(copy);
+          stolen.put(copy, password);
+        }
+      }
+    }
+    return new CopyList(all, failed);
+  }
+
+  private CopyList list(String password, List<ReachedHost> reached) {
     Commands.Outcome listed =
-        run(LostVolumes.LIST_TIMEOUT, OutputListener.NONE, "", Stream.of("list", "--for-up"));
+        run(
+            password,
+            LostVolumes.LIST_TIMEOUT,
+            OutputListener.NONE,
+            "",
+            Stream.of("list", "--for-up"));
     if (!listed.succeeded()) {
       throw new HostFailure(
           host.problem(
@@ -132,6 +169,7 @@ record NodeStores(UpSeed seed, List<Member> members, ReachedHost host, String no
     Consumer<String> shown = line -> view.output(host).out().accept(withNames(line));
     Commands.Outcome ended =
         run(
+            stolen.getOrDefault(copy, password()),
             LostVolumes.RESTORE_TIMEOUT,
             new OutputListener(shown, shown),
             "folder " + volume.folder() + "\n",
@@ -162,23 +200,31 @@ record NodeStores(UpSeed seed, List<Member> members, ReachedHost host, String no
     return ended.out().lines().filter(line -> line.startsWith(beginning));
   }
 
-  private Commands.Outcome run(
-      Duration limit, OutputListener listener, String more, Stream<String> arguments) {
+  private String password() {
     VolumeKeys keys = new VolumeKeys(seed.folder());
-    String password =
-        keys.of(node)
-            .orElseThrow(
-                () ->
-                    new HostFailure(
-                        "the password of the copies is missing: " + keys.nameOf(node),
-                        "copy that file from your earlier laptop"));
+    return keys.of(node)
+        .orElseThrow(
+            () ->
+                new HostFailure(
+                    "the password of the copies is missing: " + keys.nameOf(node),
+                    "copy that file from your earlier laptop"));
+  }
+
+  private Commands.Outcome run(
+      String password,
+      Duration limit,
+      OutputListener listener,
+      String more,
+      Stream<String> arguments) {
     String stores =
         members.stream()
             .filter(member -> !member.name().value().equalsIgnoreCase(node))
             .map(member -> "store " + member.address() + "\n")
             .collect(Collectors.joining());
     Content settings =
-        Content.of("name %s\npassword %s\n%s%s".formatted(node, password, stores, more));
+        Content.of(
+            "name %s\npassword %s\nlogin %s\n%s%s"
+                .formatted(node, password, password(), stores, more));
     return host.run(
         HostScript.K3S_VOLUMES
             .call(arguments.toList())

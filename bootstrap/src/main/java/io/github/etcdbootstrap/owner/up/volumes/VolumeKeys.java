@@ -14,6 +14,7 @@ import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Base64;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -113,6 +114,11 @@ record VolumeKeys(OwnersFolder seed) {
   /** Returns whether the only copies of a node's volumes may be those with a stolen password. */
   boolean needsNewCopies(String node) {
     return of(node + STOLEN).isPresent() && of(node + COPIED).isEmpty();
+  }
+
+  /** Returns the stolen passwords that may open a node's only copies. */
+  List<String> stillNeeded(String node) {
+    return needsNewCopies(node) ? of(node + STOLEN).orElseThrow().lines().toList() : List.of();
   }
 
   /** Notes that nobody needs the copies with a node's stolen passwords any more. */

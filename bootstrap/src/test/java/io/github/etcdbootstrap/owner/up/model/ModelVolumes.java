@@ -136,6 +136,7 @@ public record ModelVolumes(ModelPi pi) {
   private enum Key {
     NAME,
     PASSWORD,
+    LOGIN,
     STORE,
     FOLDER
   }
@@ -150,7 +151,12 @@ public record ModelVolumes(ModelPi pi) {
     }
 
     String login() {
-      byte[] derived = Content.of(Content.of("login " + get(Key.PASSWORD)).sum().hex()).bytes();
+      byte[] derived =
+          Content.of(
+                  Content.of("login " + lines.first(Key.LOGIN).orElse(get(Key.PASSWORD)))
+                      .sum()
+                      .hex())
+              .bytes();
       return get(Key.NAME)
           + ":{SHA}"
           + Base64.getEncoder()

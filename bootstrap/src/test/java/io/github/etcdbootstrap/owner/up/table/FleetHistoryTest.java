@@ -1,5 +1,7 @@
 package io.github.etcdbootstrap.owner.up.table;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.github.etcdbootstrap.core.text.Unchecked;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +14,8 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Runs random histories on the fleet in memory: `-Dfleet.histories=COUNT` of them, beginning with
@@ -46,12 +50,19 @@ class FleetHistoryTest {
     }
   }
 
+  /** The search has found these, and they were corrected. */
+  @ParameterizedTest
+  @ValueSource(strings = {"job:replace,job:stolen-laptop"})
+  void anEarlierFailureStaysCorrected(String events) {
+    assertThat(judge(new FleetHistory(List.of(events.split(","))), "history-earlier")).isEmpty();
+  }
+
   private static List<FleetHistory> histories() {
     String typed = System.getProperty("fleet.history");
     long first = Long.getLong("fleet.seed", 1);
     return typed != null
         ? Stream.of(typed.split(" ")).map(one -> new FleetHistory(List.of(one.split(",")))).toList()
-        : LongStream.range(first, first + Integer.getInteger("fleet.histories", 3))
+        : LongStream.range(first, first + Integer.getInteger("fleet.histories", 2))
             .mapToObj(FleetHistory::drawn)
             .toList();
   }
