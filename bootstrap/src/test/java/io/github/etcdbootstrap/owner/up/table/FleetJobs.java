@@ -294,7 +294,14 @@ final class FleetJobs {
     return ModelFleet.START.plus(Duration.ofDays(days));
   }
 
+  /** An interrupted reboot skips the Pis that are done, so their marks are not renewed. */
   private static void markBoots(ModelFleet fleet) {
+    if (fleet
+        .etcd()
+        .filter(etcd -> !etcd.withPrefix("/etcd-bootstrap/restarts").isEmpty())
+        .isPresent()) {
+      return;
+    }
     fleet.pis.forEach(pi -> pi.write(SAME_BOOT, ""));
   }
 
