@@ -79,7 +79,7 @@ final class FleetJobs {
             .doneOn(NODES, pi -> pi.system().kernel().equals("6.2-rpi")),
         onHostsToo("replace")
             .stoppedBy(OTHER_NODE_DOWN.or(BAD_DISK.and(ON_TARGET)))
-            .after(fleet -> fleet.pi(3).write(OLD_CARD, ""))
+            .after(FleetJobs::markOldCard)
             .leavingPisDown()
             .then(
                 fleet ->
@@ -303,6 +303,18 @@ final class FleetJobs {
       return;
     }
     fleet.pis.forEach(pi -> pi.write(SAME_BOOT, ""));
+  }
+
+  /** With a new card the same command finishes the replacement. */
+  private static void markOldCard(ModelFleet fleet) {
+    if (fleet.etcd().stream()
+        .noneMatch(
+            etcd ->
+                etcd.withPrefix("/etcd-bootstrap/system/" + fleet.pi(3).name())
+                    .toString()
+                    .contains("awaiting-card"))) {
+      fleet.pi(3).write(OLD_CARD, "");
+    }
   }
 
   private static boolean hasRestarted(ModelPi pi) {
