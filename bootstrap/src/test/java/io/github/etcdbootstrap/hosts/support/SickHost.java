@@ -13,13 +13,26 @@ public record SickHost(TestHosts hosts, int host) {
       ln -sf xtables-legacy-multi /var/lib/rancher/k3s/data/current/bin/aux/iptables
       """;
 
+  /**
+   * On a full card etcd works until its database has to grow. Then it exits, as on a read-only one.
+   */
+  private static final String FREE_PAGES =
+      """
+      . /etc/profile
+      yes | head -c 1000000 | etcdctl put /spare && sleep 1 &&
+        etcdctl compact --physical "$(etcdctl del /spare -w fields | sed -n 's/^"Revision" : //p')" && sleep 1
+      """;
+
   public void inflict(LastingFault fault) {
     switch (fault) {
       case K3S_FAILS_AT_START -> shell(BREAK_START);
       case K3S_EXITS -> shell(BREAK_START + "rc-service $service restart");
       // The stand-in's API is a second process of that name.
       case K3S_HANGS -> shell("kill -STOP %s $(pidof k3s-server)".formatted(process()));
-      case DISK_FULL -> hosts.breakCard(host, "full");
+      case DISK_FULL -> {
+        shell(FREE_PAGES);
+        hosts.breakCard(host, "full");
+      }
       case DISK_READ_ONLY -> hosts.breakCard(host, "read-only");
     }
   }
