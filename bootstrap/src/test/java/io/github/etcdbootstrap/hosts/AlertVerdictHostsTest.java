@@ -9,9 +9,11 @@ import io.github.etcdbootstrap.hosts.support.Background;
 import io.github.etcdbootstrap.hosts.support.K3sCardFixture;
 import io.github.etcdbootstrap.hosts.support.Laptop;
 import io.github.etcdbootstrap.hosts.support.Result;
+import io.github.etcdbootstrap.hosts.support.SickHost;
 import io.github.etcdbootstrap.hosts.support.TestHosts;
 import io.github.etcdbootstrap.hosts.support.Wait;
 import io.github.etcdbootstrap.member.status.KubernetesObjects;
+import io.github.etcdbootstrap.owner.up.model.LastingFault;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -140,6 +142,9 @@ class AlertVerdictHostsTest extends K3sCardFixture {
   }
 
   private Stream<Case> ofK3s() {
+    SickHost third = new SickHost(laptop.hosts, 3);
+    String upgrade =
+        "sed -i '/^version=/s/[0-9]*+k3s/99+k3s/' /usr/local/bin/k3s; /etc/init.d/k3s* restart";
     Runnable deleteNode = on(1, "etcdctl del " + NODE);
     String well = "(?s)^" + Phrases.ALL_IS_WELL + ".*";
     return Stream.of(
@@ -176,6 +181,21 @@ class AlertVerdictHostsTest extends K3sCardFixture {
             "x-k3s-m-3",
             on(3, "kill -CONT " + K3S)),
         new Case(
+            "K3s cannot start",
+            () -> third.inflict(LastingFault.K3S_EXITS),
+            "^Failure.*x-k3s-m-3",
+            "x-k3s-m-3",
+            () -> {
+              third.cure();
+              on(3, "rc-service k3s restart").run();
+            }),
+        new Case(
+            "one K3s is upgraded by hand",
+            on(2, upgrade),
+            "^Warning.*upgrade",
+            "upgrade",
+            onAll(upgrade)),
+        new Case(
             "K3s keeps exiting",
             on(2, "for exit in 1 2; do kill %s; sleep 15; done".formatted(K3S)),
             "^Warning.*x-k3s-m-2",
@@ -197,6 +217,18 @@ class AlertVerdictHostsTest extends K3sCardFixture {
             "^Warning.*memory",
             "memory",
             on(2, "umount /proc/meminfo")),
+        new Case(
+            "the disk of volumes is not mounted",
+            on(2, "echo /dev/sdz1 %s ext4 >>/etc/fstab".formatted(STORAGE)),
+            "^Failure.*disk",
+            "disk",
+            on(2, "sed -i /sdz1/d /etc/fstab")),
+        new Case(
+            "ntpd is stopped",
+            on(2, "cp /etc/init.d/crond /etc/init.d/ntpd; rc-update add ntpd default"),
+            "^Warning.*ntpd",
+            "ntpd",
+            on(2, "rc-update del ntpd default; rm /etc/init.d/ntpd")),
         new Case(
             "a file system hangs",
             on(2, "mv /etc/fstab /etc/fstab.real; mkfifo /etc/fstab"),

@@ -14,6 +14,7 @@ import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -152,7 +153,8 @@ public final class Laptop implements AutoCloseable {
     String sum = TestSeed.releaseFor("amd64", "--sum", version);
     String etcd = "etcd: {version: %s, sha256: {amd64: \"%s\"}}".formatted(version, sum);
     try {
-      Files.copy(release, seed(release.getFileName().toString()));
+      Files.copy(
+          release, seed(release.getFileName().toString()), StandardCopyOption.REPLACE_EXISTING);
       String old = Files.readString(seed("cluster.yml"));
       Files.writeString(seed("cluster.yml"), old.replaceFirst("(?m)^etcd: .*", etcd));
     } catch (IOException e) {
