@@ -30,7 +30,10 @@ class K3sUnreadSettingsTest {
   }
 
   private List<String> unread() {
-    String script = Program.script("lib/k3s-unread-settings").text() + "k3s_unread_settings k3s";
+    String script =
+        Program.script("lib/exit-functions").text()
+            + Program.script("lib/k3s-unread-settings").text()
+            + "k3s_unread_settings k3s";
     return Commands.ofUser(Map.of("PATH", "/usr/bin:/bin", "ROOT", root.toString()))
         .run(Duration.ofMinutes(1), "sh", "-c", script)
         .out()
