@@ -220,7 +220,7 @@ class AlertVerdictHostsTest extends K3sCardFixture {
         new Case(
             "the disk of volumes is not mounted",
             on(2, "echo /dev/sdz1 %s ext4 >>/etc/fstab".formatted(STORAGE)),
-            "^Failure.*disk",
+            "^Warning.*disk",
             "disk",
             on(2, "sed -i /sdz1/d /etc/fstab")),
         new Case(
@@ -314,10 +314,16 @@ class AlertVerdictHostsTest extends K3sCardFixture {
     switchOn(2, AGENT);
     assertThat(quarter(1)).isEmpty();
     Wait.until(
-        "K3s has exited twice without a quorum",
+        "K3s has exited for minutes without a quorum",
         PATIENCE,
         () ->
-            laptop.hosts.shell(2, "grep '[2-9]' /run/openrc/options/k3s/start_count").exit() == 0);
+            laptop
+                    .hosts
+                    .shell(
+                        2,
+                        "grep '[2-9]' /run/openrc/options/k3s/start_count && find /run/openrc/options/etcd/child_pid -mmin +2 | grep .")
+                    .exit()
+                == 0);
     switchOn(1, 3);
     awaitStatus("^" + Phrases.ALL_IS_WELL);
 

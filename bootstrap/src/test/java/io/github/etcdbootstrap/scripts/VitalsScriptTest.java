@@ -15,6 +15,7 @@ import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -163,6 +164,21 @@ class VitalsScriptTest {
     respawn("etcd", 0, 100);
 
     assertThat(at(1500).keepsExiting("etcd")).isTrue();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"330, Z, false", "330, +08:00, false", "600, +08:00, true", "330, -03:30, false"})
+  void exitsOfK3sDoNotCountUntilEtcdHasItsFirstQuorum(
+      int secondsAgo, String zone, boolean keepsExiting) throws IOException {
+    supervise("etcd", 100);
+    supervise("k3s", 3000);
+    respawn("k3s", 9, 300);
+    host.put(
+        "var/log/etcd/etcd.log",
+        "{\"ts\":\"%tFT%<tT.634%<tz\",\"msg\":\"ready to serve client requests\"}\n"
+            .formatted(Instant.now().atOffset(ZoneOffset.of(zone)).minusSeconds(secondsAgo)));
+
+    assertThat(at(3300).keepsExiting("k3s")).isEqualTo(keepsExiting);
   }
 
   @ParameterizedTest
