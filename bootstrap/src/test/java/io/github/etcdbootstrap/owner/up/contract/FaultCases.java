@@ -63,7 +63,7 @@ record FaultCases(Contract on) {
         3, "free 0", "disk-fault x-k3s-m-3: the disk of / is nearly full: .+", "health .*true.*");
     on.expect(3, server("check"), 0);
     on.expect(3, Contract.program("plan"), 0);
-    on.expect(3, SNAPSHOT.call(), 1, "2> .*[Nn]o space left.*");
+    on.expect(3, SNAPSHOT.call(), 5, "2> .*[Nn]o space left.*");
     on.expect(3, K3S_TRIAL.call("begin", "/etc/init.d/k3s"), 1, "2> .*No space left.*");
     on.fleet.cure(3);
     on.look(3, "!disk-fault .*");

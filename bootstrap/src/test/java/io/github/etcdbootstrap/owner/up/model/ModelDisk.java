@@ -1,6 +1,7 @@
 package io.github.etcdbootstrap.owner.up.model;
 
 import io.github.etcdbootstrap.owner.up.ssh.HostCall;
+import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import java.util.regex.Pattern;
 
 /** The effects of a card that is full or read-only. */
@@ -25,6 +26,10 @@ record ModelDisk(ModelPi pi) {
 
   /** Ends a script that would change the card, unless that is possible. */
   void admit(HostCall call) {
+    if (call.script() == HostScript.SNAPSHOT && pi.suffers(LastingFault.DISK_FULL)) {
+      // This is the exit code of etcdctl.
+      throw new ScriptExit(5, "no space left on device");
+    }
     if (!isWritable()
         && (WRITING.matcher(call.toString()).lookingAt()
             || isReadOnly() && DELETING.matcher(call.toString()).lookingAt())) {
