@@ -311,7 +311,8 @@ public final class HostReport {
 
   /** Returns true if the host has this file with the same contents. */
   public boolean has(NodeFile file) {
-    return file.content().sum().equals(sums.get(file.path()));
+    // Hashing a JAR or a tarball takes a while, so that comes second.
+    return sums.containsKey(file.path()) && file.content().sum().equals(sums.get(file.path()));
   }
 
   /** Returns true if the store of volumes is down, or has an earlier certificate or logins. */
