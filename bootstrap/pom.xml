@@ -202,8 +202,8 @@
                   <patternset includes="picocli/CommandLine.java"/>
                 </unzip>
                 <javac srcdir="${project.build.directory}/picocli" destdir="${project.build.outputDirectory}" release="${maven.compiler.release}"
-                    debug="true" debuglevel="lines,source" encoding="UTF-8" nowarn="true" includeantruntime="false">
-                  <compilerarg line="-proc:none -XDstringConcat=inline"/>
+                    debug="true" debuglevel="lines,source" encoding="UTF-8" nowarn="true" includeantruntime="false" fork="true">
+                  <compilerarg line="-J-XX:TieredStopAtLevel=1 -proc:none -XDstringConcat=inline"/>
                 </javac>
               </target>
             </configuration>
@@ -453,6 +453,8 @@
       <properties>
         <surefire.excludesFile>${project.basedir}/src/test/left-to-test.txt</surefire.excludesFile>
         <unit.forks>1C</unit.forks>
+        <!-- No test of these packages would run, and they are half of the test code. -->
+        <uncompiled.tests>%regex[.*/(hosts|owner/up|scripts)/.*]</uncompiled.tests>
       </properties>
       <build>
         <plugins>
@@ -465,10 +467,23 @@
               <compilerArgs combine.children="append">
                 <arg>-J-XX:TieredStopAtLevel=1</arg>
               </compilerArgs>
+              <testExcludes>
+                <testExclude>${uncompiled.tests}</testExclude>
+              </testExcludes>
             </configuration>
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <profile>
+      <id>named-test</id>
+      <activation><property><name>test</name></property></activation>
+      <properties><uncompiled.tests>none</uncompiled.tests></properties>
+    </profile>
+    <profile>
+      <id>named-slow-test</id>
+      <activation><property><name>it.test</name></property></activation>
+      <properties><uncompiled.tests>none</uncompiled.tests></properties>
     </profile>
   </profiles>
 </project>

@@ -57,7 +57,7 @@ from_a_server() { # UID JDK
 
 builds_with_tests() {
     (cd "$work/origin" && JAVA_HOME=$NEWEST_JDK MAVEN_OPTS=-XX:TieredStopAtLevel=1 \
-        mvn --offline --batch-mode --quiet -pl bootstrap test-compile)
+        mvn --offline --batch-mode --quiet -pl bootstrap test-compile -Dall-tests)
 }
 
 if [[ $OLDEST_JDK && $NEWEST_JDK ]]; then
