@@ -307,10 +307,10 @@
               <goal>integration-test</goal>
               <goal>verify</goal>
             </goals>
-            <!-- `mvn verify` only inspects the JAR, unless -Dit.test names a class. ./test calls the goals itself. -->
+            <!-- `mvn verify` runs none of them, unless -Dit.test names a class. ./test calls the goals itself. -->
             <configuration>
               <includes>
-                <include>**/ContentJarTest.java</include>
+                <include>none</include>
               </includes>
             </configuration>
           </execution>

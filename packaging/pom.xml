@@ -154,7 +154,7 @@
             <configuration>
               <target>
                 <echo level="info">Left to ./test, which needs Debian and root:</echo>
-                <echo level="info">- the tests with real etcd, and those on test hosts</echo>
+                <echo level="info">- the tests of the JAR, with real etcd, and on test hosts</echo>
                 <echo level="info">- the unit tests in bootstrap/src/test/left-to-test.txt</echo>
                 <echo level="info">- format, shellcheck, install.sh and the container images</echo>
               </target>

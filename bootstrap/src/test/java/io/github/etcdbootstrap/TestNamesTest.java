@@ -52,7 +52,6 @@ class TestNamesTest {
     for (String element : List.of("exclude", "include")) {
       assertThat(Pattern.compile("<" + element + ">(.*Test.*)<").matcher(pom).results())
           .extracting(pattern -> pattern.group(1))
-          .filteredOn(pattern -> !pattern.contains(ContentJarTest.class.getSimpleName()))
           .as("the patterns that TestClasses.isSlow and runner.d/select.sh repeat")
           .containsExactly("**/hosts/*HostsTest.java", "**/*JarTest.java");
     }
