@@ -46,12 +46,15 @@ measure_k3s() { # SIDE
     timed k3s-first "$side" on_terminal "$side" 0 up --k3s --yes
     timed k3s-again "$side" on_terminal "$side" 0 up
     timed k3s-status "$side" on_terminal "$side" 0 status
+    # Packets are to vanish. Once the ARP entry expires, which it does at random, connections fail much sooner.
+    on_laptop ip neighbour change 192.168.7.13 dev br0 nud permanent
     "$hosts" cable-out 3
     # The others may need an election, which takes up to twice its timeout.
     sleep 10
     timed silent-status "$side" on_terminal "$side" 0 status
     timed silent-again "$side" on_terminal "$side" 1 up
     "$hosts" cable-in 3
+    on_laptop ip neighbour delete 192.168.7.13 dev br0
 }
 
 # Gives the hosts new cards with an ssh server, and the laptop a seed that has not been used.
