@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What a Pi says about itself, by the script `pi-status` or the shorter `vitals`. */
+/** The report of a Pi about itself, from the script `pi-status` or the shorter `vitals`. */
 public final class Vitals {
   /** The script that `status` runs on a Pi. */
   public static final String SCRIPT = "status/pi-status";
