@@ -65,6 +65,17 @@ class FailuresTest {
   }
 
   @Test
+  void adviceForSeveralHostsIsPrintedOnce() {
+    for (int agent : new int[] {4, 7}) {
+      fleet.pi(agent).newCard();
+      fleet.pi(agent).answer("k3s install.*", 1, "");
+    }
+
+    assertThat(fleet.type("up").expect(ExitCode.FAILED).out())
+        .containsOnlyOnce("Some agents of K3s need attention");
+  }
+
+  @Test
   void aDeclinedQuestionStopsTheRestOfTheCommand() {
     String line = UPGRADE + " --k3s-extra-args --debug --k3s-address 192.168.7.50 --reboot";
 
