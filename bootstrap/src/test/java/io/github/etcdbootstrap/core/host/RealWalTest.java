@@ -47,7 +47,7 @@ class RealWalTest {
   private static int tries;
 
   @BeforeAll
-  static void prepare() throws IOException {
+  static void prepare() throws IOException, InterruptedException {
     RealEtcd.assumeThatItIsThere();
     RealEtcd.unpack(temp);
     long pid = ProcessHandle.current().pid();

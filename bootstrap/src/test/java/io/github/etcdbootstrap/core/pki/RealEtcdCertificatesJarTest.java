@@ -58,11 +58,10 @@ class RealEtcdCertificatesJarTest {
   private Process etcd;
 
   @BeforeAll
-  static void unpack() throws IOException {
+  static void unpack() throws IOException, InterruptedException {
     for (EtcdVersion version : List.of(CertificateCase.OLD, CertificateCase.NEWEST)) {
       Path unpacked = Files.createDirectory(programs.resolve(version.toString()));
       RealEtcd.unpack(version, unpacked);
-      assertThat(unpacked.resolve("etcdctl").toFile().setExecutable(true)).isTrue();
     }
   }
 

@@ -21,8 +21,8 @@ import java.util.stream.Stream;
  *
  * @param written the names of all files that were ever written
  */
-public record FolderStaging(Path folder, Set<String> written) implements Staging {
-  public FolderStaging(Path folder) {
+record FolderStaging(Path folder, Set<String> written) implements Staging {
+  FolderStaging(Path folder) {
     this(folder, new TreeSet<>());
   }
 

@@ -1,8 +1,6 @@
 package io.github.etcdbootstrap.member.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.mockito.Mockito.RETURNS_MOCKS;
-import static org.mockito.Mockito.mock;
 
 import io.github.etcdbootstrap.TestMachine;
 import io.github.etcdbootstrap.core.model.Architecture;
@@ -16,10 +14,6 @@ import io.github.etcdbootstrap.core.model.Release;
 import io.github.etcdbootstrap.core.model.Sha256;
 import io.github.etcdbootstrap.core.model.TlsIdentity;
 import io.github.etcdbootstrap.core.port.Etcdctl;
-import io.github.etcdbootstrap.core.port.Report;
-import io.github.etcdbootstrap.core.release.FolderStaging;
-import io.github.etcdbootstrap.core.release.ReleaseDownload;
-import java.io.File;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -257,21 +251,18 @@ public final class RealEtcd implements AutoCloseable {
   }
 
   /** Unpacks the three programs and makes them executable. */
-  public static void unpack(Path folder) throws IOException {
+  public static void unpack(Path folder) throws IOException, InterruptedException {
     unpack(EtcdVersion.DEFAULT, folder);
   }
 
-  public static void unpack(EtcdVersion version, Path folder) throws IOException {
-    Path tarball = tarball(version);
-    Sha256 sum = Sha256.of(Files.readAllBytes(tarball));
-    Release release = new Release(version, ARCHITECTURE, sum, List.of(tarball.toUri()));
-    new ReleaseDownload(mock(Report.class, RETURNS_MOCKS))
-        .unpack(release, new FolderStaging(folder));
+  /** Uses tar, which needs a fraction of the time that the tests' JVM takes to verify a release. */
+  public static void unpack(EtcdVersion version, Path folder)
+      throws IOException, InterruptedException {
+    ProcessBuilder tar =
+        new ProcessBuilder("tar", "-xzf", tarball(version).toString(), "--strip-components=1");
     for (String name : Release.PROGRAMS) {
-      File program = folder.resolve(name).toFile();
-      if (!program.setExecutable(true)) {
-        throw new IOException(program + " cannot be made executable");
-      }
+      tar.command().add(Release.nameOf(version, ARCHITECTURE) + "/" + name);
     }
+    assertThat(tar.directory(folder.toFile()).start().waitFor()).as("%s", tar.command()).isZero();
   }
 }
