@@ -37,10 +37,10 @@ measure_cpu() { # SIDE SIDE
         for ((time = 0; time < cpu_times; time++)); do
             cpu_on_host run "$side" etcd-bootstrap
             cpu_on_host status "$side" 'etcd-bootstrap status'
+            cpu_on_host alert "$side" "$(cron_line 1)"
             cpu_on_laptop laptop-up "$side" up
             cpu_on_laptop laptop-status "$side" status
         done
-        cpu_on_host day "$side" "rm /run/etcd-bootstrap/alert/day && $(cron_line 96) && run-parts /etc/periodic/daily"
     done
 }
 
@@ -87,7 +87,7 @@ print_cpu() { # ROUNDS COMMIT
     echo '| --- | --- | --- | --- |'
     cpu_row 'a run on a host with nothing to do' run
     cpu_row '`status` on a host' status
-    cpu_row 'a quiet day with alerts' day
+    cpu_row 'a check for alerts without news' alert
     cpu_row 'one host in a first `up`' first
     cpu_row 'a run before its first night' early-run
     cpu_row '`status` before its first night' early-status
