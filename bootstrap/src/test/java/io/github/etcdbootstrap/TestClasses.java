@@ -22,6 +22,9 @@ public final class TestClasses {
   /** The tag of the cases that only `./test --long` runs. */
   public static final String VARIANTS = "variants";
 
+  /** The tag of the unit tests that plain `./test` leaves to `--changed` and `--all`. */
+  public static final String EXTENDED = "extended";
+
   private static final Path SOURCES = Path.of("src/test/java");
 
   private TestClasses() {}

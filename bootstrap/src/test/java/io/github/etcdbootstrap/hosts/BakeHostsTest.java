@@ -156,6 +156,7 @@ class BakeHostsTest {
   }
 
   @Test
+  @Tag("cards")
   void cardsWithPrivateSeedsFormAClusterAndReplaceADeadCard() {
     withoutStick(
         () -> {

@@ -2,16 +2,19 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.TestClasses;
 import io.github.etcdbootstrap.hosts.support.Result;
 import io.github.etcdbootstrap.hosts.support.StubCheckout;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** How `./test --changed` runs tests, and what it remembers. */
+@Tag(TestClasses.EXTENDED)
 class ChangedRunTest {
   private static final String RUN = "./test --changed";
 

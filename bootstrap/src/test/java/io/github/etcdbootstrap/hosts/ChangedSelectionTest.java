@@ -2,9 +2,11 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.TestClasses;
 import io.github.etcdbootstrap.hosts.support.StubCheckout;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -12,6 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which tests `./test --changed` selects. */
+@Tag(TestClasses.EXTENDED)
 class ChangedSelectionTest {
   private StubCheckout checkout;
 

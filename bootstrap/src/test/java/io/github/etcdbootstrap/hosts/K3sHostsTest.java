@@ -25,6 +25,7 @@ import org.junit.jupiter.api.TestInstance;
   "sh/lib/k3s-data-dir",
   "sh/ssh/k3s-folder"
 })
+@Tag("clusters")
 class K3sHostsTest {
   private static final int WRONG_INPUT = 2;
   private static final int REFUSED = 4;
@@ -102,7 +103,6 @@ class K3sHostsTest {
   }
 
   /** Each printed command is run exactly as it is. */
-  @Tag("clusters")
   @Test
   void reportsWhatK3sLacksWithTheCommandsThatHelp() {
     shell(
@@ -126,7 +126,6 @@ class K3sHostsTest {
   }
 
   /** The printed commands start K3s with an empty state, and keep its old files. */
-  @Tag("clusters")
   @Test
   void abandonsTheOldStateOfK3sOnlyIfTheOwnerAgrees() {
     shell(1, ETCDCTL + "put " + ANOTHERS + " x; echo another >/media/usb/k3s-token");
@@ -147,7 +146,6 @@ class K3sHostsTest {
     shell(1, "rc-service k3s stop; rm -r /etc/init.d/k3s /etc/conf.d/k3s /mnt/k3s");
   }
 
-  @Tag("clusters")
   @Test
   void reportsAWrongTokenBeforeK3sStarts() {
     shell(2, "mkdir -p /etc/rancher/k3s; echo 'token: wrong' >/etc/rancher/k3s/config.yaml");
@@ -165,7 +163,6 @@ class K3sHostsTest {
    * Without a token, K3s would create new secrets and hang. With a token of an earlier installation
    * it would stop: "bootstrap data already found and encrypted with different token".
    */
-  @Tag("clusters")
   @Test
   void explainsHowToCopyTheTokenToAReinstalledServer() {
     shell(1, ETCDCTL + "put " + ANOTHERS + " x");
@@ -189,7 +186,6 @@ class K3sHostsTest {
   }
 
   /** The umask is 0, so only the program itself protects the token. */
-  @Tag("clusters")
   @Test
   void otherUsersCanNeverReadTheToken() throws IOException {
     List<String> calls = cluster.tracedRun(1, "k3s");
@@ -208,7 +204,6 @@ class K3sHostsTest {
         .allMatch(call -> call.matches(".*write\\(\\d+<[^>]*/\\.(etcd\\.yaml|k3s-token)[.-].*"));
   }
 
-  @Tag("clusters")
   @Test
   void startingOverRemovesOnlyTheKeysOfK3s() {
     shell(1, ETCDCTL + "put /registry/a 1; etcdctl put " + ANOTHERS + " x; etcdctl put /mine 1");

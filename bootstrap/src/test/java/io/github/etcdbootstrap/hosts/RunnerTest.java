@@ -2,15 +2,18 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.TestClasses;
 import io.github.etcdbootstrap.hosts.support.StubCheckout;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What plain `./test`, `--all` and `--long` do differently from `--changed`. */
+@Tag(TestClasses.EXTENDED)
 class RunnerTest {
   private StubCheckout checkout;
 

@@ -6,6 +6,7 @@ import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.hosts.support.TestCluster;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Test;
  * earlier dates.
  */
 @Covers({"member/change/Snapshots", "member/command/SnapshotCommand", "sh/cron/etcd-snapshot"})
+@Tag("losses")
 class SnapshotHostsTest {
   private static final String FOLDER = "/var/lib/etcd-bootstrap/snapshots";
   private static final String HOURLY = "run-parts /etc/periodic/hourly";

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.scripts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.TestClasses;
 import io.github.etcdbootstrap.core.program.Program;
 import io.github.etcdbootstrap.core.text.Cases;
 import java.nio.file.Files;
@@ -15,6 +16,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the script that cron runs every hour to notice a card that wears out. */
 @Timeout(120)
+@Tag(TestClasses.EXTENDED)
 class DiskScriptTest {
   private static final int HOUR = 3600;
 

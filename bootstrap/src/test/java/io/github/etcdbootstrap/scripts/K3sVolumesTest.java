@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.scripts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.TestClasses;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,6 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The rules of `k3s-volumes`, with a fake restic. */
 @Timeout(300)
+@Tag(TestClasses.EXTENDED)
 class K3sVolumesTest {
   private static final int HOUR = 3600;
   private static final int DAY = 24 * HOUR;

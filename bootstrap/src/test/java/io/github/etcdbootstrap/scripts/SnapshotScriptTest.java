@@ -5,6 +5,7 @@ import static io.github.etcdbootstrap.scripts.CronHost.SNAPSHOTS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.etcdbootstrap.Phrases;
+import io.github.etcdbootstrap.TestClasses;
 import io.github.etcdbootstrap.core.model.Retention;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -15,6 +16,7 @@ import java.nio.file.attribute.FileTime;
 import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -129,6 +131,7 @@ class SnapshotScriptTest {
 
   /** On a Monday, there still is a snapshot from before the weekend. */
   @Test
+  @Tag(TestClasses.EXTENDED)
   void keepsDailyAndWeeklySnapshots() throws Exception {
     host.keep = Retention.DEFAULT;
     for (int period = 0; period < 2 * 31 + 1; period++) {

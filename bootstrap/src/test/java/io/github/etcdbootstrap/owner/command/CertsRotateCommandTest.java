@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.owner.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.TestClasses;
 import io.github.etcdbootstrap.member.command.FakeSessions;
 import io.github.etcdbootstrap.member.plan.ExampleCluster;
 import io.github.etcdbootstrap.member.plan.FakeWorld;
@@ -10,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -51,6 +53,7 @@ class CertsRotateCommandTest {
   }
 
   @Test
+  @Tag(TestClasses.EXTENDED)
   void requiresAPassphraseIfTheOldKeyHasOne() throws IOException {
     Path word = Files.writeString(top.resolve("word"), "correct horse\n");
     String[] encrypted = {"--passphrase-file", word.toString()};

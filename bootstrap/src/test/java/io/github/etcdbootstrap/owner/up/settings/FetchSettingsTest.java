@@ -4,6 +4,7 @@ import static io.github.etcdbootstrap.owner.up.settings.OwnersRuns.back;
 import static io.github.etcdbootstrap.owner.up.settings.OwnersRuns.lacking;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.TestClasses;
 import io.github.etcdbootstrap.core.model.ChronySettings;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.program.Program;
@@ -11,11 +12,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that each change of the owner's is kept or named, while the old card still works. */
+@Tag(TestClasses.EXTENDED)
 class FetchSettingsTest extends OnFolderPi {
   @Test
   void namesEachChangeOnceAndKeepsTheList() throws IOException {

@@ -4,11 +4,14 @@ import static io.github.etcdbootstrap.owner.up.settings.OwnersRuns.back;
 import static io.github.etcdbootstrap.owner.up.settings.OwnersRuns.section;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.TestClasses;
 import java.io.IOException;
 import java.nio.file.Files;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests what the next run does about settings whose mirror or disk was away. */
+@Tag(TestClasses.EXTENDED)
 class SecondTryTest extends OnFolderPi {
   private static final String NOT_YET = "not back yet";
 

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.owner.up.table;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.TestClasses;
 import io.github.etcdbootstrap.core.text.Unchecked;
 import io.github.etcdbootstrap.hosts.support.BadDay;
 import io.github.etcdbootstrap.hosts.support.Jobs;
@@ -11,9 +12,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -30,6 +33,9 @@ class FleetTableTest {
   /** The sample has one of this many cuts. */
   private static final int SAMPLED = Integer.getInteger("fleet.stride", 100);
 
+  private static final Predicate<FleetCell> SAMPLE_OF_DAYS =
+      cell -> cell.name().hashCode() % 20 == 0;
+
   /** The cells with a sick Pi that each sample has. */
   private static final Set<String> ALWAYS =
       Set.of(
@@ -42,8 +48,14 @@ class FleetTableTest {
           "k3s-upgrade.K3S_FAILS_AT_START.agents");
 
   @Test
-  void everyJobKeepsTheRulesOnEveryBadDay() {
-    check(jobs().flatMap(FleetCell::days).toList());
+  void theRulesHoldInASampleOfJobsAndBadDays() {
+    check(jobs().flatMap(FleetCell::days).filter(SAMPLE_OF_DAYS).toList());
+  }
+
+  @Test
+  @Tag(TestClasses.EXTENDED)
+  void theRulesHoldForAllOtherJobsAndBadDays() {
+    check(jobs().flatMap(FleetCell::days).filter(SAMPLE_OF_DAYS.negate()).toList());
   }
 
   @Test
