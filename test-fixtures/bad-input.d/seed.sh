@@ -53,7 +53,7 @@ in_place_of() { # FILE WHAT
         file)     echo something >"$file" ;;
         large)    head -c 2000000 /dev/zero >"$file" ;;
         empty)    : >"$file" ;;
-        garbage)  head -c 700 /dev/urandom >"$file" ;;
+        garbage)  { printf '\0'; seq 400 | gzip -n; } >"$file" ;;
     esac
 }
 

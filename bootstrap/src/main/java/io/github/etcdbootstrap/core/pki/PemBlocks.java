@@ -57,7 +57,7 @@ final class PemBlocks {
    * @throws BadInput for the first line that etcd would misread
    */
   static List<PemObject> read(PemFile file) {
-    SavedText.requireNotUtf16(file.name(), file.content().bytes());
+    SavedText.requireNotUtf16(file.name(), file.content().bytes(), "BEGIN");
     String text = file.content().text();
     if (READ.size() >= MOST_CACHED) {
       READ.clear();

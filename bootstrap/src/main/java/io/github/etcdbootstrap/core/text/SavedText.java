@@ -109,10 +109,13 @@ public final class SavedText {
    * Checks the encoding of a file that is passed on to etcd unchanged.
    *
    * @param source the file's name, for messages
+   * @param expected a part of every such file. Random bytes can begin like UTF-16, but lack it
    * @throws BadInput if the file is UTF-16, which etcd cannot read
    */
-  public static void requireNotUtf16(String source, byte[] bytes) {
-    if (!encoding(bytes).equals(StandardCharsets.UTF_8)) {
+  public static void requireNotUtf16(String source, byte[] bytes, String expected) {
+    Charset encoding = encoding(bytes);
+    if (!encoding.equals(StandardCharsets.UTF_8)
+        && new String(bytes, encoding).contains(expected)) {
       throw new BadInput(
           source + " is UTF-16 text, expected UTF-8",
           "save it as UTF-8 (in PowerShell: Set-Content -Encoding ascii)");

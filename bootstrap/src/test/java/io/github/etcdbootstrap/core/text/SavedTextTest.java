@@ -89,15 +89,16 @@ class SavedTextTest {
   @ValueSource(strings = {"x-UTF-16LE-BOM", "UTF-16", "UTF-16LE", "UTF-16BE"})
   void namesUtf16(String charset) {
     byte[] saved = "-----BEGIN".getBytes(Charset.forName(charset));
-    assertThatThrownBy(() -> SavedText.requireNotUtf16("ca.pem", saved))
+    assertThatThrownBy(() -> SavedText.requireNotUtf16("ca.pem", saved, "BEGIN"))
         .isInstanceOf(BadInput.class)
         .hasMessageStartingWith("ca.pem is UTF-16 text, expected UTF-8");
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "a", "\ufeff-----BEGIN", "集群", "\0\0"})
-  void leavesUtf8ToItsReader(String text) {
-    assertThatCode(() -> SavedText.requireNotUtf16("x", text.getBytes(StandardCharsets.UTF_8)))
+  @ValueSource(strings = {"", "a", "\ufeff-----BEGIN", "集群", "\0\0", "\0garbage", "g\0arbage"})
+  void leavesOtherContentToItsReader(String text) {
+    assertThatCode(
+            () -> SavedText.requireNotUtf16("x", text.getBytes(StandardCharsets.UTF_8), "BEGIN"))
         .doesNotThrowAnyException();
   }
 
