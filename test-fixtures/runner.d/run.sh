@@ -10,7 +10,7 @@ run_test() { # TEST
   case $1 in
     pages) page_tests ;;
     build) ensure_built ;;
-    *) if is_class "$1"; then run_class "$1"; else eval "${command_of[$1]}"; fi ;;
+    *) if [ "${command_of[$1]-}" ]; then eval "${command_of[$1]}"; else run_class "$1"; fi ;;
   esac
 }
 

@@ -23,7 +23,6 @@ import org.junit.jupiter.api.TestMethodOrder;
 /** Checks with one server of K3s itself what `status` assumes of deployments and of leases. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Tag("k3s")
 @Tag("variants")
 @Covers({"member/status/SystemDeployment", "sh/lib/exit-functions"})
 class K3sVerdictHostsTest {
