@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.owner.up.settings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.TestClasses;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
@@ -11,6 +12,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -18,6 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Builds old cards at random, and checks that all on them is back or was named, and that only root
  * can read what only root could. `-Dcards.seed=N` and `-Dcards.count=N` try others.
  */
+@Tag(TestClasses.EXTENDED)
 class RandomCardsTest extends OnFolderPi {
   private static final List<String> PLACES =
       List.of(

@@ -70,6 +70,7 @@ class FleetTableTest {
 
   /** In these jobs an answer that is taken for "none" would lose a volume. */
   @Test
+  @Tag(TestClasses.EXTENDED)
   void noQuestionWithoutAnAnswerLosesData() {
     check(
         sampled(
