@@ -48,15 +48,18 @@ class BadDayVolumesHostsTest {
       printf damaged | dd of="$pack" bs=1 seek=1000 conv=notrunc
       """;
 
-  /** Moves the store to a file system that is 83 % full, and lets its hourly job notice that. */
+  /**
+   * Moves the store to a file system that is 83 % full, and lets its hourly job notice that. With
+   * less than 150 MB free, the host itself would be sick.
+   */
   private static final String FILL_STORE =
       """
       set -e
       store=/var/lib/volume-store
       rc-service volume-store stop
-      mv $store $store.old && mkdir $store && mount -t tmpfs -o size=100m,mode=755 tmpfs $store
+      mv $store $store.old && mkdir $store && mount -t tmpfs -o size=1000m,mode=755 tmpfs $store
       cp -a $store.old/. $store
-      dd if=/dev/zero of=$store/other bs=1024 count=$((83 * 1024 - 8 - $(df -Pk $store | awk 'END { print $3 }')))
+      dd if=/dev/zero of=$store/other bs=1024 count=$((830 * 1024 - 8 - $(df -Pk $store | awk 'END { print $3 }')))
       /etc/periodic/hourly/volume-store
       df -P $store
       """;
