@@ -69,8 +69,10 @@ class FormationHostsTest {
     assertThat(quorum.lastLine())
         .startsWith(isHealthyMember(second))
         .endsWith(" " + Phrases.RUN_SAME_COMMAND_ON + " " + name(third) + ".");
+    // The length of the seed's path is up to the owner.
     assertThat(quorum.lines())
         .hasSize(7)
+        .map(line -> line.replace("/media/usb/", ""))
         .allMatch(line -> line.length() <= 80 || line.startsWith("  disk "));
 
     Result whole = cluster.run(third).expect(0);

@@ -77,7 +77,8 @@ class KeptSeedHostsTest {
     assertThat(verify.err())
         .startsWith("warning: --seed /media/usb: there is no ")
         .contains("; " + Phrases.COPY_KEPT_ON_THIS_CARD + ", " + COPY)
-        .hasLineCount(4);
+        .contains("\nnote: etcd 3.5.33 ")
+        .hasLineCount(2);
 
     assertThat(cluster.diskWithoutData(HOST).changesSince(disk)).isEmpty();
   }
