@@ -56,12 +56,15 @@ public record PeerFault(Member peer, Kind kind, String seen) {
     } else if (isRefusal(page.reason())) {
       return Kind.REFUSED;
     }
-    boolean isOn =
-        host.identity()
-            .interfaceOf(self.address())
-            .filter(device -> host.isInUse(new Host.NetworkAddress(device, page.peer().address())))
-            .isPresent();
-    return isOn ? Kind.BLOCKED : Kind.ABSENT;
+    return isOn(page.peer(), host, self) ? Kind.BLOCKED : Kind.ABSENT;
+  }
+
+  /** Returns whether a peer's Pi answers ARP, which it does behind a firewall too. */
+  public static boolean isOn(Member peer, Host host, Member self) {
+    return host.identity()
+        .interfaceOf(self.address())
+        .filter(device -> host.isInUse(new Host.NetworkAddress(device, peer.address())))
+        .isPresent();
   }
 
   /** Returns what was seen, and the likely causes. */

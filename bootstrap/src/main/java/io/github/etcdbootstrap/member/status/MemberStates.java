@@ -62,14 +62,17 @@ public record MemberStates(
     if (silent.isEmpty() || host.identity().interfaceOf(self.address()).isEmpty()) {
       return this;
     }
-    List<PeerPage> pages = session.world().cluster().pages(silent);
+    // A Pi that is off would cost a second timeout.
+    Cluster cluster = session.world().cluster();
+    List<Member> listening = cluster.listening(silent);
+    List<Member> switchedOn =
+        silent.stream()
+            .filter(member -> listening.contains(member) || PeerFault.isOn(member, host, self))
+            .toList();
     boolean isLeaderKnown = all.stream().anyMatch(MemberStatus::hasLeader);
     MemberStates states = this;
-    for (PeerPage page : pages) {
-      boolean isOff =
-          PeerFault.among(List.of(page), host, self).stream()
-              .anyMatch(fault -> fault.kind() == PeerFault.Kind.ABSENT);
-      if (!isOff && !PeerFault.isRefusal(page.reason())) {
+    for (PeerPage page : cluster.pages(switchedOn)) {
+      if (!PeerFault.isRefusal(page.reason())) {
         Contact found = page.readable() && !isLeaderKnown ? Contact.NO_LEADER : Contact.HOST_ONLY;
         states = states.with(status -> status.isAt(page.peer().address()), found);
       }

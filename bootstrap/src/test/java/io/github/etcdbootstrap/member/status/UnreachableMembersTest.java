@@ -59,5 +59,8 @@ class UnreachableMembersTest {
     assertThat(MemberStates.read(cluster.session()).all())
         .extracting(MemberStatus::state)
         .containsExactly("no leader", "no answer", "down");
+    assertThat(cluster.world.cluster.asked)
+        .as("the Pi that is off costs no second timeout")
+        .doesNotContain(ExampleCluster.member(3));
   }
 }
