@@ -3,7 +3,6 @@ package io.github.etcdbootstrap.owner.up.gate;
 import io.github.etcdbootstrap.core.host.CommandInput;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.port.HostFailure;
-import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.owner.up.host.HostReport;
 import io.github.etcdbootstrap.owner.up.host.ListedMembers;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
@@ -16,7 +15,8 @@ import java.util.Set;
 /**
  * Issues the permits without which `up` cannot stop, restart, switch off or erase a member. Ask
  * just before the action. The members come from etcd's own list, never from the hosts that were
- * typed or have answered. A member that is down already always gets a permit to stop.
+ * typed or have answered. A member that is known to be down always gets a permit to stop. One that
+ * cannot be asked may still vote, so another member has to show all other voters up.
  *
  * <p>The commands `apply`, `defrag` and `leave` on a host need no permit: they go through the
  * member's own `SafeRestart` and `QuorumCheck`. A lockout uses only these for etcd, and interrupts
@@ -24,8 +24,6 @@ import java.util.Set;
  * ({@link #toEraseCluster}).
  */
 public final class MemberGate {
-  /** With fewer voters, the others are no majority. */
-  private static final int LEAST_VOTERS = 3;
 
   private MemberGate() {}
 
@@ -40,23 +38,25 @@ public final class MemberGate {
   }
 
   /**
-   * Permits a host to go down if etcd does not need it.
+   * Permits a host to go down if etcd does not need it, by its own account.
    *
    * @throws HostFailure if etcd needs it, or if that cannot be found out
    */
   public static StopPermit toStop(ReachedHost host) {
-    return toStop(host, Set.of());
+    return toStop(host, List.of(), Set.of());
   }
 
   /**
    * Permits a host to go down if etcd does not need it, or for an interruption.
    *
+   * @param others the members that are asked if its own etcd cannot be
    * @param announced the interruptions that the owner has been told of, and has agreed to
    * @throws HostFailure if etcd needs it, or if that cannot be found out
    */
-  public static StopPermit toStop(ReachedHost host, Set<Interruption> announced) {
+  public static StopPermit toStop(
+      ReachedHost host, List<ReachedHost> others, Set<Interruption> announced) {
     if (!announced.contains(Interruption.RESTORE) && !announced.contains(Interruption.SHUTDOWN)) {
-      requireNotNeeded(host, announced);
+      requireNotNeeded(host, others, announced.contains(Interruption.SMALL_CLUSTER));
     }
     return new StopPermit(host);
   }
@@ -84,7 +84,7 @@ public final class MemberGate {
    * Returns the number of voters if etcd would pause without this host, and has only one or two.
    */
   public static Optional<Integer> smallCluster(ReachedHost host) {
-    return Answer.of(host).smallCluster();
+    return GateAnswer.of(host).smallCluster();
   }
 
   /** Returns the gate's script, for the timer that restarts a host after `up` has gone. */
@@ -92,12 +92,19 @@ public final class MemberGate {
     return stdin -> stdin.write(Content.of(HostScript.GATE.line(List.of())).bytes());
   }
 
-  private static void requireNotNeeded(ReachedHost host, Set<Interruption> announced) {
-    Answer answer = Answer.of(host);
+  private static void requireNotNeeded(
+      ReachedHost host, List<ReachedHost> others, boolean mayPause) {
+    GateAnswer answer = GateAnswer.of(host);
+    if (answer.knowsNothing()) {
+      if (mayPause) {
+        return;
+      }
+      answer = askOthers(host, others).orElse(answer);
+    }
     if (!answer.isPermitted()) {
       throw new HostFailure(answer.problem(host));
-    } else if (answer.smallCluster().isPresent()
-        && !announced.contains(Interruption.SMALL_CLUSTER)) {
+    }
+    if (answer.smallCluster().isPresent() && !mayPause) {
       throw new HostFailure(
           host.problem(
               "it stays on, since etcd has no quorum without it",
@@ -105,51 +112,19 @@ public final class MemberGate {
     }
   }
 
-  /**
-   * The answer of the script `gate`.
-   *
-   * @param down the other voters that are not up
-   * @param voters the number of voters; empty if etcd gave no list
-   */
-  private record Answer(boolean isPermitted, List<String> down, Optional<Integer> voters) {
-    static Answer of(ReachedHost host) {
-      return host.question("the state of etcd's members", HostScript.GATE.call())
-          .answer(Answer::parse);
+  /** Returns what the first member that is up says about a host. */
+  private static Optional<GateAnswer> askOthers(ReachedHost host, List<ReachedHost> others) {
+    for (ReachedHost other : others) {
+      try {
+        GateAnswer answer = GateAnswer.of(other);
+        if (answer.isUp()) {
+          return Optional.of(answer.about(host.name()));
+        }
+      } catch (HostFailure e) {
+        // The next one may answer. If none does, the host stays on.
+      }
     }
-
-    private static Optional<Answer> parse(String text) {
-      Optional<Integer> voters =
-          values(text, "voters").stream()
-              .filter(count -> count.matches("\\d{1,3}"))
-              .map(Integer::valueOf)
-              .findFirst();
-      return values(text, "permit").stream()
-          .findFirst()
-          .map(permit -> new Answer(permit.equals("yes"), values(text, "down"), voters));
-    }
-
-    private static List<String> values(String text, String key) {
-      return text.lines()
-          .filter(line -> line.startsWith(key + " "))
-          .map(line -> line.substring(key.length() + 1))
-          .toList();
-    }
-
-    Optional<Integer> smallCluster() {
-      return voters.filter(count -> count < LEAST_VOTERS);
-    }
-
-    Problem problem(ReachedHost host) {
-      return down.isEmpty()
-          ? host.problem(
-              "it stays on, since etcd cannot tell whether the other members are up",
-              "repair the cluster with `up`, then run the same command again")
-          : host.problem(
-              "it stays on, since %s %s down: etcd could lose its quorum"
-                  .formatted(String.join(", ", down), down.size() == 1 ? "is" : "are"),
-              "switch on or repair %s with `up`, then run the same command again"
-                  .formatted(String.join(", ", down)));
-    }
+    return Optional.empty();
   }
 
   /**

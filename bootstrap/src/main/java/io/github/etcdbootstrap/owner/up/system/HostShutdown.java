@@ -67,7 +67,8 @@ final class HostShutdown {
   /** Starts the script, which begins with the first step at once. */
   HostShutdown(Machine machine, Duration grace) {
     this.machine = machine;
-    StopPermit permit = MemberGate.toStop(machine.host(), Set.of(MemberGate.Interruption.SHUTDOWN));
+    StopPermit permit =
+        MemberGate.toStop(machine.host(), List.of(), Set.of(MemberGate.Interruption.SHUTDOWN));
     OutputListener listener = new OutputListener(this::hear, line -> {});
     this.session = HostTasks.start(() -> permit.shutDown(grace, this::send, listener));
   }

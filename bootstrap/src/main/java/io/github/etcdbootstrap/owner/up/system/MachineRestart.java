@@ -166,7 +166,8 @@ record MachineRestart(
   /** Asks the gates, and shows what follows. */
   private StopPermit permit(String message) {
     machines.gate(context).permitReboot(machine.host());
-    StopPermit permit = MemberGate.toStop(machine.host(), announced);
+    StopPermit permit =
+        MemberGate.toStop(machine.host(), machines.healthyWithout(machine), announced);
     context.view().step(machine.destination(), message);
     return permit;
   }

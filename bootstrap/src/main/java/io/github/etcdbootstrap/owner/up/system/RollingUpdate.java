@@ -153,7 +153,7 @@ final class RollingUpdate {
     if (!task.mayRestart()) {
       return task;
     }
-    MemberGate.toStop(task.machine().host(), announced);
+    MemberGate.toStop(task.machine().host(), machines.healthyWithout(task.machine()), announced);
     if (!task.machine().isDown()) {
       MemberGate.requireNoCopying(machines.all().stream().map(Machine::host).toList());
     }

@@ -50,7 +50,7 @@ record MemberCases(Contract on) {
     on.expect(3, TAKE_DOWN.call("etcd"), 0);
     on.look(3, "!etcd.*", "!health .+", "data .+");
     on.expect(3, ETCD_REASON.call(), 0, "its service has not started");
-    on.expect(3, GATE.call(), 0, "permit yes");
+    on.expect(3, GATE.call(), 0, "self down", "permit yes");
     on.expect(3, MEMBERS, 0);
     on.expect(3, SNAPSHOT.call(), 1, "2> etcd does not run here");
     on.expect(3, program("plan"), ExitCode.CHANGES_PENDING, ".*start.*");

@@ -103,7 +103,7 @@ record ReportCases(Contract on) {
   }
 
   private void etcd() {
-    on.expect(1, GATE.call(), 0, "voters 3", "permit yes", "!down .*");
+    on.expect(1, GATE.call(), 0, "voters 3", "self up", "permit yes", "!down .*");
     on.expect(4, GATE.call(), 0, "permit yes", "!voters .*");
     on.expect(1, ETCD_REASON.call(), 0, "!.+");
     on.expect(

@@ -20,7 +20,11 @@ class GateScriptTest {
   private static final String STAND_INS =
       """
       sleep() { :; }
-      ls() { [ "$OWN" = stopped ] || echo 'exe -> /usr/local/bin/etcd'; }
+      ls() {
+        [ "$OWN" != dying ] || return
+        [ "$OWN" = stopped ] || echo 'exe -> /usr/local/bin/etcd'
+        echo 'exe -> /bin/busybox'
+      }
       wget() { [ "$OWN" = hangs ] || echo "etcd_server_has_leader $OWN"; }
       etcdctl() {
         [ $((2 * ${#UP})) -gt "$VOTERS" ] || return 1
@@ -39,15 +43,19 @@ class GateScriptTest {
       delimiter = '|',
       textBlock =
           """
-          all are up, beside a learner         | 3 | 123  | 1       | voters 3; permit yes
-          another member is down               | 3 | 12   | 1       | down m3; voters 3; permit no
-          one of five is down                  | 5 | 1234 | 1       | down m5; voters 5; permit no
-          this member is down                  | 3 | 23   | 0       | voters 3; permit yes
-          this member and another one are down | 5 | 234  | hangs   | down m5; voters 5; permit yes
-          its etcd does not run                | 3 | ''   | stopped | permit yes
-          there is no majority to lose         | 3 | 1    | 0       | permit yes
-          it votes, but etcd gives no list     | 3 | ''   | 1       | permit no
-          it is the only member                | 1 | 1    | 1       | voters 1; permit yes
+          all are up, beside a learner         | 3 | 123  | 1       | voters 3; self up; permit yes
+          another member is down               | 3 | 12   | 1       | down m3; voters 3; self up; permit no
+          one of five is down                  | 5 | 1234 | 1       | down m5; voters 5; self up; permit no
+          this member is down                  | 3 | 23   | 0       | voters 3; self down; permit yes
+          this member and another one are down | 5 | 234  | 0       | down m5; voters 5; self down; permit yes
+          this member hangs                    | 3 | 23   | hangs   | voters 3; self unknown; permit yes
+          it hangs, and another one is down    | 5 | 234  | hangs   | down m5; voters 5; self unknown; permit no
+          its etcd does not run                | 3 | ''   | stopped | self down; permit yes
+          there is no majority to lose         | 3 | 1    | 0       | self down; permit yes
+          it votes, but etcd gives no list     | 3 | ''   | 1       | self unknown; permit no
+          nothing answers                      | 3 | ''   | hangs   | self unknown; permit no
+          its card runs no program             | 3 | ''   | dying   | self unknown; permit no
+          it is the only member                | 1 | 1    | 1       | voters 1; self up; permit yes
           """)
   void decidesByEtcdsOwnList(String day, String voters, String up, String own, String expected)
       throws IOException {

@@ -112,11 +112,12 @@ public record ModelMember(ModelPi pi) {
 
   String gate() {
     if (!isHealthy()) {
-      return "permit yes";
+      return "self down\npermit yes";
     }
     List<String> down = quorum().down();
     return down.stream().map("down %s\n"::formatted).collect(Collectors.joining())
-        + "voters %d\npermit %s".formatted(quorum().voters.size(), down.isEmpty() ? "yes" : "no");
+        + "voters %d\nself up\npermit %s"
+            .formatted(quorum().voters.size(), down.isEmpty() ? "yes" : "no");
   }
 
   String metrics() {

@@ -26,6 +26,29 @@ class RestartSystemsTest extends SystemsFixture {
   }
 
   @Test
+  void aMemberThatCannotBeAskedRestartsIfAnotherOneShowsTheRestUp() {
+    fleet.pi(3).answer("gate.*", 0, "self unknown\npermit no");
+    fleet.pi(1).answer("gate.*", 1, "");
+    fleet.pi(2).answer("gate.*", 0, "down x-k3s-m-3\nvoters 3\nself up\npermit no");
+
+    takesDown("host reboot x-k3s-m-3 --yes", 3).expect(0);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "down x-k3s-m-4;voters 5;self up;permit no, x-k3s-m-4 is down",
+    "self unknown;permit no, rc-service etcd restart",
+    "voters 3;self down;permit yes, etcd cannot tell"
+  })
+  void aMemberThatCannotBeAskedStaysOnOtherwise(String answerOfOthers, String message) {
+    fleet.pi(3).answer("gate.*", 0, "self unknown\npermit no");
+    fleet.pi(1).answer("gate.*", 0, answerOfOthers.replace(';', '\n'));
+    fleet.pi(2).answer("gate.*", 0, answerOfOthers.replace(';', '\n'));
+
+    takesDown("host reboot x-k3s-m-3 --yes").expect(ExitCode.FAILED).says(message);
+  }
+
+  @Test
   void touchesNothingWhileVolumesAreCopied() {
     fleet.pi(3).answer("update copying", 0, "copying yes");
 
