@@ -34,7 +34,7 @@
     <bouncycastle.version>1.87</bouncycastle.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <commons-exec.version>1.6.0</commons-exec.version>
-    <error-prone-annotations.version>2.42.0</error-prone-annotations.version>
+    <error-prone.version>2.42.0</error-prone.version>
     <gson.version>2.15.0</gson.version>
     <jetcd.version>0.8.7</jetcd.version>
     <netty.version>4.2.22.Final</netty.version>
@@ -127,7 +127,7 @@
       <dependency>
         <groupId>com.google.errorprone</groupId>
         <artifactId>error_prone_annotations</artifactId>
-        <version>${error-prone-annotations.version}</version>
+        <version>${error-prone.version}</version>
       </dependency>
       <dependency>
         <groupId>org.assertj</groupId>

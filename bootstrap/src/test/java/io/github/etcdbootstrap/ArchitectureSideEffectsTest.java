@@ -28,6 +28,7 @@ import static io.github.etcdbootstrap.Packages.TEXT;
 import static io.github.etcdbootstrap.Packages.UP;
 import static io.github.etcdbootstrap.Packages.WIRING;
 
+import com.google.errorprone.annotations.CheckReturnValue;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.properties.HasName;
 import com.tngtech.archunit.core.importer.ImportOption;
@@ -275,4 +276,13 @@ class ArchitectureSideEffectsTest {
           .haveRawReturnType(Commands.Outcome.class)
           .should()
           .haveRawParameterTypes(HostCall.class);
+
+  /** `./test` compiles with Error Prone, which rejects a call that drops such a result. */
+  @ArchTest
+  static final ArchRule noOutcomeOfACommandIsDropped =
+      methods()
+          .that()
+          .haveRawReturnType(Commands.Outcome.class)
+          .should()
+          .beAnnotatedWith(CheckReturnValue.class);
 }

@@ -1,5 +1,6 @@
 package io.github.etcdbootstrap.core.host;
 
+import com.google.errorprone.annotations.CheckReturnValue;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -82,10 +83,12 @@ public final class Commands {
     return find(program).isPresent();
   }
 
+  @CheckReturnValue
   public Outcome run(Duration limit, String program, String... arguments) {
     return run(limit, CommandInput.NONE, OutputListener.NONE, program, arguments);
   }
 
+  @CheckReturnValue
   public Outcome run(
       Duration limit,
       CommandInput input,
@@ -113,6 +116,7 @@ public final class Commands {
     }
   }
 
+  @CheckReturnValue
   private Outcome execute(
       Duration limit, String description, CommandOutput output, CommandLine line)
       throws IOException {

@@ -9,6 +9,7 @@ import io.github.etcdbootstrap.core.status.PiProbe;
 import io.github.etcdbootstrap.core.status.PiReading;
 import io.github.etcdbootstrap.core.status.PiShell;
 import io.github.etcdbootstrap.core.status.Vitals;
+import io.github.etcdbootstrap.core.text.SafeText;
 import java.time.Duration;
 import java.util.function.Consumer;
 
@@ -24,20 +25,24 @@ record LocalProbe(String self) implements PiProbe {
     }
     receiver.accept(PiReading.PENDING);
     try {
-      new Commands(Commands.PATH)
-          .run(
-              isWatching ? LONGEST : Duration.ofMinutes(1),
-              CommandInput.NONE,
-              new OutputListener(
-                  Vitals.listener(
-                      name, PiShell.HERE, vitals -> receiver.accept(PiReading.of(vitals))),
-                  line -> {}),
-              "sh",
-              "-c",
-              Program.script(Vitals.SCRIPT).text(),
-              "pi-status",
-              name,
-              isWatching ? Vitals.WATCH : "");
+      Commands.Outcome ended =
+          new Commands(Commands.PATH)
+              .run(
+                  isWatching ? LONGEST : Duration.ofMinutes(1),
+                  CommandInput.NONE,
+                  new OutputListener(
+                      Vitals.listener(
+                          name, PiShell.HERE, vitals -> receiver.accept(PiReading.of(vitals))),
+                      line -> {}),
+                  "sh",
+                  "-c",
+                  Program.script(Vitals.SCRIPT).text(),
+                  "pi-status",
+                  name,
+                  isWatching ? Vitals.WATCH : "");
+      if (!ended.succeeded()) {
+        receiver.accept(PiReading.failed(PiShell.HERE, SafeText.text(ended.reason())));
+      }
     } catch (HostFailure e) {
       receiver.accept(PiReading.failed(PiShell.HERE, e.problem().cause()));
     }

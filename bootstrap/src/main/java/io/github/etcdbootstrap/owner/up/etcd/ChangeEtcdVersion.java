@@ -113,11 +113,14 @@ public record ChangeEtcdVersion(UpContext context) implements FleetStep {
    * Cancels an unfinished downgrade, which would keep the cluster at the older version. If there is
    * none, etcd says so and nothing changes.
    */
-  private static void cancelDowngrade(HostSurvey survey) {
+  private void cancelDowngrade(HostSurvey survey) {
     survey.hosts().stream()
         .filter(host -> host.report().etcd().isAheadOfItsCluster())
         .findFirst()
-        .ifPresent(host -> host.etcdctl("downgrade", "cancel"));
+        .ifPresent(
+            host ->
+                host.cleanUp(
+                    context.view(), "etcd still prepares for a downgrade", "downgrade", "cancel"));
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.github.etcdbootstrap.owner.up.gate;
 
+import com.google.errorprone.annotations.CheckReturnValue;
 import io.github.etcdbootstrap.core.host.CommandInput;
 import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.host.OutputListener;
@@ -36,6 +37,7 @@ public final class StopPermit {
    * @param grace the longest time that a pod gets to end
    * @param orders the lines that let the script take its next step
    */
+  @CheckReturnValue
   public Commands.Outcome shutDown(Duration grace, CommandInput orders, OutputListener reports) {
     return host.run(
         HostScript.SHUTDOWN

@@ -1,5 +1,6 @@
 package io.github.etcdbootstrap.owner.up.host;
 
+import com.google.errorprone.annotations.CheckReturnValue;
 import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.k3s.ServerSettings;
 import io.github.etcdbootstrap.core.message.CommandNames;
@@ -106,6 +107,7 @@ public record ReachedHost(Destination destination, RemoteHost remote, HostReport
     return new Problem(cause.startsWith(label() + " ") ? cause : label() + ": " + cause, remedy);
   }
 
+  @CheckReturnValue
   public Commands.Outcome run(HostCall call) {
     return remote.run(call);
   }
@@ -251,9 +253,13 @@ public record ReachedHost(Destination destination, RemoteHost remote, HostReport
     return question(path.value(), HostScript.FILE.call("exists", path.value())).exitCode() == 0;
   }
 
-  /** Deletes a file or folder that only takes up space, so a failure does not matter. */
-  public void delete(HostPath path) {
-    run(HostScript.FILE.call("delete", path.value()).within(TRANSFER_TIMEOUT));
+  /** Deletes a file or folder that is no longer needed, and only warns if that fails. */
+  public void deleteLeftover(HostPath path, Progress progress) {
+    Commands.Outcome ended =
+        run(HostScript.FILE.call("delete", path.value()).within(TRANSFER_TIMEOUT));
+    if (!ended.succeeded()) {
+      warn(progress, path + " stays on " + label(), ended, "rm -r " + Shell.quote(path.value()));
+    }
   }
 
   /** Reads the host's copy of the seed. */
@@ -306,6 +312,7 @@ public record ReachedHost(Destination destination, RemoteHost remote, HostReport
   }
 
   /** Runs `etcdctl` with arguments that change something in the cluster. */
+  @CheckReturnValue
   public Commands.Outcome etcdctl(String... arguments) {
     return run(HostScript.ETCDCTL.call(arguments));
   }
@@ -320,9 +327,13 @@ public record ReachedHost(Destination destination, RemoteHost remote, HostReport
     Commands.Outcome ended = etcdctl(arguments);
     if (!ended.succeeded()) {
       String line = Stream.of(arguments).map(Shell::quote).collect(Collectors.joining(" "));
-      String remedy = "run this as root on %s: etcdctl %s".formatted(label(), line);
-      progress.warning("%s: %s\n%s".formatted(failure, ended.reason(), MessageText.toDo(remedy)));
+      warn(progress, failure, ended, "etcdctl " + line);
     }
+  }
+
+  private void warn(Progress progress, String failure, Commands.Outcome ended, String command) {
+    String remedy = "run this as root on %s: %s".formatted(label(), command);
+    progress.warning("%s: %s\n%s".formatted(failure, ended.reason(), MessageText.toDo(remedy)));
   }
 
   /**
@@ -353,8 +364,8 @@ public record ReachedHost(Destination destination, RemoteHost remote, HostReport
   }
 
   /** Removes copied releases after they were installed. */
-  public void removeTarballs(HostFiles files) {
-    files.tarballs().forEach(this::delete);
+  public void removeTarballs(HostFiles files, Progress progress) {
+    files.tarballs().forEach(path -> deleteLeftover(path, progress));
   }
 
   /** Returns this program on the host. */

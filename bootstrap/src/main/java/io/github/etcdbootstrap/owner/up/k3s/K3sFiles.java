@@ -162,7 +162,7 @@ public record K3sFiles(OwnersFolder folder) {
     Optional<K3sVersion> version =
         K3sVersion.in(host.run(HostScript.K3S_VERSION.call("file", checked)).out());
     if (!version.equals(Optional.of(servers))) {
-      host.delete(HostPath.of(checked));
+      host.deleteLeftover(HostPath.of(checked), progress);
       throw new HostFailure(
           "%s: the servers run K3s %s, and %s is %s"
               .formatted(

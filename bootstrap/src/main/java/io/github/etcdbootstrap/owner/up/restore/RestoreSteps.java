@@ -140,7 +140,7 @@ record RestoreSteps(SeedSnapshots here, ClusterSpec spec, Progress view, Instant
 
   private void stopEtcd(ReachedHost host) {
     view.step(host.destination(), "stopping etcd");
-    MemberGate.toStop(host, Set.of(MemberGate.Interruption.RESTORE)).stopEtcd();
+    MemberGate.toStop(host, List.of(), Set.of(MemberGate.Interruption.RESTORE)).stopEtcd();
     if (host.again().report().runsEtcd()) {
       throw new HostFailure(
           host.label() + ": etcd was stopped, but is still running",
@@ -170,12 +170,12 @@ record RestoreSteps(SeedSnapshots here, ClusterSpec spec, Progress view, Instant
       view.finish(host.destination(), "runs with the restored data; the others can join");
       view.summary().done("restored the cluster", host);
     }
-    forget(host);
+    forget(host, view);
     return ended;
   }
 
   /** Deletes the data that was sent to the host, once it is restored or no longer wanted. */
-  static void forget(ReachedHost host) {
-    host.delete(DATABASE);
+  static void forget(ReachedHost host, Progress progress) {
+    host.deleteLeftover(DATABASE, progress);
   }
 }

@@ -1,5 +1,6 @@
 package io.github.etcdbootstrap.owner.up.settings;
 
+import com.google.errorprone.annotations.CheckReturnValue;
 import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.model.Content;
 import java.util.ArrayList;
@@ -200,6 +201,7 @@ final class FileRestorer {
         || present.path().equals(folder.path()) && folder.isRootsAlone() && !present.isRootsAlone();
   }
 
+  @CheckReturnValue
   private Commands.Outcome putFolder(FileNode folder) {
     return card.run(
         "put_folder", folder.path(), Integer.toOctalString(folder.mode()), folder.owner());

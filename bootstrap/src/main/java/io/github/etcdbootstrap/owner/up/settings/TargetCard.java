@@ -1,5 +1,6 @@
 package io.github.etcdbootstrap.owner.up.settings;
 
+import com.google.errorprone.annotations.CheckReturnValue;
 import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.port.HostFailure;
@@ -118,22 +119,26 @@ final class TargetCard {
   }
 
   /** Runs an action of the script `unpack-settings`. */
+  @CheckReturnValue
   Commands.Outcome run(String... action) {
     return run(Content.of(""), action);
   }
 
+  @CheckReturnValue
   Commands.Outcome run(Content input, String... action) {
     Commands.Outcome outcome =
         host.run(HostScript.UNPACK_SETTINGS.call(action).within(TIMEOUT).withInput(input));
     return new Commands.Outcome(outcome.command(), outcome.exit(), "", outcome.err());
   }
 
+  @CheckReturnValue
   Commands.Outcome write(FileNode file, Content content) {
     String mode = Integer.toOctalString(file.mode());
     return run(content, "put_file", file.path(), "" + content.size(), mode, file.owner());
   }
 
   /** Writes a file on a partition that has no owners. */
+  @CheckReturnValue
   Commands.Outcome writeBootFile(String path, Content content) {
     return run(content, "put_file", path, "" + content.size(), "644");
   }

@@ -1,5 +1,6 @@
 package io.github.etcdbootstrap.owner.up.ssh;
 
+import com.google.errorprone.annotations.CheckReturnValue;
 import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.port.Clock;
 import io.github.etcdbootstrap.core.port.HostFailure;
@@ -68,6 +69,7 @@ public final class CallLog {
     return this == NONE ? host : new InterceptedHost(host, call -> run(to, host, call));
   }
 
+  @CheckReturnValue
   private Commands.Outcome run(Destination to, RemoteHost host, HostCall call) {
     Entry entry = new Entry(to, nameOf(call));
     try {

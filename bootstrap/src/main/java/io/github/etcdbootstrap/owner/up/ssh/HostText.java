@@ -1,5 +1,6 @@
 package io.github.etcdbootstrap.owner.up.ssh;
 
+import com.google.errorprone.annotations.CheckReturnValue;
 import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.host.OutputListener;
 import io.github.etcdbootstrap.core.text.SafeText;
@@ -18,6 +19,7 @@ public final class HostText {
   private HostText() {}
 
   /** Returns the outcome of a call. The output of one that has failed may become a message. */
+  @CheckReturnValue
   public static Commands.Outcome of(HostCall call, Commands.Outcome raw) {
     boolean isData = raw.succeeded() && PRINTING_FILES.contains(call.script());
     String out = isData ? raw.out() : SafeText.printable(raw.out());

@@ -1,5 +1,6 @@
 package io.github.etcdbootstrap.owner.up.ssh;
 
+import com.google.errorprone.annotations.CheckReturnValue;
 import io.github.etcdbootstrap.core.host.Commands;
 import java.util.List;
 import java.util.Optional;
@@ -13,6 +14,7 @@ import java.util.function.Function;
 record InterceptedHost(RemoteHost host, Function<HostCall, Commands.Outcome> calls)
     implements RemoteHost {
   @Override
+  @CheckReturnValue
   public Commands.Outcome run(HostCall call) {
     return calls.apply(call);
   }

@@ -1,5 +1,6 @@
 package io.github.etcdbootstrap.owner.up.ssh;
 
+import com.google.errorprone.annotations.CheckReturnValue;
 import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import java.util.List;
@@ -15,6 +16,7 @@ public interface RemoteHost {
    *
    * @throws HostFailure if the connection is lost, or after the timeout
    */
+  @CheckReturnValue
   Commands.Outcome run(HostCall call);
 
   /**

@@ -263,7 +263,8 @@ public final class Ssh implements RemoteHosts, AutoCloseable {
 
   private void removeFolder() {
     if (hasFolder.getAndSet(false)) {
-      commands.run(SHORT, "rm", "-rf", folder);
+      // The run is over, and the folder has only dead sockets. The system empties it at a boot.
+      Commands.Outcome unused = commands.run(SHORT, "rm", "-rf", folder);
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.github.etcdbootstrap.owner.up.ssh;
 
+import com.google.errorprone.annotations.CheckReturnValue;
 import io.github.etcdbootstrap.core.host.CommandInput;
 import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.host.OutputListener;
@@ -138,6 +139,7 @@ final class SshConnection implements RemoteHost {
     }
   }
 
+  @CheckReturnValue
   private Commands.Outcome hold() {
     holder.complete(Thread.currentThread());
     List<String> arguments = new ArrayList<>(options);
@@ -165,6 +167,7 @@ final class SshConnection implements RemoteHost {
   }
 
   @Override
+  @CheckReturnValue
   public Commands.Outcome run(HostCall call) {
     List<String> words = new ArrayList<>();
     call.file().ifPresent(file -> words.addAll(List.of("sh", "-c", Frame.INTO, file)));
@@ -217,6 +220,7 @@ final class SshConnection implements RemoteHost {
     return Stream.of(List.of("ssh"), options, session).flatMap(List::stream).toList();
   }
 
+  @CheckReturnValue
   private Commands.Outcome run(
       Duration limit, CommandInput input, OutputListener listener, List<String> words) {
     String[] arguments = words.stream().skip(1).toArray(String[]::new);

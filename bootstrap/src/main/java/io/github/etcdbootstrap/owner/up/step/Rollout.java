@@ -321,7 +321,7 @@ public final class Rollout {
           progress.step(host.destination(), "copying etcd, since it cannot download it");
           host.receive(tarball);
           HostResult result = attempt.get();
-          host.removeTarballs(tarball);
+          host.removeTarballs(tarball, progress);
           return result;
         });
   }
@@ -343,7 +343,7 @@ public final class Rollout {
         () -> {
           HostResult result = program.get();
           if (result.succeeded()) {
-            host.removeTarballs(files.get(host));
+            host.removeTarballs(files.get(host), progress);
           }
           return result;
         });

@@ -46,7 +46,7 @@ public record OldKeys(OwnersFolder folder, ClusterSpec spec, Progress view) {
     view.step(host.destination(), "offering the old keys to all members");
     host.receive(keysFor(host));
     HostResult ended = host.program().run(answers, "certs", "refused", THERE.value());
-    host.delete(THERE);
+    host.deleteLeftover(THERE, view);
     return ended;
   }
 

@@ -1,5 +1,6 @@
 package io.github.etcdbootstrap.owner.up.system;
 
+import com.google.errorprone.annotations.CheckReturnValue;
 import io.github.etcdbootstrap.core.host.CommandInput;
 import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.port.HostFailure;
@@ -200,6 +201,7 @@ record PackageUpdate(ReachedHost host, Optional<String> release, UpdatePlan repo
     }
   }
 
+  @CheckReturnValue
   private Commands.Outcome run(String action, CommandInput input, Progress view) {
     HostCall call = HostScript.UPDATE.call(action, release.stream().toList());
     return host.run(call.within(INSTALL_TIMEOUT).withInput(input).withListener(view.output(host)));

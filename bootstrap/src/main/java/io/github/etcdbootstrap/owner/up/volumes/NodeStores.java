@@ -1,5 +1,6 @@
 package io.github.etcdbootstrap.owner.up.volumes;
 
+import com.google.errorprone.annotations.CheckReturnValue;
 import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.host.OutputListener;
 import io.github.etcdbootstrap.core.k3s.LocalVolume;
@@ -223,6 +224,7 @@ record NodeStores(
                     "copy that file from your earlier laptop"));
   }
 
+  @CheckReturnValue
   private Commands.Outcome run(
       String password,
       Duration limit,
