@@ -5,16 +5,20 @@ import io.github.etcdbootstrap.core.host.CommandInput;
 import io.github.etcdbootstrap.core.host.FileErrors;
 import io.github.etcdbootstrap.core.host.HostFolders;
 import io.github.etcdbootstrap.core.host.StoredState;
+import io.github.etcdbootstrap.core.k3s.K3sNode;
+import io.github.etcdbootstrap.core.k3s.K3sVersion;
 import io.github.etcdbootstrap.core.model.DatabaseState;
 import io.github.etcdbootstrap.core.model.FileNameTime;
 import io.github.etcdbootstrap.core.seed.FolderOwner;
 import io.github.etcdbootstrap.core.storage.BoltFile;
+import io.github.etcdbootstrap.core.storage.LastChange;
 import io.github.etcdbootstrap.core.storage.LastLease;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.MissingFile;
 import io.github.etcdbootstrap.core.text.Parse;
 import io.github.etcdbootstrap.core.text.SafeText;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -33,10 +37,15 @@ import java.util.stream.Stream;
  * @param hasChecksum whether a checksum has shown that it is complete; the database of a member has
  *     none
  * @param date when K3s last wrote to it, otherwise the time in its name
+ * @param k3s the version of the K3s server that reported last
  * @param state the settings and alarms in it, which are restored with it
  */
 public record ImportedDatabase(
-    String file, boolean hasChecksum, Optional<Instant> date, DatabaseState state) {
+    String file,
+    boolean hasChecksum,
+    Optional<Instant> date,
+    Optional<K3sVersion> k3s,
+    DatabaseState state) {
   /**
    * The size of a database is a multiple of this. A snapshot has a checksum at its end, so its size
    * is not.
@@ -118,10 +127,21 @@ public record ImportedDatabase(
             // Data that was moved aside is in a folder whose name contains the time.
             .or(() -> FileNameTime.of(from.toString()));
     try {
-      return new ImportedDatabase(from.toString(), hasChecksum, date, StoredState.readFile(copy));
+      return new ImportedDatabase(
+          from.toString(),
+          hasChecksum,
+          date,
+          LastChange.in(copy, K3sNode.KEYS, ImportedDatabase::serverVersion),
+          StoredState.readFile(copy));
     } catch (IOException e) {
       throw BackupFile.damaged(from);
     }
+  }
+
+  private static Optional<K3sVersion> serverVersion(ByteBuffer node) {
+    byte[] value = new byte[node.remaining()];
+    node.get(value);
+    return K3sNode.read(value).filter(K3sNode::isServer).flatMap(K3sNode::version);
   }
 
   private static boolean isComplete(Path copy) {

@@ -1,5 +1,7 @@
 package io.github.etcdbootstrap.core.host;
 
+import com.google.protobuf.ByteString;
+import io.etcd.jetcd.api.KeyValue;
 import io.github.etcdbootstrap.core.model.Sha256;
 import io.github.etcdbootstrap.core.storage.BoltPage;
 import io.github.etcdbootstrap.core.storage.BoltPage.Entry;
@@ -80,6 +82,19 @@ public final class TestDatabase {
             + "="
             + hex.formatHex(version.getBytes(StandardCharsets.UTF_8));
     return snapshot(member(Map.of("cluster", List.of(entry))));
+  }
+
+  /** Returns a snapshot whose only change has set this key. */
+  public static byte[] snapshotWith(String key, byte[] value) {
+    byte[] change =
+        KeyValue.newBuilder()
+            .setKey(ByteString.copyFromUtf8(key))
+            .setValue(ByteString.copyFrom(value))
+            .build()
+            .toByteArray();
+    String revision = "0000000000000002" + "5f" + "0000000000000000";
+    return snapshot(
+        member(Map.of("key", List.of(revision + "=" + HexFormat.of().formatHex(change)))));
   }
 
   /** Appends a checksum to a member's database, as etcd does for a snapshot. */

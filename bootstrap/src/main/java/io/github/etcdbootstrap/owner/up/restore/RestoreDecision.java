@@ -1,5 +1,6 @@
 package io.github.etcdbootstrap.owner.up.restore;
 
+import io.github.etcdbootstrap.core.k3s.K3sVersion;
 import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.port.Folder;
 import io.github.etcdbootstrap.core.port.Refusal;
@@ -7,6 +8,7 @@ import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.core.text.TimeFormat;
+import io.github.etcdbootstrap.owner.files.ImportedDatabase;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.Job.RestoreJob;
 import io.github.etcdbootstrap.owner.up.host.Progress;
@@ -129,7 +131,7 @@ public final class RestoreDecision {
     Optional<PendingRestore> abandoned = abandoned(hosts);
     if (abandoned.isPresent()) {
       PendingRestore.remove(snapshots);
-      hosts.forEach(RestoreSteps::forget);
+      hosts.forEach(host -> RestoreSteps.forget(host, view));
       view.say(RestoreFinisher.notRestored(seed.spec().orElseThrow(), abandoned.get(), next));
     } else if (outdated(hosts).filter(pending -> pending.stage() == Stage.TYPED).isPresent()) {
       // Nobody has confirmed it, and no `up` can start an empty cluster here.
@@ -183,6 +185,7 @@ public final class RestoreDecision {
     RestoreChoice.Source source = choice.of(file, hosts);
     RestorableData data = RestorableData.of(source, seed, spec, hosts, fleet.changes(), next);
     data.notes().forEach(view::say);
+    noteUpgrade(source, fleet);
     StepFailure.refuseIfAny(data.refusal().stream());
     RestorePrompt question =
         new RestorePrompt(spec, fleet.survey(), silent, file, source, isFirst(hosts), next, now);
@@ -192,6 +195,20 @@ public final class RestoreDecision {
     return Changes.found(fleet.with(confirmed))
         .thenRun(() -> confirm(question, yes))
         .describedAs(List.of(question.description()));
+  }
+
+  /** Says so if K3s was upgraded after the snapshot. Only a cluster that runs tells its version. */
+  private void noteUpgrade(RestoreChoice.Source source, Fleet fleet) {
+    Optional<K3sVersion> saved = source.database().flatMap(ImportedDatabase::k3s);
+    if (saved.isEmpty() || !fleet.stored().isKnown()) {
+      return;
+    }
+    Optional<K3sVersion> running = fleet.nodes().newestVersion();
+    if (running.isPresent() && saved.get().isOlderThan(running.get())) {
+      view.say(
+          "This snapshot is of K3s %s, from before the upgrade. The Pis keep %s."
+              .formatted(saved.get(), running.get()));
+    }
   }
 
   private void confirm(RestorePrompt question, boolean yes) {

@@ -40,7 +40,7 @@ public final class ModelObjects {
     }
   }
 
-  static String base64(Object object, Instant now) {
+  public static String base64(Object object, Instant now) {
     String encoded = object instanceof Node node ? encode(node, now) : encode((LocalVolume) object);
     return Base64.getEncoder()
         .encodeToString(("k8s\0" + field(2, encoded)).getBytes(StandardCharsets.ISO_8859_1));
