@@ -249,7 +249,7 @@ public final class Phrases {
   public static final String OLD_KEYS_OPEN_CLUSTER_UNTIL_THEN =
       "The old keys open the cluster until then";
   public static final String ONCE_MORE_AND_READING_COPIES = "once more, and reading the copies";
-  public static final String ONE_PI_AT_A_TIME = "Pis, one at a time. Continue";
+  public static final String ONE_PI_AT_A_TIME = ", one at a time. Continue";
   public static final String ONLY_IF_OTHER_PIS_ARE_GONE =
       "Only if the other Pis are gone for good, restore the data that is left";
   public static final String ONLY_YOU_CAN_DO_REST = "Only you can do the rest";

@@ -76,13 +76,8 @@ class RotateHostsTest {
     try (WriteLoad load = WriteLoad.begin(TestCluster.of(laptop, 3, client))) {
       Result rest = laptop.onTerminal("yes", "up").expect(0);
       assertThat(rest.out())
-          .contains(
-              Phrases.THIS_RESTARTS_K3S_ON
-                  + " 3 "
-                  + Phrases.ONE_PI_AT_A_TIME
-                  + "? "
-                  + Phrases.YES_OR_NO
-                  + ":")
+          .contains(Phrases.THIS_RESTARTS_K3S_ON + " x-k3s-m-")
+          .contains(Phrases.ONE_PI_AT_A_TIME + "? " + Phrases.YES_OR_NO + ":")
           .contains(" " + Phrases.IS_CONNECTED_TO_ETCD + ". ")
           .containsPattern(TestHosts.name(2) + " .* " + Phrases.ITS_NODE_IS_READY)
           .contains(Phrases.NEW_CA_STEP + " 2 of 3", Phrases.NEW_CA_STEP + " 3 of 3", END)

@@ -153,7 +153,7 @@ record UpSteps(
             new CheckK3sOptions(context, k3s(), !options.agents().isEmpty()),
             new AdoptSpareCards(
                 context, options.edits().spare(), lockout.flatMap(Job.LockoutJob::stolen)),
-            new AskAboutK3s(context, k3s(), /* isBeforeAlpine= */ true),
+            new AskAboutK3s(context, k3s(), options.agents(), /* isBeforeAlpine= */ true),
             new InstallAlpine(alpine, MEMBER),
             new DropOutdatedRestore(restore)),
         Stage.essential(
@@ -172,7 +172,7 @@ record UpSteps(
             new CheckHosts(context),
             new CheckK3sAddress(context, options.edits().k3sAddress()),
             new AskAboutExistingK3s(k3s(), view()),
-            new AskAboutK3s(context, k3s(), /* isBeforeAlpine= */ false),
+            new AskAboutK3s(context, k3s(), options.agents(), /* isBeforeAlpine= */ false),
             new CopyNewestSnapshot(context, options.isBackupCopied()),
             new ConfirmRestore(context, restore, options.yes())));
   }

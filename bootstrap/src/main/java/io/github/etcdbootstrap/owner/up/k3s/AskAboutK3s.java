@@ -9,6 +9,7 @@ import io.github.etcdbootstrap.core.port.MessageText;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.UnplannedStep;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
@@ -21,10 +22,12 @@ import java.util.stream.Collectors;
  * Asks the questions of `--k3s` before the long steps, so that the owner can walk away. {@link
  * InstallK3s} uses the answer.
  *
+ * @param agents the hosts that this run adds as agents
  * @param isBeforeAlpine true to ask only if Alpine is about to be installed; false to ask after the
  *     hosts were checked
  */
-public record AskAboutK3s(UpContext context, K3sRequest k3s, boolean isBeforeAlpine)
+public record AskAboutK3s(
+    UpContext context, K3sRequest k3s, List<Destination> agents, boolean isBeforeAlpine)
     implements UnplannedStep {
 
   @Override
@@ -66,6 +69,11 @@ public record AskAboutK3s(UpContext context, K3sRequest k3s, boolean isBeforeAlp
       if (running.isPresent()) {
         line = line.with(running.get(), line.arguments());
       }
+    }
+    if (!agents.isEmpty()) {
+      names +=
+          ", and then its agent on "
+              + agents.stream().map(Destination::label).collect(Collectors.joining(", "));
     }
     return "%s K3s on %s:\n  %s".formatted(start, names, SecretOptions.hide(line.toString()));
   }

@@ -73,7 +73,7 @@ public record ChangeK3sOptions(UpContext context, K3sRequest request) implements
             List.of(
                 description,
                 "save a snapshot, and restart K3s with these options on one Pi at a time"))
-        .onlyIf(() -> begin(description, fleet.usable()));
+        .onlyIf(() -> begin(description, hosts, fleet.usable()));
   }
 
   private static HostChange change(K3sGate gate, OptionPlan.Server server, Runnable onSuccess) {
@@ -91,10 +91,11 @@ public record ChangeK3sOptions(UpContext context, K3sRequest request) implements
         .shownAs("changing K3s' options", "changed K3s' options");
   }
 
-  private boolean begin(String description, List<ReachedHost> members) {
+  private boolean begin(String description, List<ReachedHost> hosts, List<ReachedHost> members) {
     context.view().say(description);
-    if (!request.agreed()
-        && !context.view().confirm("Restart K3s with these options, on one Pi at a time?")) {
+    String question =
+        "Restart K3s with these options on %s, one at a time?".formatted(names(hosts));
+    if (!request.agreed() && !context.view().confirm(question)) {
       throw StepFailure.refused(
               Refusal.stands(
                   "K3s' options were not changed, since that needs a yes",

@@ -84,9 +84,8 @@ public record K3sTrust(UpContext context, boolean agreed, boolean isLockout) {
 
   private boolean mayRestart(List<ReachedHost> older) {
     String question =
-        older.size() == 1
-            ? "This restarts K3s on %s. Continue?".formatted(older.get(0).label())
-            : "This restarts K3s on %d Pis, one at a time. Continue?".formatted(older.size());
+        "This restarts K3s on %s%s. Continue?"
+            .formatted(ReachedHost.names(older), older.size() == 1 ? "" : ", one at a time");
     if (!agreed && !view().confirm(question)) {
       view()
           .say(

@@ -61,7 +61,10 @@ record LockoutPrompt(Theft theft, List<ReachedHost> others) {
       steps.add(
           "K3s on other machines loses its datastore, until you have brought it new certificates");
     }
-    StringBuilder text = new StringBuilder("This makes all old keys useless:");
+    StringBuilder text =
+        new StringBuilder(
+            "This makes all old keys useless, on %s and on their agents:"
+                .formatted(ReachedHost.names(others)));
     for (int i = 0; i < steps.size(); i++) {
       text.append("\n  %d. %s".formatted(i + 1, steps.get(i)));
     }
