@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.scripts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.core.model.IpAddress;
 import io.github.etcdbootstrap.core.program.Program;
 import io.github.etcdbootstrap.core.status.Finding;
 import io.github.etcdbootstrap.core.status.OwnersCommands;
@@ -328,5 +329,23 @@ class VitalsScriptTest {
     assertThat(warnings(at(2000))).isEmpty();
     host.put(sensor, "81500\n");
     assertThat(warnings(at(2100))).isEmpty();
+  }
+
+  /**
+   * The stalled connection comes from 192.168.7.13. Its socket is older than 900, and newer than
+   * 100.
+   */
+  @ParameterizedTest
+  @CsvSource({"900, true", "100, false"})
+  void aStalledConnectionCountsUntilANewerOneLeadsToThatMember(int inode, boolean isReached)
+      throws IOException {
+    String row = "0: %s %s 01 00000000:00000000 00:00000000 %s 100 0 %d 1\n";
+    host.put("proc/net/tcp", row.formatted("0C07A8C0:C001", "0D07A8C0:094C", "00000000", inode));
+    String mapped = "0000000000000000FFFF0000";
+    host.put(
+        "proc/net/tcp6",
+        row.formatted(mapped + "0C07A8C0:094C", mapped + "0D07A8C0:C002", "00000008", 500));
+
+    assertThat(at(100).network().reaches(new IpAddress("192.168.7.13"))).isEqualTo(isReached);
   }
 }

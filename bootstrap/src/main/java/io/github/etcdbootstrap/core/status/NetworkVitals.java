@@ -15,19 +15,13 @@ public record NetworkVitals(Vitals vitals) {
 
   private static final HexFormat HEX = HexFormat.of().withUpperCase();
 
-  /** The beginning of an IPv4 address in the kernel's table for IPv6. */
-  private static final String MAPPED = "0000000000000000FFFF0000";
-
   /** Returns true if it is connected to a member, which still acknowledges what it is sent. */
   public boolean reaches(IpAddress member) {
     return lists(VitalsKey.PEER, member) && !lists(VitalsKey.STALLED_PEER, member);
   }
 
   private boolean lists(VitalsKey key, IpAddress member) {
-    String digits = digits(member);
-    return vitals
-        .values(key)
-        .anyMatch(listed -> listed.equals(digits) || listed.equals(MAPPED + digits));
+    return vitals.values(key).anyMatch(digits(member)::equals);
   }
 
   /** The kernel prints words of four bytes, and both arm64 and amd64 are little-endian. */
