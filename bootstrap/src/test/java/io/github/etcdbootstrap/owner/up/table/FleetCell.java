@@ -43,6 +43,25 @@ record FleetCell(String name, Supplier<FleetOwner> beginning, Consumer<FleetOwne
               "agents",
               List.of(AGENT, 7)));
 
+  private static final List<String> WITH_NOTES =
+      List.of("reboot-one", "switch-off", "reboot-all", "update", "replace");
+
+  /** The jobs that keep all Pis and their data, so that any of them may follow any other. */
+  private static final List<String> IN_ANY_ORDER =
+      Stream.concat(
+              WITH_NOTES.stream(),
+              Stream.of(
+                  "shutdown",
+                  "agent-card",
+                  "k3s-upgrade",
+                  "k3s-options",
+                  "registries",
+                  "k3s-address",
+                  "etcd-version",
+                  "defrag",
+                  "stolen-laptop"))
+          .toList();
+
   /** Returns the cells of a job on each day. */
   static Stream<FleetCell> days(FleetJob job) {
     return Stream.of(FleetDay.values())
@@ -98,6 +117,35 @@ record FleetCell(String name, Supplier<FleetOwner> beginning, Consumer<FleetOwne
                                 "%s.cut%d.%s".formatted(job, index, way.getKey()),
                                 () -> JobCuts.of(job).at(index),
                                 pause.andThen(way.getValue()))));
+  }
+
+  /**
+   * Returns the cells in which another job follows a cut, and has to reach its own goal. Jobs that
+   * share their notes in etcd meet at each cut, and the others at the one in the middle.
+   */
+  static Stream<FleetCell> pairs(FleetJob first) {
+    List<FleetCell> cells = new ArrayList<>();
+    if (!IN_ANY_ORDER.contains(first.toString())) {
+      return cells.stream();
+    }
+    int cuts = JobCuts.of(first).count();
+    for (String name : IN_ANY_ORDER) {
+      boolean sharesNotes = WITH_NOTES.contains(name) && WITH_NOTES.contains(first.toString());
+      for (int cut = 0; cut < cuts; cut++) {
+        int index = cut;
+        if (!name.equals(first.toString()) && (sharesNotes || cut == cuts / 2)) {
+          cells.add(
+              new FleetCell(
+                  "%s.cut%d.%s".formatted(first, cut, name),
+                  () -> JobCuts.of(first).at(index),
+                  owner -> {
+                    owner.switchAllOn();
+                    finish(FleetJobs.named(name), owner);
+                  }));
+        }
+      }
+    }
+    return cells.stream();
   }
 
   /** Returns a cell for each lasting fault in each place. Only a bad start hits several Pis. */

@@ -30,7 +30,9 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -40,7 +42,8 @@ final class FleetJobs {
   static final List<Integer> NODES = List.of(1, 2, 3, 4, 7);
   static final String THIRD = "x-k3s-m-3";
   private static final String ADDRESS = "192.168.7.50";
-  private static final String SAME_BOOT = "/run/same-boot";
+  private static final String SAME_BOOT = "/run/same-boot-";
+  private static final String RESTARTS = "/etcd-bootstrap/restarts";
   private static final String OLD_CARD = "/root/old-card";
   private static final String CLIENT_KEY = "/etc/etcd/client-key.pem";
   private static final String CARD_NUMBER = "7".repeat(32);
@@ -81,14 +84,14 @@ final class FleetJobs {
     return List.of(
         onHostsToo("reboot-one")
             .stoppedBy(OTHER_NODE_DOWN)
-            .after(FleetJobs::markBoots)
-            .done(fleet -> hasRestarted(fleet.pi(3))),
+            .after(markBoots("one", "\\d+ \\S+/\\d+ restart"))
+            .done(fleet -> hasRestarted(fleet.pi(3), "one")),
         onHostsToo("switch-off")
             .stoppedBy(OTHER_NODE_DOWN)
-            .after(FleetJobs::markBoots)
+            .after(markBoots("off", ".*/\\d+ off"))
             .meanwhile(fleet -> fleet.pi(3).switchOn())
             .then(fleet -> fleet.pi(3).switchOn())
-            .done(fleet -> hasRestarted(fleet.pi(3))),
+            .done(fleet -> hasRestarted(fleet.pi(3), "off")),
         onHostsToo("update")
             .stoppedBy(BAD_START)
             .after(fleet -> fleet.offeredKernel = "6.2-rpi")
@@ -103,8 +106,8 @@ final class FleetJobs {
             .done(fleet -> !fleet.pi(3).isOn || !fleet.pi(3).has(OLD_CARD)),
         onHostsToo("reboot-all")
             .stoppedBy(BAD_START.and(READ_ONLY.negate()))
-            .after(FleetJobs::markBoots)
-            .doneOn(NODES, FleetJobs::hasRestarted),
+            .after(markBoots("all", "\\d+ \\S+ .+/\\d+ restart"))
+            .doneOn(NODES, pi -> hasRestarted(pi, "all")),
         onHostsToo("shutdown")
             .leavingPisDown()
             .interruptingK3s()
@@ -314,15 +317,20 @@ final class FleetJobs {
     return ModelFleet.START.plus(Duration.ofDays(days));
   }
 
-  /** An interrupted reboot skips the Pis that are done, so their marks are not renewed. */
-  private static void markBoots(ModelFleet fleet) {
-    if (fleet
-        .etcd()
-        .filter(etcd -> !etcd.withPrefix("/etcd-bootstrap/restarts").isEmpty())
-        .isPresent()) {
-      return;
-    }
-    fleet.pis.forEach(pi -> pi.write(SAME_BOOT, ""));
+  /**
+   * Marks the present boot of each Pi for a job. The same job skips the Pis that it has finished
+   * before an interruption, so then its marks are not renewed.
+   *
+   * @param note matches the note of this job in etcd, and that of no other job
+   */
+  private static Consumer<ModelFleet> markBoots(String job, String note) {
+    return fleet -> {
+      Map<String, Object> keys =
+          fleet.etcd().map(etcd -> etcd.withPrefix(RESTARTS)).orElse(Map.of());
+      if (!(keys.get(RESTARTS) + "/" + keys.get(RESTARTS + "-kind")).matches(note)) {
+        fleet.pis.forEach(pi -> pi.write(SAME_BOOT + job, ""));
+      }
+    };
   }
 
   /** With a new card the same command finishes the replacement. */
@@ -337,8 +345,8 @@ final class FleetJobs {
     }
   }
 
-  private static boolean hasRestarted(ModelPi pi) {
-    return pi.isOn && !pi.has(SAME_BOOT);
+  private static boolean hasRestarted(ModelPi pi, String job) {
+    return pi.isOn && !pi.has(SAME_BOOT + job);
   }
 
   /** Returns the third Pi just after its volume was copied, so that its card may die. */

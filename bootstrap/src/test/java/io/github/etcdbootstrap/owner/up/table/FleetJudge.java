@@ -21,12 +21,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 /**
  * Judges each command by looking at the Pis. These rules are added to those of `JobJudge`:
  *
  * <ol>
  *   <li>The plan names each change that the run makes, or says that it cannot see further.
+ *   <li>The plan refuses what the run refuses without a question, or says that it cannot see
+ *       further.
+ *   <li>A job that exits with 0 has reached its goal, also after another job was interrupted.
  *   <li>After a run that succeeded, a second one changes nothing.
  *   <li>No working K3s server is stopped while another one is down. In the last week of its
  *       certificates, a Pi that is off does not count.
@@ -39,6 +43,8 @@ import java.util.function.Supplier;
 final class FleetJudge implements ModelFleet.Observer {
   private static final String PHOTO = "tree, and the newest photo";
   private static final String CANNOT_SEE_FURTHER = "the other changes depend on";
+
+  private static final Pattern UNANSWERED = Pattern.compile("--yes|on a terminal");
 
   final Set<String> findings = new LinkedHashSet<>();
   final FinishedJobs jobs;
@@ -173,6 +179,14 @@ final class FleetJudge implements ModelFleet.Observer {
                     || !isPartial && !change.isNamedIn(plan.out()))
         .findFirst()
         .ifPresent(change -> findings.add("not in the plan: " + change));
+  }
+
+  void judgeRefusal(ModelRun plan, ModelRun run) {
+    List<Integer> refusals = List.of(ExitCode.WRONG_INPUT, ExitCode.REFUSED);
+    boolean isForeseen = refusals.contains(plan.exit()) || plan.out().contains(CANNOT_SEE_FURTHER);
+    if (refusals.contains(run.exit()) && !isForeseen && !UNANSWERED.matcher(run.out()).find()) {
+      findings.add("refused, but not by the plan: " + run.line());
+    }
   }
 
   /**

@@ -258,6 +258,7 @@ final class FleetOwner implements AutoCloseable {
     ModelRun run = watch(line, changes, answers);
     if (!isDisturbed) {
       judge.judgePlan(plan, changes);
+      judge.judgeRefusal(plan, run);
     }
     if (run.out().contains(OLD_AUTHORITY)) {
       fleet.fetchKeysFromOtherMachine();

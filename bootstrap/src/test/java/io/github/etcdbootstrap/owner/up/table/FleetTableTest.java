@@ -83,6 +83,11 @@ class FleetTableTest {
     check(sampled(jobs().flatMap(FleetCell::cuts)));
   }
 
+  @Test
+  void aJobReachesItsGoalAfterAnotherWasCut() {
+    check(sampled(jobs().flatMap(FleetCell::pairs)));
+  }
+
   /** In these jobs an answer that is taken for "none" would lose a volume. */
   @Test
   @Tag(TestClasses.EXTENDED)
