@@ -80,6 +80,21 @@ class AlertScriptTest {
   }
 
   @Test
+  void namesAMemberThatIsDownBeforeOtherProblems() throws Exception {
+    cluster.sender.command("dmesg", "cat \"$ETCD_ALERT_ROOT/kernel\"");
+    cluster.put(1, "kernel", "[  31.1] hwmon hwmon1: Undervoltage detected!\n".repeat(3));
+    cluster.put(1, "proc/uptime", "40.0 1.0\n");
+    cluster.setUp(3, false);
+
+    cluster.runAll(1, 2);
+
+    assertThat(cluster.messages())
+        .singleElement()
+        .asString()
+        .startsWith("k3s: x-k3s-m-3 is down\nthe power supply of x-k3s-m-1");
+  }
+
+  @Test
   void reportsAServiceThatStaysDownButNotOneThatRestarts() throws Exception {
     // This owner has another cron, whose crontab is not checked.
     Path started = Files.createDirectories(cluster.of(2).resolve("run/openrc/started"));

@@ -7,8 +7,17 @@ import java.util.Optional;
  * The result of asking a Pi for its vitals.
  *
  * @param problem why there are no vitals, and what to do about it
+ * @param sshReason why ssh has failed, in a few words; empty if it has not
  */
-public record PiReading(Contact contact, Optional<Vitals> vitals, Optional<Problem> problem) {
+public record PiReading(
+    Contact contact,
+    Optional<Vitals> vitals,
+    Optional<Problem> problem,
+    Optional<String> sshReason) {
+  public PiReading(Contact contact, Optional<Vitals> vitals, Optional<Problem> problem) {
+    this(contact, vitals, problem, Optional.empty());
+  }
+
   /** How far the question got. */
   public enum Contact {
     NOT_ASKED,
@@ -48,6 +57,10 @@ public record PiReading(Contact contact, Optional<Vitals> vitals, Optional<Probl
   public static PiReading failed(PiShell shell, String why) {
     return without(
         Contact.FAILED, new Problem(why, "see whether its card is failing: " + shell.of("dmesg")));
+  }
+
+  public PiReading withSshReason(String reason) {
+    return new PiReading(contact, vitals, problem, Optional.of(reason));
   }
 
   public boolean isSilent() {

@@ -100,6 +100,10 @@ public final class Vitals {
     return values(key).map(value -> SafeText.text(value, LONGEST_TEXT));
   }
 
+  Stream<MachineProblem> problems(VitalsKey kind) {
+    return values(kind).map(MachineProblem::read);
+  }
+
   boolean has(VitalsKey key) {
     return lines.has(key);
   }
@@ -266,7 +270,7 @@ public final class Vitals {
   }
 
   public boolean hasCronProblem() {
-    return texts(VitalsKey.SERVICE).anyMatch(line -> line.contains("cron"));
+    return problems(VitalsKey.SERVICE).anyMatch(problem -> problem.subject().contains("cron"));
   }
 
   public Optional<String> user() {

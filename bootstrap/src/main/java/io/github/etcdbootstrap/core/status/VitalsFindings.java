@@ -13,17 +13,17 @@ public record VitalsFindings(Vitals vitals, OwnersCommands commands) {
   /** Returns the warnings about power and heat. */
   public List<Finding> powerAndHeat() {
     String shutdown = ". To switch it off for that: " + commands.of("host shutdown " + name());
-    return Stream.concat(vitals.texts(VitalsKey.POWER), vitals.texts(VitalsKey.HEAT))
-        .map(line -> finding(Severity.WARNING, line, advice -> advice + shutdown))
+    return Stream.concat(vitals.problems(VitalsKey.POWER), vitals.problems(VitalsKey.HEAT))
+        .map(problem -> finding(Severity.WARNING, problem, advice -> advice + shutdown))
         .toList();
   }
 
   /** Returns the disks that have failed. */
   public List<Finding> failedDisks() {
     return Stream.of(
-            vitals.texts(VitalsKey.MISSING_DISK).map(this::missingDisk),
-            vitals.texts(VitalsKey.READ_ONLY_DISK).map(this::readOnlyDisk),
-            vitals.texts(VitalsKey.DISK).map(line -> fullDisk(Severity.FAILURE, line)))
+            vitals.problems(VitalsKey.MISSING_DISK).map(this::missingDisk),
+            vitals.problems(VitalsKey.READ_ONLY_DISK).map(this::readOnlyDisk),
+            vitals.problems(VitalsKey.DISK).map(problem -> fullDisk(Severity.FAILURE, problem)))
         .flatMap(findings -> findings)
         .toList();
   }
@@ -35,7 +35,9 @@ public record VitalsFindings(Vitals vitals, OwnersCommands commands) {
 
   /** Returns the warnings of a kind that the Pi sends with their commands. */
   private Stream<Finding> withCommand(VitalsKey kind) {
-    return vitals.texts(kind).map(line -> finding(Severity.WARNING, line, vitals.shell()::of));
+    return vitals
+        .problems(kind)
+        .map(problem -> finding(Severity.WARNING, problem, vitals.shell()::of));
   }
 
   /** Returns all problems of the Pi. */
@@ -45,20 +47,20 @@ public record VitalsFindings(Vitals vitals, OwnersCommands commands) {
 
   public List<Finding> warnings() {
     return Stream.of(
-            vitals.texts(VitalsKey.LOW_DISK).map(line -> fullDisk(Severity.WARNING, line)),
+            vitals.problems(VitalsKey.LOW_DISK).map(problem -> fullDisk(Severity.WARNING, problem)),
             withCommand(VitalsKey.SERVICE),
-            vitals.texts(VitalsKey.LOW_MEMORY).map(this::lowMemory),
+            vitals.problems(VitalsKey.LOW_MEMORY).map(this::lowMemory),
             powerAndHeat().stream(),
             warning(
                 FindingKind.SNAPSHOTS,
                 VitalsKey.BACKUP_TROUBLE,
                 "%s has trouble with its snapshots: %s",
-                Layout.SNAPSHOT_SCRIPT.value()),
+                "fix that, then: " + vitals.shell().of(Layout.SNAPSHOT_SCRIPT.value())),
             warning(
                 FindingKind.UNSENT,
                 VitalsKey.UNSENT,
                 "%s could not send its last message: %s",
-                AlertState.TRY))
+                unsentRemedy()))
         .flatMap(findings -> findings)
         .toList();
   }
@@ -67,37 +69,44 @@ public record VitalsFindings(Vitals vitals, OwnersCommands commands) {
     return vitals.host();
   }
 
-  private static String point(String line) {
-    return line.replaceFirst(".*? the disk of (\\S+).*", "$1");
-  }
-
-  private Finding fullDisk(Severity severity, String line) {
-    String largest = "du -xm %s | sort -n | tail".formatted(Shell.quote(point(line)));
+  private Finding fullDisk(Severity severity, MachineProblem problem) {
+    String largest = "du -xm %s | sort -n | tail".formatted(Shell.quote(problem.subject()));
     return finding(
-        severity, line, advice -> advice + ". The largest folders: " + vitals.shell().of(largest));
+        severity,
+        problem,
+        advice -> advice + ". The largest folders: " + vitals.shell().of(largest));
   }
 
-  private Finding lowMemory(String line) {
+  private Finding lowMemory(MachineProblem problem) {
     String largest = vitals.shell().of("top -b -m -n 1 | head -n 15");
-    return finding(Severity.WARNING, line, advice -> advice + ". The largest programs: " + largest);
-  }
-
-  private Finding missingDisk(String line) {
-    String mount = "mount %s && rc-service etcd restart".formatted(Shell.quote(point(line)));
     return finding(
-        Severity.FAILURE, line, advice -> advice + ", then: " + vitals.shell().of(mount));
+        Severity.WARNING, problem, advice -> advice + ". The largest programs: " + largest);
   }
 
-  private Finding readOnlyDisk(String line) {
+  private Finding missingDisk(MachineProblem problem) {
+    String mount = "mount %s && rc-service etcd restart".formatted(Shell.quote(problem.subject()));
+    return finding(
+        Severity.FAILURE, problem, advice -> advice + ", then: " + vitals.shell().of(mount));
+  }
+
+  private Finding readOnlyDisk(MachineProblem problem) {
     String cure =
-        point(line).equals("/")
+        problem.subject().equals("/")
             ? ": " + commands.of("host replace-card " + name())
             : ", or check its cable; then: " + commands.of("host reboot " + name());
-    return finding(Severity.FAILURE, line, advice -> advice + cure);
+    return finding(Severity.FAILURE, problem, advice -> advice + cure);
   }
 
-  private Stream<Finding> warning(FindingKind kind, VitalsKey key, String form, String retry) {
-    String remedy = "fix that, then: " + vitals.shell().of(retry);
+  private String unsentRemedy() {
+    String retry = vitals.shell().of(AlertState.TRY);
+    if (!commands.usesUp()) {
+      return "correct the seed's file `alert`, or fix the cause; then: " + retry;
+    }
+    return "if the address is wrong, enter it again: %s\notherwise fix the cause, then: %s"
+        .formatted(commands.of("up --alert"), retry);
+  }
+
+  private Stream<Finding> warning(FindingKind kind, VitalsKey key, String form, String remedy) {
     return vitals
         .texts(key)
         .limit(1)
@@ -107,15 +116,11 @@ public record VitalsFindings(Vitals vitals, OwnersCommands commands) {
                     .about(name()));
   }
 
-  /** Splits a line into its cause and its remedy. `up` repairs what comes without a remedy. */
-  private Finding finding(Severity severity, String line, UnaryOperator<String> remedy) {
-    int colon = line.lastIndexOf(": ");
-    return colon < 0
-        ? new Finding(FindingKind.MACHINE, severity, line, commands.of("up"))
-        : new Finding(
-            FindingKind.MACHINE,
-            severity,
-            line.substring(0, colon),
-            remedy.apply(line.substring(colon + 2)));
+  /** `up` repairs what comes without a remedy. */
+  private Finding finding(
+      Severity severity, MachineProblem problem, UnaryOperator<String> complete) {
+    String remedy =
+        problem.remedy().isEmpty() ? commands.of("up") : complete.apply(problem.remedy());
+    return new Finding(FindingKind.MACHINE, severity, problem.cause(), remedy);
   }
 }

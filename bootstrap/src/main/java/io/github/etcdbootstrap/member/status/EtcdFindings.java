@@ -62,7 +62,15 @@ record EtcdFindings(
     absent().ifPresent(findings::add);
     findings.addAll(brokenLinks());
     otherVersion().ifPresent(findings::add);
+    if (findings.isEmpty() && members.voters().size() == 2) {
+      findings.add(twoMembers());
+    }
     return findings;
+  }
+
+  private Finding twoMembers() {
+    String how = commands.usesUp() ? ": " + commands.of("up root@ADDRESS") : " to cluster.yml";
+    return Finding.note("with two members, etcd stops if either Pi fails", "add a third Pi" + how);
   }
 
   /** Returns the members that cluster.yml lacks. One that never started has its own finding. */

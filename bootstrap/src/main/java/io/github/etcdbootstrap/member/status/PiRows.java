@@ -141,7 +141,8 @@ final class PiRows {
         answers.members().isAnyAnswering()
             && answers.readings().values().stream().allMatch(one -> mayBeWithoutSsh(one, isAgent));
     return isWithoutSsh
-        ? new PiReading(PiReading.Contact.NOT_ASKED, Optional.empty(), reading.problem())
+        ? new PiReading(
+            PiReading.Contact.NOT_ASKED, Optional.empty(), reading.problem(), reading.sshReason())
         : reading;
   }
 

@@ -180,13 +180,11 @@ final class Verdict {
     for (KnownPi pi : pis) {
       if (pi.reading().problem().isPresent()) {
         Problem ssh = pi.reading().problem().get();
-        // The last part of ssh's message is its reason.
-        String reason =
-            ssh.cause().replaceFirst("(?s) \\(ssh also said.*", "").replaceFirst(".*: ", "");
+        String reason = pi.reading().sshReason().map(" (%s)"::formatted).orElse("");
         return new Finding(
             FindingKind.FROM_OUTSIDE,
             Severity.UNKNOWN,
-            "no Pi answers from this machine (%s). %s".formatted(reason, ssh.cause()),
+            "no Pi answers from this machine%s. %s".formatted(reason, ssh.cause()),
             (pi.reading().isOn() ? ssh.fix() : Remedy.of(power)).between(first, ""));
       }
     }

@@ -57,7 +57,7 @@ class AlertKindsTest {
     long quota = cluster.world.config.quota();
     return switch (kind) {
       case ETCD_DOWN -> () -> cluster.stopEtcd(3);
-      case MACHINE -> says("low-memory x-k3s-m-1 is almost out of memory: free some");
+      case MACHINE -> says("low-memory x-k3s-m-1 is almost out of memory\tfree some");
       case WORN_CARD -> () -> cluster.disks.add(new DiskWarning(SELF, "its card is worn"));
       case ACCESS ->
           () -> cluster.forbidden = Optional.of(new Problem("etcd refuses K3s", "let it in"));

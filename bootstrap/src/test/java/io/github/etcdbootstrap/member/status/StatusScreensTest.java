@@ -54,7 +54,7 @@ class StatusScreensTest {
   void underVoltage() {
     cluster.answer(
         "x-k3s-m-2",
-        "power the power supply of x-k3s-m-2 is too weak, which ruins cards: use the official one, or unplug USB devices");
+        "power the power supply of x-k3s-m-2 is too weak, which ruins cards\tuse the official one, or unplug USB devices");
     check("under-voltage", cluster.overview());
   }
 
@@ -76,7 +76,9 @@ class StatusScreensTest {
   void noPiAnswers() {
     Stream.of(1, 2, 3).forEach(cluster::switchOff);
     Problem why = new Problem("root@192.168.7.11 cannot be reached: Network is unreachable", "");
-    cluster.readings.put("x-k3s-m-1", PiReading.without(PiReading.Contact.SILENT, why));
+    cluster.readings.put(
+        "x-k3s-m-1",
+        PiReading.without(PiReading.Contact.SILENT, why).withSshReason("Network is unreachable"));
     check("no-pi-answers", cluster.overview());
   }
 

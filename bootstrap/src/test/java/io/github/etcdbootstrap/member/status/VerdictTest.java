@@ -9,6 +9,8 @@ import io.github.etcdbootstrap.core.model.SharedAddress;
 import io.github.etcdbootstrap.core.port.Cluster.ListedMember;
 import io.github.etcdbootstrap.core.port.Cluster.MemberStatus.Contact;
 import io.github.etcdbootstrap.core.port.Seed;
+import io.github.etcdbootstrap.core.status.Finding;
+import io.github.etcdbootstrap.core.status.Overview;
 import io.github.etcdbootstrap.core.status.PiReading;
 import io.github.etcdbootstrap.core.status.PiShell;
 import io.github.etcdbootstrap.core.text.Problem;
@@ -84,7 +86,8 @@ class VerdictTest {
 
   @Test
   void aDiskComesBeforeItsEtcdAndEtcdBeforeItsK3s() {
-    String disk = "read-only-disk x-k3s-m-3: the disk of /ssd has become read-only: replace it";
+    String disk =
+        "read-only-disk x-k3s-m-3: the disk of /ssd has become read-only\treplace it\t/ssd";
     cluster.answer("x-k3s-m-3", "stopped k3s");
     assertThat(verdict()).isEqualTo("Failure: K3s is down on x-k3s-m-3.");
     cluster.answer("x-k3s-m-3", "stopped k3s", "k3s-without-route x-k3s-m-3 has no default route");
@@ -280,7 +283,8 @@ class VerdictTest {
   @Test
   void lateBackupsAreAProblemUnlessTheirCauseIsKnownOrThePiWasOff() {
     String old = "backup " + (cluster.now() - 200_000);
-    for (String cause : List.of("", "service crond does not run on x-k3s-m-2: x", "uptime 60")) {
+    for (String cause :
+        List.of("", "service crond does not run on x-k3s-m-2\tx\tcrond", "uptime 60")) {
       cluster.answer("x-k3s-m-2", cause, old);
       cluster.leaveOut("x-k3s-m-2", "backup " + (cluster.now() - 11_000));
       assertThat(verdict())
@@ -354,5 +358,18 @@ class VerdictTest {
         .containsExactly("ssh", "root@pi", line);
     assertThat(Shell.split(PiShell.over("ssh me@pi doas").of(line)))
         .containsExactly("ssh", "me@pi", "doas", "sh -c \"echo \\\"\\$HOME *\\\" >>file\"");
+  }
+
+  @Test
+  void twoMembersAreWellWithANote() {
+    Overview two = new MadeUpCluster(2, 0).overview();
+
+    assertThat(two.verdict()).startsWith("All is well");
+    assertThat(two.findings())
+        .map(Finding::text)
+        .anyMatch(text -> text.contains("either Pi fails"));
+    assertThat(cluster.overview().findings())
+        .map(Finding::text)
+        .noneMatch(text -> text.contains("either Pi fails"));
   }
 }

@@ -272,7 +272,8 @@ class K3sScriptTest {
         run(action, "true", LOGS_WAITING + eachMinute + " >>@/var/log/k3s.log; " + passing(60));
 
     assertThat(ended.exit()).isEqualTo(3);
-    assertThat(ended.out()).contains("to be ready: Waiting to retrieve: bad yaml (1:00 ");
+    assertThat(ended.out())
+        .contains("to be ready: Waiting to retrieve: bad yaml (1:00 ", "\nstalled yes\n");
     assertThat(lastLine(ended))
         .isEqualTo(
             "its node is not ready after %d minutes: Waiting to retrieve: bad yaml", minutes);

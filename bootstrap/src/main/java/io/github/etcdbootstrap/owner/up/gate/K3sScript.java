@@ -89,6 +89,9 @@ record K3sScript(ReachedHost host, String service, Progress view) {
 
   private static final String WAIT = "\\d+ MB of K3s downloaded|waiting for its node .*";
 
+  /** The script reports this if K3s runs, but gets no further. */
+  private static final String STALLED = "stalled yes";
+
   private HostCall call(K3sAction action) {
     String folder =
         K3sService.on(host)
@@ -142,6 +145,8 @@ record K3sScript(ReachedHost host, String service, Progress view) {
   private void hear(String text, List<String> output) {
     if (text.matches(WAIT)) {
       view.output(host.destination(), text);
+    } else if (text.equals(STALLED)) {
+      output.add(text);
     } else if (!text.isBlank()) {
       view.substep(host.destination(), text.replaceFirst("^" + STEP, ""));
       output.add(SafeText.text(text.strip(), LONGEST_LINE));
@@ -155,7 +160,7 @@ record K3sScript(ReachedHost host, String service, Progress view) {
     List<String> last =
         output.subList(Math.max(0, output.size() - (isInstalled ? 1 : LAST_LINES)), output.size());
     String remedy = remedy(isInstalled, String.join("\n", output), String.join("\n", last));
-    if (action == K3sAction.AWAIT && last.get(0).startsWith("its node is not ready")) {
+    if (action == K3sAction.AWAIT && output.contains(STALLED)) {
       remedy += "\n" + MessageText.toDo("if it hangs, restart it: " + restartCommand());
     }
     String text =

@@ -86,8 +86,10 @@ public final class SshProbe implements PiProbe {
       runScript(host, name, isWatching ? Vitals.WATCH : "", receiver);
     } catch (HostFailure e) {
       boolean wasConnected = connections.remove(name) != null;
+      PiReading reading =
+          PiReading.without(wasConnected ? PiReading.Contact.SILENT : contact(e), e.problem());
       receiver.accept(
-          PiReading.without(wasConnected ? PiReading.Contact.SILENT : contact(e), e.problem()));
+          e instanceof SshException ssh ? reading.withSshReason(ssh.reason()) : reading);
     } catch (BadInput e) {
       receiver.accept(PiReading.without(PiReading.Contact.FAILED, e.problems().get(0)));
     }

@@ -23,6 +23,8 @@ public final class SshException extends HostFailure {
   private static final String NO_ADDRESS = "Could not resolve hostname";
   private static final String TOO_MANY_KEYS = "Too many authentication failures";
 
+  private static final String LOGIN_REJECTED = "the login as this user was rejected";
+
   /** Part of the message if ssh uses another host on the way, as with ProxyJump. */
   private static final String VIA_JUMP_HOST = " UNKNOWN port ";
 
@@ -70,6 +72,7 @@ public final class SshException extends HostFailure {
 
   private final boolean mayNeedTerminal;
   private final Reach reach;
+  private final String reason;
 
   /** How far the connection got. */
   private enum Reach {
@@ -99,14 +102,19 @@ public final class SshException extends HostFailure {
     }
   }
 
-  private SshException(Destination to, String cause, String remedy, boolean asks) {
-    this(to, cause, remedy, asks, Reach.FURTHER);
-  }
-
-  private SshException(Destination to, String cause, String remedy, boolean asks, Reach reach) {
-    super(to.label() + cause, remedy);
+  /**
+   * @param reason why ssh has failed, in a few words
+   * @param cause the message, which begins with the host
+   */
+  private SshException(String reason, String cause, String remedy, boolean asks, Reach reach) {
+    super(cause, remedy);
+    this.reason = reason;
     this.mayNeedTerminal = asks;
     this.reach = reach;
+  }
+
+  private SshException(Destination to, String reason, String remedy, boolean asks, Reach reach) {
+    this(reason, to.label() + ": " + reason, remedy, asks, reach);
   }
 
   /** Finds the cause in the error output of ssh. */
@@ -115,21 +123,21 @@ public final class SshException extends HostFailure {
     if (errors.contains(REVOKED_KEY)) {
       return new SshException(
           to,
-          ": its host key was revoked by a lockout, so its card is a stolen one",
+          "its host key was revoked by a lockout, so its card is a stolen one",
           "give it a new card; or, if nobody else has had it, delete its @revoked lines in the seed's known_hosts",
           false,
           Reach.HOST_KEY);
     } else if (errors.contains(OTHER_KEY)) {
       return new SshException(
           to,
-          ": its host key has changed: it has a new card, or it is another machine",
+          "its host key has changed: it has a new card, or it is another machine",
           "if the card is new, remove the old key: " + removeKeyCommand(to, errors),
           false,
           Reach.HOST_KEY);
     } else if (errors.contains(UNKNOWN_KEY)) {
       return new SshException(
           to,
-          ": its host key is not known on this machine",
+          "its host key is not known on this machine",
           "log in once and say yes: ssh " + to.login(),
           true,
           Reach.HOST_KEY);
@@ -139,15 +147,15 @@ public final class SshException extends HostFailure {
       String before = errors.substring(0, errors.lastIndexOf('\n', failedLogin.start()) + 1);
       String methods = Optional.ofNullable(failedLogin.group(1)).orElse("password");
       return new SshException(
-          to,
-          ": the login as this user was rejected" + quoted(messages(before)),
+          LOGIN_REJECTED,
+          to.label() + ": " + LOGIN_REJECTED + quoted(messages(before)),
           SshReasons.remedy(errors).orElse(loginRemedy(to, methods)),
           true,
           Reach.ofFailedLogin(failedLogin.group()));
     } else if (errors.contains(TOO_MANY_KEYS)) {
       return new SshException(
-          to,
-          " ended the login because your ssh offered too many keys",
+          "too many keys",
+          to.label() + " ended the login because your ssh offered too many keys",
           "set the right key for it in ~/.ssh/config: IdentityFile FILE, IdentitiesOnly yes",
           false,
           Reach.REJECTED);
@@ -159,9 +167,10 @@ public final class SshException extends HostFailure {
     if (errors.contains(VIA_JUMP_HOST)) {
       others.removeIf(AFTER_JUMP_HOST_FAILURE.asMatchPredicate());
     }
+    // ssh ends its message with the system's error, as in `… port 22: No route to host`.
     return new SshException(
-        to,
-        " cannot be reached: " + cause.replaceFirst("^ssh: ", "") + quoted(others),
+        cause.replaceFirst(".*: ", ""),
+        to.label() + " cannot be reached: " + cause.replaceFirst("^ssh: ", "") + quoted(others),
         SshReasons.remedy(errors).orElse(remedy(cause, errors) + to.login()),
         false,
         Reach.of(cause));
@@ -216,12 +225,16 @@ public final class SshException extends HostFailure {
    * press, or this machine for a touch of the security key.
    */
   static SshException timedOut(Destination to, Duration after, String errors) {
+    String limit = "within %d s".formatted(after.toSeconds());
     return new SshException(
-        to,
-        " did not respond within %d s".formatted(after.toSeconds())
+        "no answer " + limit,
+        to.label()
+            + " did not respond "
+            + limit
             + quoted(messages(DEBUGGING.matcher(errors).replaceAll(""))),
         "see whether it waits for you: ssh %s true".formatted(to.login()),
-        false);
+        false,
+        Reach.FURTHER);
   }
 
   private static String removeKeyCommand(Destination to, String errors) {
@@ -254,6 +267,11 @@ public final class SshException extends HostFailure {
             : "add it at the Pi's own keyboard to .ssh/authorized_keys of "
                 + to.user().orElse("your user"))
         + otherUser;
+  }
+
+  /** Returns why ssh has failed in a few words, without the host. */
+  public String reason() {
+    return reason;
   }
 
   /** Returns true if nothing answers there, as while a machine starts. */

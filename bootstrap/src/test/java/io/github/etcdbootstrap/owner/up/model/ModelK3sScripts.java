@@ -93,8 +93,10 @@ record ModelK3sScripts(ModelPi pi, ModelK3s k3s) {
     ScriptExit.unless(
         k3s.isReady() && k3s.version().startsWith(version),
         NOT_READY,
-        "its node is not ready%s: Waiting to retrieve agent configuration"
-            .formatted(onlyChecks ? "" : " after 3 minutes"));
+        (onlyChecks
+                ? "its node is not ready"
+                : "stalled yes\nits node is not ready after 3 minutes")
+            + ": Waiting to retrieve agent configuration");
     if (!onlyChecks) {
       pi.delete(FIRST_START);
     }
