@@ -9,7 +9,9 @@ import io.github.etcdbootstrap.hosts.support.K3sOnLaptop;
 import io.github.etcdbootstrap.hosts.support.K3sPod;
 import io.github.etcdbootstrap.hosts.support.Laptop;
 import io.github.etcdbootstrap.hosts.support.ResticOnLaptop;
+import io.github.etcdbootstrap.hosts.support.Result;
 import io.github.etcdbootstrap.hosts.support.SavedCluster;
+import io.github.etcdbootstrap.hosts.support.TestHosts;
 import io.github.etcdbootstrap.hosts.support.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -71,14 +73,14 @@ class BadDayVolumesHostsTest {
   @Test
   void allThatCanBeHadComesBack() throws IOException {
     SavedCluster.K3S.putInto(laptop);
-    list(PHOTOS);
-    list(OLD_DRAFTS);
+    list(3, PHOTOS);
+    list(3, OLD_DRAFTS);
     onThird(FILL_VOLUMES.formatted(STORAGE, PHOTOS, OLD_DRAFTS));
     String film = onThird("sha256sum " + STORAGE + PHOTOS + "/film");
     Optional<K3sPod> gallery = pod(PHOTOS);
     gallery.ifPresentOrElse(pod -> pod.freezable(this::copy), this::copy);
     makeClaimAgain();
-    list(ORDERS);
+    list(3, ORDERS);
     onThird("mkdir -m 777 " + STORAGE + ORDERS);
     Optional<K3sPod> shop = pod(ORDERS);
     laptop.hosts.shell(1, DAMAGE_STORE).expect(0);
@@ -113,6 +115,37 @@ class BadDayVolumesHostsTest {
     assertThat(laptop.run("volume list blog/drafts").out())
         .contains("VOLUME", "blog/drafts")
         .doesNotContain("home/");
+  }
+
+  /** Types only what is printed. Deleting and applying the claim is the owner's part. */
+  @Test
+  void theVolumeOfARemovedPiComesBackOnAnotherOne() throws IOException {
+    SavedCluster.K3S.putInto(laptop);
+    list(3, OLD_DRAFTS);
+    onThird("mkdir -p -m 777 %1$s && echo idea >%1$s/post".formatted(STORAGE + OLD_DRAFTS));
+    laptop.run("volume copy").expect(0);
+    assertThat(laptop.run("host remove x-k3s-m-3 --yes").expect(0).out()).contains("copies");
+
+    Result status = laptop.run("status");
+    String advice = status.out() + status.err();
+    System.out.println(advice);
+    assertThat(advice).contains("kubectl -n blog delete pvc drafts");
+    if (K3sOnLaptop.IS_REAL) {
+      laptop
+          .hosts
+          .shell(2, "k3s kubectl -n blog delete pvc drafts && k3s kubectl delete pv drafts")
+          .expect(0);
+    }
+    list(2, DRAFTS);
+    laptop.hosts.shell(2, "mkdir -p -m 777 " + STORAGE + DRAFTS).expect(0);
+    Result restored =
+        laptop.onTerminal(
+            "yes", advice.replaceFirst("(?s).*(volume restore \\S+).*", "$1").split(" "));
+
+    System.out.println(restored.out());
+    restored.expect(0);
+    assertThat(laptop.hosts.shell(2, "cat " + STORAGE + DRAFTS + "/post").out())
+        .isEqualTo("idea\n");
   }
 
   /** Gives a host the part of the Internet that K3s' installer needs, and Alpine's packages. */
@@ -154,14 +187,14 @@ class BadDayVolumesHostsTest {
     if (K3sOnLaptop.IS_REAL) {
       onThird("k3s kubectl -n blog delete pvc drafts && k3s kubectl delete pv drafts");
     }
-    list(DRAFTS);
+    list(3, DRAFTS);
     onThird("cd %s && rm -r %s && mkdir -m 777 %s".formatted(STORAGE, OLD_DRAFTS, DRAFTS));
   }
 
-  /** Lets K3s list a volume of the third host. Its name is as long as that of the stored object. */
-  private void list(String volume) throws IOException {
+  /** Lets K3s list a volume of a host. Its name is as long as that of the stored object. */
+  private void list(int host, String volume) throws IOException {
     if (K3sOnLaptop.IS_REAL) {
-      K3sPod.listVolume(laptop.hosts, 3, volume);
+      K3sPod.listVolume(laptop.hosts, host, volume);
       K3sPod.claim(laptop.hosts, volume);
       return;
     }
@@ -171,10 +204,15 @@ class BadDayVolumesHostsTest {
         new String(Base64.getDecoder().decode(stored), ISO_8859_1)
             .replace(UID, name[0])
             .replace("home", name[1])
-            .replace("photos", name[2]);
+            .replace("photos", name[2])
+            .replace(TestHosts.name(3), TestHosts.name(host));
     Files.write(laptop.shared("k3s").resolve("volume"), object.getBytes(ISO_8859_1));
-    onThird(
-        ". /etc/profile; etcdctl put /registry/persistentvolumes/%s </opt/ssh/k3s/volume"
-            .formatted(name[2]));
+    laptop
+        .hosts
+        .shell(
+            host,
+            ". /etc/profile; etcdctl put /registry/persistentvolumes/%s </opt/ssh/k3s/volume"
+                .formatted(name[2]))
+        .expect(0);
   }
 }
