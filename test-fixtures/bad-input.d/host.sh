@@ -16,7 +16,7 @@ unfit_hosts() {
     bad  'host: install.yml is garbage'    2 '/var/lib/etcd-bootstrap/install.yml'                    install_is 'garbage\n'
     bad  'host: passwd is garbage'         2 '/etc/passwd has no user root'                                            passwd_is_garbage
     bad  'host: another run has the lock'  1 'etcd-bootstrap is already running on this host .process [0-9]+.' locked
-    bad  'release: the tarball is cut short' 1 "no source has a good .*: file:///media/usb/etcd-v.*: ends too early, after 5000000 bytes" release_damaged tarball_cut
+    bad  'release: the tarball is cut short' 1 "cannot get an intact copy of .*: file:///media/usb/etcd-v.*: ends too early, after 5000000 bytes" release_damaged tarball_cut
     [[ $class != ci ]] || return 0
     bad  'host: the name of another member' 2 'its name says x-k3s-m-2, its address says x-k3s-m-1'   host_is x-k3s-m-2 192.168.7.11
     bad  'host: another address'           2 'its name is in cluster.yml, but its address is not 192.168.7.11' host_is x-k3s-m-1 192.168.7.20
@@ -46,8 +46,8 @@ unfit_hosts() {
     bad  'host: /etc/hosts is a link'      2 '/etc/hosts is a link to /srv/hosts, so the members. block cannot be written there' hosts_are_a_link
     bad  'host: links in a loop'           1 '/usr/local/lib/etcd.*loop'                              circle_at /usr/local/lib/etcd
     bad  'host: a FIFO in /etc'            2 '/etc/conf.d/etcd is neither file nor folder, expected a file'                fifo_at /etc/conf.d/etcd
-    bad  'release: no tarball, no network' 1 'no source has a good etcd-v3.5.2-linux-.*: .*github.com does not resolve' release_damaged without 'etcd-v*'
-    bad  'release: one byte is wrong'      1 "no source has a good .*: file:///media/usb/etcd-v.*: "         release_damaged tarball_flipped
+    bad  'release: no tarball, no network' 1 'cannot get an intact copy of etcd-v3.5.2-linux-.*: .*github.com does not resolve' release_damaged without 'etcd-v*'
+    bad  'release: one byte is wrong'      1 "cannot get an intact copy of .*: file:///media/usb/etcd-v.*: "         release_damaged tarball_flipped
     bad  'release: for another processor'  1 "etcd-v.* has the expected checksum, but holds etcd for arm64" release_damaged tarball_for_another_processor
     old_java
 }

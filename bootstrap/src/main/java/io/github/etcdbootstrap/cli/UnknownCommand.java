@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.cli;
 
 import io.github.etcdbootstrap.cli.CommandSynonyms.Meaning;
 import io.github.etcdbootstrap.core.conf.ConfKey;
+import io.github.etcdbootstrap.core.port.AlertState;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.NearestWord;
 import io.github.etcdbootstrap.core.text.SafeText;
@@ -19,6 +20,8 @@ record UnknownCommand(CommandSpec program, TypedLine line) {
   /** The words that ask for kubectl, as in `get pods`. */
   private static final Set<String> OF_KUBECTL =
       Set.of("kubectl", "kubeconfig", "get-kubeconfig", "pod", "pods", "exec");
+
+  private static final Set<String> TO_TRY = Set.of("test", "try", "send");
 
   private static final String UNINSTALL =
       "on your own machine, `sh install.sh --uninstall` removes this program,"
@@ -59,6 +62,11 @@ record UnknownCommand(CommandSpec program, TypedLine line) {
           "kubectl --kubeconfig seed/kubeconfig get pods --all-namespaces");
     } else if (Set.of("metrics", "prometheus").contains(word)) {
       throw new BadInput(cause, ConfKey.METRICS);
+    } else if (word.matches("alerts?") && line.words().stream().anyMatch(TO_TRY::contains)) {
+      throw new BadInput(
+          cause,
+          "`etcd-bootstrap up --alert` asks for the address, and sends a test message. So does this, without a question: ssh root@ADDRESS-OF-A-MEMBER "
+              + AlertState.TRY);
     } else if (line.words().equals(List.of("uninstall"))) {
       throw new BadInput(cause, UNINSTALL);
     }

@@ -122,6 +122,11 @@ class GuessesTest {
     }
   }
 
+  @Test
+  void aWishToTestTheAlertsGetsBothWays() {
+    assertThat(run("alert test").err()).contains("up --alert", "etcd-alert try");
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"metrics", "up --k3s --etcd-expose-metrics"})
   void aWishForMetricsGetsTheirAddress(String typed) {

@@ -127,7 +127,9 @@ public final class AlertAddress {
       return new BadInput(
           where + " is not a mail address", "write it alone, such as me@example.org");
     } else if (address.matches("[a-z0-9-]+(\\.[a-z0-9-]+)+(:[0-9]+)?(/\\S*)?")) {
-      return new BadInput(where + " is a web address without https://", "write https:// before it");
+      return new BadInput(
+          where + " is a web address, but lacks https:// or http://",
+          "begin it with https://, or with http:// if that server has no TLS");
     }
     return new BadInput(
         where + " is neither a web address, nor a mail address, nor a command",

@@ -93,7 +93,7 @@ public final class ReleaseDownload implements Releases {
       return;
     }
     String cause =
-        "no source has a good %s: %s"
+        "cannot get an intact copy of %s: %s"
             .formatted(
                 release.name(),
                 String.join("; ", failures.stream().map(Map.Entry::getValue).toList()));

@@ -117,7 +117,9 @@ public final class VerifyCommand extends MemberCommand implements Callable<Integ
         disk.map(Problem::fix).ifPresent(console::toDo);
       }
       if (alerts.trouble().isPresent()) {
-        console.toDo("fix that, then test it: " + AlertState.TRY);
+        console.toDo(
+            "correct the address in the seed's file `alert` (`up --alert` does that), or fix the cause; then test it: "
+                + AlertState.TRY);
       }
       if (!health.healthy()) {
         console.notHealthy(session, health.alarm());

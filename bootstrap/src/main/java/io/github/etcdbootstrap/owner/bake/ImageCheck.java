@@ -70,7 +70,10 @@ record ImageCheck(HostRoot root, Host image) {
     if (machine.isEmpty()) {
       return List.of(
           new Problem(
-              root + " is not a machine's root: it has none of " + PROGRAMS,
+              root
+                  + " is not the root file system of a Pi: it has no "
+                  + PROGRAMS.get(0)
+                  + ", nor any of its other programs",
               "mount the card's root partition, and name that folder"));
     } else if (Architecture.ofElf(machine.getAsInt()).isEmpty()) {
       return List.of(

@@ -53,6 +53,6 @@ final class AlertOptions {
             https://ntfy.sh/a-secret-word, a mail address, or a command (not shown):\s\
             """);
     return AlertAddress.readNew(
-        "what was typed", Content.of(typed == null ? "" : String.valueOf(typed)));
+        "your answer", Content.of(typed == null ? "" : String.valueOf(typed)));
   }
 }

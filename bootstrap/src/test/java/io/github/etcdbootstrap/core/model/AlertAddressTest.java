@@ -46,7 +46,7 @@ class AlertAddressTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "ntfy.sh/secret | is a web address without https:// | write https:// before it",
+        "ntfy.sh/secret | lacks https:// or http:// | or with http:// if that server has no TLS",
         "192.168.7.2:8080/secret | is a web address without https:// | write https://",
         "ftp://secret/ | is not an address that begins with https:// | use the one at which",
         "ntfy://secret/topic | is not an address that begins with https:// | use the one at which",
@@ -96,17 +96,17 @@ class AlertAddressTest {
   })
   void refusesAnAddressThatTakesNoMessages(String address, String service) {
     assertThat(read(address)).isEqualTo(address + "\n");
-    assertThatThrownBy(() -> AlertAddress.readNew("what was typed", Content.of(address)))
+    assertThatThrownBy(() -> AlertAddress.readNew("your answer", Content.of(address)))
         .isInstanceOf(BadInput.class)
         .hasMessageStartingWith(
-            "what was typed is not an address at which " + service + " accepts messages")
+            "your answer is not an address at which " + service + " accepts messages")
         .hasMessageNotContaining("secret");
   }
 
   @ParameterizedTest
   @CsvFileSource(resources = "/alert-services.csv", delimiter = '|', numLinesToSkip = 1)
   void acceptsAllServices(String service, String address) {
-    assertThat(AlertAddress.readNew("what was typed", Content.of(address)).text())
+    assertThat(AlertAddress.readNew("your answer", Content.of(address)).text())
         .as(service)
         .isEqualTo(address + "\n");
   }

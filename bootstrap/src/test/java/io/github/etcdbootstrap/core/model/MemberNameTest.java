@@ -37,7 +37,8 @@ class MemberNameTest {
     assertThatThrownBy(() -> new MemberName(name))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessage(
-            "is not a host name (letters, digits and - between dots, at most 63 each): " + name);
+            "is not a host name: %s. Use letters, digits and hyphens, at most 63 between two dots",
+            name);
   }
 
   @Test

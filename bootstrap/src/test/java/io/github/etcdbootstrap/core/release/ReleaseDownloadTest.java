@@ -136,7 +136,7 @@ class ReleaseDownloadTest {
                     .unpack(Tarballs.release(GOOD, gone, absent, loop, refused, nowhere), staging));
 
     assertThat(failure.problem().cause())
-        .startsWith("no source has a good etcd-v3.5.2-linux-arm64: ")
+        .startsWith("cannot get an intact copy of etcd-v3.5.2-linux-arm64: ")
         .contains(gone + ": answers 404 Not Found; ")
         .contains(absent + ": cannot be read: ")
         .contains(loop + ": redirects more than 10 times; ")

@@ -68,7 +68,7 @@ class ImageHostTest {
   void refusesAFolderWithoutPrograms() throws Exception {
     Files.delete(image.root.real("bin/busybox"));
     Files.delete(image.root.real("sbin/openrc-run"));
-    assertThat(causes()).contains("is not a machine's root");
+    assertThat(causes()).contains("is not the root file system");
   }
 
   @ParameterizedTest

@@ -95,10 +95,9 @@ public final class StepExecutor {
               ? why.remedy() + "\n" + MessageText.toDo("then run the same command again")
               : why.remedy();
       String work = stage.work().orElseThrow(() -> new HostFailure(why.cause(), remedy, e));
-      String state = plan.isPresent() ? "unknown" : "left undone";
+      String state = plan.isPresent() ? "cannot be planned" : "has failed";
       fail(
-          StepFailure.of(
-              new HostFailure("%s is %s: %s".formatted(work, state, why.cause()), remedy)),
+          StepFailure.of(new HostFailure("%s %s: %s".formatted(work, state, why.cause()), remedy)),
           Optional.empty());
       return true;
     } finally {
