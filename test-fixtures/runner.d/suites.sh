@@ -41,6 +41,7 @@ done
 suite k3s-itself --all k3s with_k3s_itself K3sCardHostsTest
 covers k3s-itself 'test-fixtures/k3s/release*' 'test-fixtures/k3s/go.*' test-fixtures/k3s/behavior
 suite k3s-itself-options --long k3s with_k3s_itself K3sOptionsHostsTest,K3sNeedsHostsTest
+suite k3s-itself-first --long k3s with_k3s_itself FirstServersHostsTest
 suite k3s-itself-hung --long k3s with_k3s_itself HungK3sHostsTest
 suite k3s-itself-keys --long k3s with_k3s_itself StolenHostsTest,RotateHostsTest
 suite k3s-itself-agent --long k3s with_k3s_itself LeastKeysHostsTest

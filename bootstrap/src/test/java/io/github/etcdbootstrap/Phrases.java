@@ -44,7 +44,6 @@ public final class Phrases {
   public static final String CERTIFICATE_SIGNED_BY_UNKNOWN_AUTHORITY =
       "certificate signed by unknown authority";
   public static final String CHANGES_THAT_LATER_ONE_LACKS = "changes that the later one lacks";
-  public static final String CHECK_ITS_INTERNET_CONNECTION = "check its Internet connection";
   public static final String CHECK_THAT_CRON_RUNS = "check that cron runs";
   public static final String CHECK_THAT_IT_IS_ON = "check that it is on";
   public static final String CLOCK_SAYS = "clock says";
@@ -116,7 +115,7 @@ public final class Phrases {
   public static final String INSTALL_ETCD = "install etcd";
   public static final String INSTALL_K3S = "install K3s";
   public static final String INSTALL_K3S_FROM_YOUR_FILES = "install K3s (from your files)";
-  public static final String INSTALL_K3S_NOW = "Install K3s now, on one Pi at a time";
+  public static final String INSTALL_K3S_NOW = "Install K3s now";
   public static final String INSTALL_K3S_THERE_TOO = "install K3s there too";
   public static final String IN_EVERY_COPY_OF_SEED = "in every copy of the seed";
   public static final String IS_A_HEALTHY_MEMBER = "is a healthy member";
@@ -130,7 +129,7 @@ public final class Phrases {
   public static final String IS_NOT_IN_PI_OF = "is not in the Pi of";
   public static final String IS_NOT_KEPT = "is not kept";
   public static final String IS_NOT_MOUNTED = "is not mounted";
-  public static final String IS_NOT_REACHED = "is not reached";
+  public static final String COULD_NOT_BE_DOWNLOADED = "could not be downloaded";
   public static final String IS_NOT_RESTORED_YET = "is not restored yet: the next `up` continues";
   public static final String IS_NOT_TOKEN_THAT_K3S_USES = "is not the token that K3s uses";
   public static final String IS_REMOVED = "is removed";
@@ -168,7 +167,6 @@ public final class Phrases {
       "K3s already has its own etcd with data here";
   public static final String K3S_ANSWERS_AT = "K3s answers at";
   public static final String K3S_CANNOT_HAVE_ADDRESS = "K3s cannot have the address";
-  public static final String K3S_COULD_NOT_BE_INSTALLED = "K3s could not be installed or started";
 
   public static final String K3S_ETCD_AND_THEIR_DATA = "K3s, etcd and their data";
   public static final String K3S_IS_ALREADY_INSTALLED = "K3s is already installed";

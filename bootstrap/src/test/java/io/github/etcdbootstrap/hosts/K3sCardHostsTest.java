@@ -52,11 +52,11 @@ class K3sCardHostsTest extends K3sCardFixture {
   @Test
   @Order(0)
   @RunsJobs("k3s")
-  void eachServerStartsWhenThoseBeforeItAreReady() {
+  void theOtherServersStartWhenTheFirstIsReady() {
     assumeFalse(K3sOnLaptop.IS_REAL, "only the stand-in notes how many servers were ready");
     for (int host : ALL) {
       assertThat(laptop.hosts.exec(host, "cat", "/var/lib/rancher/k3s/begun").expect(0).out())
-          .isEqualTo(host - 1 + " were ready\n");
+          .matches((host == 1 ? "0" : "[12]") + " were ready\n");
     }
   }
 

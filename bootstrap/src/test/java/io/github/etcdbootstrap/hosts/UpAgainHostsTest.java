@@ -256,18 +256,17 @@ class UpAgainHostsTest {
     assertThat(laptop.onTerminal("yes", "up", "--k3s").expect(FAILED).out())
         .contains(
             Phrases.INSTALL_K3S_NOW + "? " + Phrases.YES_OR_NO + ":",
-            TestHosts.name(2) + ": error: " + Phrases.K3S_COULD_NOT_BE_INSTALLED,
-            "seen: https://get.k3s.io " + Phrases.IS_NOT_REACHED,
-            "do: " + Phrases.CHECK_ITS_INTERNET_CONNECTION)
-        .containsPattern(READY.formatted(1));
-    laptop.hosts.shell(3, "! test -e /etc/init.d/k3s").expect(0);
+            "error: " + TestHosts.name(2) + ": K3s v1.35.1+k3s1 " + Phrases.COULD_NOT_BE_DOWNLOADED)
+        .containsPattern(READY.formatted(1))
+        .containsPattern(READY.formatted(3));
+    laptop.hosts.shell(2, "! test -e /etc/init.d/k3s").expect(0);
 
     // An installer leaves this state if it is interrupted after it has written the service.
     laptop.hosts.shell(1, "rc-service k3s stop && rc-update del k3s default").expect(0);
     laptop.hosts.shell(2, "rm /run/offline").expect(0);
     assertThat(laptop.onTerminal("yes", "up", "--k3s").expect(0).out())
         .contains(Phrases.BRINGING_BACK_K3S_SERVER + " " + TestHosts.name(1))
-        .containsPattern(READY.formatted(3));
+        .containsPattern(READY.formatted(2));
     for (int host : new int[] {1, 2, 3}) {
       laptop.hosts.shell(host, "rc-service k3s status && rc-update show | grep k3s").expect(0);
     }

@@ -45,6 +45,7 @@ import io.github.etcdbootstrap.owner.up.k3s.CheckK3sAddress;
 import io.github.etcdbootstrap.owner.up.k3s.CheckK3sInput;
 import io.github.etcdbootstrap.owner.up.k3s.CheckK3sOptions;
 import io.github.etcdbootstrap.owner.up.k3s.InstallK3s;
+import io.github.etcdbootstrap.owner.up.k3s.K3sDownloads;
 import io.github.etcdbootstrap.owner.up.k3s.K3sRequest;
 import io.github.etcdbootstrap.owner.up.k3s.Kubeconfig;
 import io.github.etcdbootstrap.owner.up.k3s.MeetK3sNeeds;
@@ -209,6 +210,7 @@ record UpSteps(
         fleet ->
             new CheckAgents(context, k3s(), options.agents())
                 .changes(fleet)
+                .then(SetUpAgents.download(context, k3s()))
                 .then(SetUpAgents.together(context, k3s()))
                 .then(SetUpAgents.inTurn(context, k3s()));
     Predicate<Fleet> areOptionsAccepted = fleet -> !fleet.failures().include(Subject.TYPED_OPTIONS);
@@ -294,6 +296,7 @@ record UpSteps(
                 Subject.K3S_AGENTS,
                 work,
                 new UndoK3sTrials(context, AGENT),
+                SetUpAgents.download(context, k3s()),
                 SetUpAgents.together(context, k3s()),
                 renewal::expired,
                 SetUpAgents.inTurn(context, k3s()),
@@ -343,6 +346,8 @@ record UpSteps(
   /** Returns the steps after the last pass, also after one that refused to go on. */
   List<Stage> atEnd() {
     return List.of(
+        Stage.of(
+            Subject.OTHER, "deleting downloads of K3s", new K3sDownloads(view())::removeLeftovers),
         Stage.of(
             Subject.OTHER,
             "finishing the lockout",

@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.Map;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -123,17 +122,6 @@ class K3sScriptTest {
     assertThat(ended.out()).contains("whose supervisor has died");
   }
 
-  /** Root must not work in a folder that its owner could change meanwhile. */
-  @Test
-  void removesOnlyItsOwnLeftoversOfTheInstaller() throws IOException {
-    Assumptions.assumeTrue(Files.getAttribute(host, "unix:uid").equals(0), "needs root");
-    Files.createDirectory(host.resolve("tmp/k3s-install.own"));
-    Path others = Files.createDirectory(host.resolve("tmp/k3s-install.other"));
-    Files.setAttribute(others, "unix:uid", 65534);
-    run("true");
-    assertThat(host.resolve("tmp").toFile().list()).containsExactly("k3s-install.other");
-  }
-
   /** K3s still lists the node of a dead card as ready for a while. */
   @Test
   void waitsUntilThisMachineItselfHasReported() throws IOException {
@@ -158,13 +146,12 @@ class K3sScriptTest {
     assertThat(ended.out()).contains("waiting for its node to be ready (");
   }
 
-  /** `curl -s | sh` succeeds even if nothing was downloaded. */
   @Test
-  void reportsAMissingInstaller() throws IOException {
+  void reportsAnInstallerThatHasDoneNothing() throws IOException {
     nodeAt("127.0.0.1");
     Commands.Outcome ended = run("true");
     assertThat(ended.exit()).isEqualTo(1);
-    assertThat(ended.out()).isEqualTo("https://get.k3s.io is not reached: nothing was installed");
+    assertThat(ended.out()).isEqualTo("K3s' installer has written no service");
     assertThat(run("echo '[ERROR]  Download failed'; exit 5").exit()).isEqualTo(1);
   }
 

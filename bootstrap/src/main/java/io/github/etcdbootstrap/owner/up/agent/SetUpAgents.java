@@ -17,6 +17,7 @@ import io.github.etcdbootstrap.owner.up.gate.K3sGate;
 import io.github.etcdbootstrap.owner.up.gate.K3sState;
 import io.github.etcdbootstrap.owner.up.host.K3sService;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.k3s.K3sDownloads;
 import io.github.etcdbootstrap.owner.up.k3s.K3sRequest;
 import io.github.etcdbootstrap.owner.up.k3s.K3sSettings;
 import io.github.etcdbootstrap.owner.up.k3s.MeetK3sNeeds;
@@ -62,15 +63,42 @@ public record SetUpAgents(UpContext context, K3sRequest request, boolean isRollo
     return new SetUpAgents(context, request, true);
   }
 
+  /** Lets all agents that need K3s download it. One whose download fails is left out after that. */
+  public static FleetStep download(UpContext context, K3sRequest request) {
+    return fleet -> {
+      List<ReachedHost> lacking =
+          usable(fleet).stream().filter(host -> needsInstallation(host, fleet)).toList();
+      Optional<K3sVersion> version = fleet.nodes().oldestVersion();
+      if (lacking.isEmpty() || version.isEmpty() || request.files().isPresent()) {
+        return Changes.NONE;
+      }
+      return Changes.of(List.of(), any -> download(context, lacking, version.get(), fleet));
+    };
+  }
+
+  private static Changes download(
+      UpContext context, List<ReachedHost> agents, K3sVersion version, Fleet fleet) {
+    Map<ReachedHost, HostFailure> failures =
+        new K3sDownloads(context.view()).fetch(agents, version);
+    Changes failed =
+        Changes.together(K3sDownloads.failing(agents, failures)).ifFailed(any -> advice(context));
+    return Changes.found(fleet.lookAgain(agents)).then(any -> failed);
+  }
+
+  private static String advice(UpContext context) {
+    return "Some agents of K3s need attention. Once that is fixed:\n  " + context.next();
+  }
+
+  private static List<ReachedHost> usable(Fleet fleet) {
+    return fleet.survey(HostRole.AGENT).hosts().stream()
+        .filter(host -> !fleet.hasK3sFailed(host))
+        .filter(host -> fleet.isForecast() || !host.report().isInMemory())
+        .toList();
+  }
+
   @Override
   public Changes changes(Fleet fleet) {
-    List<ReachedHost> agents =
-        fleet.survey(HostRole.AGENT).hosts().stream()
-            .filter(
-                host ->
-                    !fleet.hasK3sFailed(host)
-                        && (fleet.isForecast() || !host.report().isInMemory()))
-            .toList();
+    List<ReachedHost> agents = usable(fleet);
 
     List<ReachedHost> restarting =
         agents.stream()
@@ -80,9 +108,7 @@ public record SetUpAgents(UpContext context, K3sRequest request, boolean isRollo
         (isRollout
                 ? gate(fleet).rollout(restarting.stream(), host -> restart(host, fleet))
                 : repairs(agents, restarting, fleet))
-            .ifFailed(
-                any ->
-                    "Some agents of K3s need attention. Once that is fixed:\n  " + context.next());
+            .ifFailed(any -> advice(context));
     return agents.stream().allMatch(host -> fleet.nodes().node(host).isPresent())
         ? changes
         : changes.leadingToMore();
@@ -165,7 +191,9 @@ public record SetUpAgents(UpContext context, K3sRequest request, boolean isRollo
         .files()
         .ifPresent(files -> files.copyToAgent(host, request.line(), version, context.view()));
     context.view().step(host.destination(), "installing the K3s agent");
-    start(host, fleet, permit, K3sAction.installAgent(request.line().upgrade(version, options)));
+    K3sAction action =
+        K3sAction.installAgent(request.line().upgrade(version, options).withoutInternet());
+    start(host, fleet, permit, request.files().isPresent() ? action : action.from(version));
   }
 
   private void start(ReachedHost host, Fleet fleet, K3sGate.Permit permit, K3sAction action) {

@@ -1,6 +1,7 @@
 package io.github.etcdbootstrap.owner.up.gate;
 
 import io.github.etcdbootstrap.core.k3s.InstallLine;
+import io.github.etcdbootstrap.core.k3s.K3sVersion;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 
 /**
@@ -8,13 +9,23 @@ import io.github.etcdbootstrap.owner.up.host.ReachedHost;
  * only {@link K3sGate} takes one.
  *
  * @param version the version in which the node has to be ready; empty for any
+ * @param download the version that is first moved into place from the staging folder; may be empty
  */
-public record K3sAction(String name, String argument, String version) {
+public record K3sAction(String name, String argument, String version, String download) {
   public static final K3sAction START = new K3sAction("start", "", "");
   public static final K3sAction RESTART = new K3sAction("restart", "", "");
   public static final K3sAction RENEW = new K3sAction("renew", "", "");
   static final K3sAction AWAIT = new K3sAction("await", "", "");
   static final K3sAction CHECK = new K3sAction("check", "", "");
+
+  private K3sAction(String name, String argument, String version) {
+    this(name, argument, version, "");
+  }
+
+  /** Returns the same action with the files that the host has downloaded. */
+  public K3sAction from(K3sVersion downloaded) {
+    return new K3sAction(name, argument, version, downloaded.toString());
+  }
 
   /**
    * Runs the command that the owner has seen: K3s' installer, or the next step that a host has

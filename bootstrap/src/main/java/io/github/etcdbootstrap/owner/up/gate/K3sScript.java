@@ -30,7 +30,7 @@ import java.util.stream.Collectors;
  * @param service `k3s` or `k3s-agent`
  */
 record K3sScript(ReachedHost host, String service, Progress view) {
-  /** Time for a download over a slow line and a first start on a slow card. */
+  /** Time for a first start on a slow card. */
   private static final Duration LONGEST = Duration.ofHours(2);
 
   private static final Duration CHECK_TIMEOUT = Duration.ofMinutes(3);
@@ -55,13 +55,8 @@ record K3sScript(ReachedHost host, String service, Progress view) {
               "[Rr]ead-only file system",
               "its card is failing: try `host reboot` for it, and replace the card if that does not help"),
           Map.entry(
-              "Download failed",
-              "check that it can reach github.com and that this version of K3s exists, then run the"
-                  + " same command again"),
-          Map.entry(
-              "is not reached|unable to select packages|temporary error|network error",
-              "check its Internet connection, then run the same command again; or copy the files of"
-                  + " K3s to it: --k3s-airgap FOLDER"),
+              "its download of K3s .* is gone",
+              "let no other `up` run meanwhile, then run the same command again"),
           Map.entry(
               "Node password rejected",
               "K3s still expects the old card of this Pi. Delete that entry, then run the same"
@@ -87,7 +82,7 @@ record K3sScript(ReachedHost host, String service, Progress view) {
    */
   private static final String STEP = "\\[INFO] +";
 
-  private static final String WAIT = "\\d+ MB of K3s downloaded|waiting for its node .*";
+  private static final String WAIT = "waiting for its node .*";
 
   /** The script reports this if K3s runs, but gets no further. */
   private static final String STALLED = "stalled yes";
@@ -98,7 +93,8 @@ record K3sScript(ReachedHost host, String service, Progress view) {
             .filter(K3sService::isAgent)
             .map(agent -> agent.folder().value())
             .orElse("");
-    return HostScript.K3S.call(action.name(), action.argument(), action.version(), service, folder);
+    return HostScript.K3S.call(
+        action.name(), action.argument(), action.version(), service, folder, action.download());
   }
 
   /**
@@ -179,7 +175,7 @@ record K3sScript(ReachedHost host, String service, Progress view) {
   private String remedy(boolean isInstalled, String all, String last) {
     Optional<String> known = KnownReasons.remedy(all);
     if (known.isPresent() && !isInstalled && !last.matches("(?s).*(No space left|Read-only).*")) {
-      return known.get() + "; or copy the files of K3s to it: --k3s-airgap FOLDER";
+      return known.get();
     }
     return REMEDIES.stream()
         .filter(way -> Pattern.compile(way.getKey()).matcher(last).find())

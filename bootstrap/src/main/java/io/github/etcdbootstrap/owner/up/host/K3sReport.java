@@ -187,4 +187,13 @@ public final class K3sReport {
                             Instant.ofEpochSecond(Long.parseLong(parts[0])),
                             Long.parseLong(parts[1])))));
   }
+
+  /** Returns true if anything is in the staging folder for downloads of K3s. */
+  public boolean hasDownload() {
+    return lines.has(LookKey.K3S_DOWNLOAD);
+  }
+
+  public boolean hasDownloaded(K3sVersion version) {
+    return lines.all(LookKey.K3S_DOWNLOAD).contains(version.toString());
+  }
 }

@@ -66,8 +66,7 @@ public record BringBackK3s(UpContext context, K3sRequest request) implements Fle
     }
     Map<ReachedHost, String> commands = installation.commands(prepared);
     // K3s' keys exist, so no server has to wait for another.
-    Stream<HostChange> changes =
-        ready.stream().map(host -> installation.change(host, commands)).map(this::curable);
+    Stream<HostChange> changes = installation.starts(ready, commands).all().map(this::curable);
     return installation
         .completing(Changes.together(changes))
         .thenRun(() -> installation.requirePrepared(prepared));

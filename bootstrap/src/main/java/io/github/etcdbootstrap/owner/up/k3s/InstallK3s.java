@@ -9,6 +9,7 @@ import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.step.Changes;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.FleetStep;
+import io.github.etcdbootstrap.owner.up.step.HostChange;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 import io.github.etcdbootstrap.owner.up.volumes.VolumeSettings;
 import java.util.ArrayList;
@@ -29,7 +30,7 @@ public record InstallK3s(UpContext context, K3sRequest request, Predicate<Fleet>
     implements FleetStep {
   static final String COPIES =
       "K3s' volumes will then be copied to other Pis every night. To do without, add: --volume-copies off";
-  static final String QUESTION = "Install K3s now, on one Pi at a time?";
+  static final String QUESTION = "Install K3s now?";
 
   @Override
   public Changes changes(Fleet fleet) {
@@ -64,13 +65,24 @@ public record InstallK3s(UpContext context, K3sRequest request, Predicate<Fleet>
     if (commands.keySet().stream().anyMatch(host -> fleet.nodes().server(host).isEmpty())) {
       installation.lines().difference().ifPresent(context.view()::say);
     }
-    Stream<ReachedHost> hosts =
-        commands.isEmpty() || !isConfirmed(fleet)
-            ? Stream.of()
-            : prepared.stream().map(HostResult::host);
-    return installation
-        .completing(Changes.inTurn(hosts.map(host -> installation.change(host, commands))))
+    List<ReachedHost> hosts = List.of();
+    if (!commands.isEmpty() && isConfirmed(fleet)) {
+      hosts = prepared.stream().map(HostResult::host).toList();
+    }
+    ServerStarts starts = installation.starts(hosts, commands);
+    List<HostChange> inTurn =
+        isFirstInstallation(fleet) ? starts.founder().stream().toList() : starts.possible();
+    Changes rest = installation.withAdvice(Changes.together(starts.without(inTurn)));
+    Changes all = installation.completing(Changes.inTurn(inTurn.stream()).then(any -> rest));
+    // The new look shows the downloads, which have to be deleted if the first server fails.
+    return Changes.found(fleet.lookAgain(request.files().isEmpty() ? hosts : List.of()))
+        .then(any -> all)
         .then(after -> showNodes(after, installation.again()));
+  }
+
+  /** Nothing can go down then, so only the first server needs a turn of its own. */
+  private boolean isFirstInstallation(Fleet fleet) {
+    return fleet.nodes().all().isEmpty() && !isRestored.test(fleet);
   }
 
   /** Prepares the hosts, and again those whose deployments the owner then gives up. */
@@ -106,7 +118,7 @@ public record InstallK3s(UpContext context, K3sRequest request, Predicate<Fleet>
     String when = isAgreed ? "Installing K3s on " : unagreed;
     hosts.forEach(
         (line, names) ->
-            view.say(when + String.join(", then ", names) + ":\n  " + SecretOptions.hide(line)));
+            view.say(when + String.join(", ", names) + ":\n  " + SecretOptions.hide(line)));
   }
 
   /** Asks the owner, and turns the copies of volumes on with the first server. */

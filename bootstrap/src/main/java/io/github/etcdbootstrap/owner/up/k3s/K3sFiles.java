@@ -38,7 +38,7 @@ public record K3sFiles(OwnersFolder folder) {
   private static final int LONGEST = 300;
   private static final Duration TRANSFER_TIMEOUT = Duration.ofHours(1);
 
-  private static final HostPath PROGRAM = HostPath.of("/usr/local/bin/k3s");
+  static final HostPath PROGRAM = HostPath.of("/usr/local/bin/k3s");
 
   private static final String INSTALLER = "install.sh";
   private static final String RELEASES =
@@ -159,8 +159,7 @@ public record K3sFiles(OwnersFolder folder) {
     String program = program(host.identity().architecture().orElseThrow());
     String checked = PROGRAM + ".new";
     copyTo(host, program, "755", checked, progress);
-    Optional<K3sVersion> version =
-        K3sVersion.in(host.run(HostScript.K3S_VERSION.call("file", checked)).out());
+    Optional<K3sVersion> version = versionOf(host, HostPath.of(checked));
     if (!version.equals(Optional.of(servers))) {
       host.deleteLeftover(HostPath.of(checked), progress);
       throw new HostFailure(
@@ -178,6 +177,11 @@ public record K3sFiles(OwnersFolder folder) {
         "K3s cannot be moved to " + PROGRAM,
         "check whether its card is full or worn out, then run the same command again");
     copyTo(host, line, progress);
+  }
+
+  /** Returns the version of a program on a host; empty if it is no K3s that runs there. */
+  static Optional<K3sVersion> versionOf(ReachedHost host, HostPath program) {
+    return K3sVersion.in(host.run(HostScript.K3S_VERSION.call("file", program.value())).out());
   }
 
   private void copyTo(ReachedHost host, String name, String mode, String to, Progress progress) {

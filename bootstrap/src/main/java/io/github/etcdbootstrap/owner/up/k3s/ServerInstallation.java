@@ -4,6 +4,7 @@ import io.github.etcdbootstrap.core.k3s.InstallLine;
 import io.github.etcdbootstrap.core.k3s.K3sVersion;
 import io.github.etcdbootstrap.core.k3s.ServerSettings;
 import io.github.etcdbootstrap.core.message.Message;
+import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.owner.up.gate.K3sAction;
 import io.github.etcdbootstrap.owner.up.gate.K3sGate;
 import io.github.etcdbootstrap.owner.up.host.HostResult;
@@ -25,8 +26,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Prepares hosts for K3s, and installs it on one at a time: the first server creates the keys of
- * K3s, which the others have to find in the datastore.
+ * Prepares hosts for K3s, lets them download it, and installs it.
  *
  * @param fleet the hosts before any of that
  */
@@ -137,8 +137,55 @@ record ServerInstallation(UpContext context, K3sRequest request, Fleet fleet) {
     return !words.isEmpty() && !words.subList(1, words.size()).equals(lines().of(host).arguments());
   }
 
+  /** Lets the hosts download K3s, and returns the change for each. */
+  ServerStarts starts(List<ReachedHost> hosts, Map<ReachedHost, String> commands) {
+    List<ReachedHost> lacking =
+        hosts.stream().filter(host -> needsDownload(host, commands)).toList();
+    if (lacking.isEmpty()) {
+      return new ServerStarts(
+          hosts.stream().map(host -> change(host, commands, Optional.empty())).toList(), List.of());
+    }
+    K3sVersion version = version(hosts, lacking);
+    Map<ReachedHost, HostFailure> failures =
+        new K3sDownloads(context.view()).fetch(lacking, version);
+    List<HostChange> possible = new ArrayList<>();
+    for (ReachedHost host : hosts) {
+      if (!failures.containsKey(host)) {
+        possible.add(
+            change(
+                host, commands, lacking.contains(host) ? Optional.of(version) : Optional.empty()));
+      }
+    }
+    return new ServerStarts(possible, K3sDownloads.failing(hosts, failures).toList());
+  }
+
+  private boolean needsDownload(ReachedHost host, Map<ReachedHost, String> commands) {
+    return request.files().isEmpty()
+        && commands.getOrDefault(host, "").contains(lines().of(host).toString());
+  }
+
+  /**
+   * Chooses one version for all. A server of an interrupted run decides, even if K3s does not list
+   * it yet.
+   */
+  private K3sVersion version(List<ReachedHost> hosts, List<ReachedHost> lacking) {
+    InstallLine line = lines().of(lacking.get(0));
+    for (ReachedHost host : hosts) {
+      if (line.version().isEmpty()
+          && host.report().k3s().isInstalled()
+          && !lacking.contains(host)) {
+        Optional<K3sVersion> installed = K3sFiles.versionOf(host, K3sFiles.PROGRAM);
+        if (installed.isPresent()) {
+          return installed.get();
+        }
+      }
+    }
+    return K3sDownloads.versionOf(line, lacking);
+  }
+
   /** Runs the command of a host, or only waits for its node if it needs none. */
-  HostChange change(ReachedHost host, Map<ReachedHost, String> commands) {
+  private HostChange change(
+      ReachedHost host, Map<ReachedHost, String> commands, Optional<K3sVersion> download) {
     K3sGate gate = K3sGate.of(context, fleet).exempt(K3sGate.Exemption.AGREED);
     if (!commands.containsKey(host)) {
       return new HostChange(host, "", () -> gate.await(host))
@@ -150,15 +197,29 @@ record ServerInstallation(UpContext context, K3sRequest request, Fleet fleet) {
             () -> {
               new NewCards(context, fleet).admit(host);
               context.view().step(host.destination(), "installing K3s");
-              gate.permit(host).run(K3sAction.install(commands.get(host)));
+              gate.permit(host).run(action(host, commands.get(host), download));
             })
         .shownAs("", "installed K3s");
   }
 
+  private K3sAction action(ReachedHost host, String command, Optional<K3sVersion> download) {
+    if (download.isEmpty()) {
+      return K3sAction.install(command);
+    }
+    InstallLine line = lines().of(host);
+    return K3sAction.install(command.replace(line.toString(), line.withoutInternet().toString()))
+        .from(download.get());
+  }
+
+  /** Says what to do after a host has failed. */
+  Changes withAdvice(Changes changes) {
+    return changes.ifFailed(
+        any -> "K3s is not running on all Pis yet. Once that is fixed:\n  " + again());
+  }
+
   /** Adds what follows the installation, whether it succeeds or fails. */
   Changes completing(Changes installation) {
-    return installation
-        .ifFailed(any -> "K3s is not running on all Pis yet. Once that is fixed:\n  " + again())
+    return withAdvice(installation)
         .then(
             after -> {
               List<ReachedHost> servers =

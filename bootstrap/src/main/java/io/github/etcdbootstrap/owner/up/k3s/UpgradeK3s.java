@@ -1,6 +1,5 @@
 package io.github.etcdbootstrap.owner.up.k3s;
 
-import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.k3s.InstallLine;
 import io.github.etcdbootstrap.core.k3s.K3sNode;
 import io.github.etcdbootstrap.core.k3s.K3sVersion;
@@ -8,21 +7,17 @@ import io.github.etcdbootstrap.core.k3s.ServerSettings;
 import io.github.etcdbootstrap.core.k3s.UnfinishedUpgrade;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.text.BadInput;
-import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.owner.up.gate.K3sAction;
 import io.github.etcdbootstrap.owner.up.gate.K3sGate;
 import io.github.etcdbootstrap.owner.up.host.Job;
-import io.github.etcdbootstrap.owner.up.host.KnownReasons;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.host.StepFailure;
-import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import io.github.etcdbootstrap.owner.up.step.Changes;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.FleetStep;
 import io.github.etcdbootstrap.owner.up.step.HostChange;
 import io.github.etcdbootstrap.owner.up.step.HostRole;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -42,7 +37,6 @@ import java.util.stream.Stream;
  */
 public record UpgradeK3s(UpContext context, K3sRequest request, FleetStep agents)
     implements FleetStep {
-  private static final Duration QUERY_TIMEOUT = Duration.ofMinutes(5);
 
   @Override
   public Changes changes(Fleet fleet) {
@@ -84,9 +78,7 @@ public record UpgradeK3s(UpContext context, K3sRequest request, FleetStep agents
   }
 
   private Changes begin(Fleet fleet) {
-    InstallLine line = request.line();
-    K3sVersion target =
-        line.version().orElseGet(() -> newestOf(fleet.hosts().get(0), line.channel()));
+    K3sVersion target = K3sDownloads.versionOf(request.line(), fleet.hosts());
     requireNotOlder(target, fleet);
     String older =
         older(fleet, target).entrySet().stream()
@@ -122,14 +114,26 @@ public record UpgradeK3s(UpContext context, K3sRequest request, FleetStep agents
 
   /** Names the agents that the same run upgrades, for the question. */
   private static String agentsAfter(Fleet fleet, K3sVersion target) {
-    List<String> names = new ArrayList<>();
+    String names =
+        olderAgents(fleet, target).stream()
+            .map(
+                agent ->
+                    "%s (%s)"
+                        .formatted(
+                            agent.label(), agent.report().k3s().agentVersion().orElseThrow()))
+            .collect(Collectors.joining(", "));
+    return names.isEmpty() ? "" : ", then on " + names;
+  }
+
+  private static List<ReachedHost> olderAgents(Fleet fleet, K3sVersion target) {
+    List<ReachedHost> agents = new ArrayList<>();
     for (ReachedHost agent : fleet.survey(HostRole.AGENT).hosts()) {
       Optional<K3sVersion> running = agent.report().k3s().agentVersion();
       if (running.isPresent() && running.get().isOlderThan(target)) {
-        names.add("%s (%s)".formatted(agent.label(), running.get()));
+        agents.add(agent);
       }
     }
-    return names.isEmpty() ? "" : ", then on " + String.join(", ", names);
+    return agents;
   }
 
   /**
@@ -138,13 +142,40 @@ public record UpgradeK3s(UpContext context, K3sRequest request, FleetStep agents
    */
   private Changes from(K3sVersion oldest, K3sVersion target, Fleet fleet) {
     K3sVersion step =
-        oldest.skipsMinorTo(target) ? newestOf(fleet.hosts().get(0), oldest.nextChannel()) : target;
+        oldest.skipsMinorTo(target)
+            ? K3sDownloads.newestOf(oldest.nextChannel(), fleet.hosts())
+            : target;
     return (agentsTooOldFor(fleet, step).isEmpty() ? Changes.NONE : agents.changes(fleet))
+        .then(now -> download(now, step, step.equals(target)))
         .then(now -> upgrade(now, step))
         .then(now -> step.equals(target) ? Changes.NONE : from(step, target, now));
   }
 
-  private Changes upgrade(Fleet fleet, K3sVersion step) {
+  /**
+   * Downloads a step on all hosts before the first server goes down. No server waits for an agent
+   * whose download fails: that one tries again in its own turn.
+   */
+  private Changes download(Fleet fleet, K3sVersion step, boolean isLast) {
+    requireAgentsCanFollow(fleet, step);
+    List<ReachedHost> servers = List.copyOf(older(fleet, step).keySet());
+    List<ReachedHost> following = isLast ? olderAgents(fleet, step) : List.of();
+    List<ReachedHost> all = Stream.concat(servers.stream(), following.stream()).toList();
+    Map<ReachedHost, HostFailure> failures = new K3sDownloads(context.view()).fetch(all, step);
+    for (ReachedHost agent : following) {
+      if (failures.containsKey(agent)) {
+        context.view().warning(failures.get(agent).problem().cause());
+      }
+    }
+    Changes refused = Changes.together(K3sDownloads.failing(servers, failures));
+    return Changes.found(fleet.lookAgain(all))
+        .then(any -> refused.ifFailed(host -> continuation()));
+  }
+
+  private String continuation() {
+    return "The upgrade of K3s is not complete. To continue: " + context.next().again(Stream.of());
+  }
+
+  private void requireAgentsCanFollow(Fleet fleet, K3sVersion step) {
     String left = agentsTooOldFor(fleet, step);
     if (!left.isEmpty()) {
       throw new HostFailure(
@@ -152,16 +183,16 @@ public record UpgradeK3s(UpContext context, K3sRequest request, FleetStep agents
           "upgrade K3s there, or remove it: %s. Then run the same command again"
               .formatted(context.next().of(new Job.RemovalJob("NAME"))));
     }
+  }
+
+  private Changes upgrade(Fleet fleet, K3sVersion step) {
     K3sGate gate = K3sGate.of(context, fleet).exempt(K3sGate.Exemption.AGREED);
     return gate.rollout(
             older(fleet, step).keySet().stream(),
             host ->
                 new HostChange(host, "upgrade K3s", () -> gate.permit(host).run(action(host, step)))
                     .shownAs("upgrading K3s to " + step, "upgraded K3s to " + step))
-        .ifFailed(
-            any ->
-                "The upgrade of K3s is not complete. To continue: "
-                    + context.next().again(Stream.of()));
+        .ifFailed(any -> continuation());
   }
 
   private static String agentsTooOldFor(Fleet fleet, K3sVersion servers) {
@@ -171,20 +202,6 @@ public record UpgradeK3s(UpContext context, K3sRequest request, FleetStep agents
         .filter(agent -> agent.version().filter(own -> own.isTooOldFor(servers)).isPresent())
         .map(agent -> "%s (%s)".formatted(agent.name(), agent.version().orElseThrow()))
         .collect(Collectors.joining(", "));
-  }
-
-  private static K3sVersion newestOf(ReachedHost host, String channel) {
-    Commands.Outcome answer =
-        host.run(HostScript.K3S_VERSION.call("channel", channel).within(QUERY_TIMEOUT));
-    String release = answer.out().strip().replace("%2B", "+").replaceFirst("(?s).*/", "");
-    return K3sVersion.read(release)
-        .orElseThrow(
-            () ->
-                new HostFailure(
-                    "%s cannot find the newest K3s of the channel %s: %s"
-                        .formatted(host.label(), channel, SafeText.text(answer.reason(), 1000)),
-                    KnownReasons.remedy(answer.reason()).orElse("fix that")
-                        + "; or name a version: --k3s-version"));
   }
 
   /**
@@ -201,6 +218,7 @@ public record UpgradeK3s(UpContext context, K3sRequest request, FleetStep agents
     }
     List<String> words =
         ServerSettings.ServiceArguments.words(host.read(ServerSettings.SERVICE_CONF), script);
-    return K3sAction.upgrade(request.line().upgrade(version, words.stream().skip(1).toList()));
+    InstallLine line = request.line().upgrade(version, words.stream().skip(1).toList());
+    return K3sAction.upgrade(line.withoutInternet()).from(version);
   }
 }

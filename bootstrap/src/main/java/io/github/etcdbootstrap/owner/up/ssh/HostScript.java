@@ -38,6 +38,7 @@ public enum HostScript {
   INSTALL(Reads.WITHOUT_ARGUMENTS),
   JAVA(Reads.NEVER),
   K3S("check"),
+  K3S_DOWNLOAD(Reads.NEVER),
   K3S_FOLDER(Reads.ALWAYS),
   K3S_NEEDS(Layout.K3S_NEEDS, "check"),
   K3S_READY(SharedAddress.CHECK, Reads.ALWAYS),
@@ -121,7 +122,8 @@ public enum HostScript {
 
   /** Returns whether its output has the reason for a failure, and never a file's content. */
   boolean printsErrorsAsOutput() {
-    return EnumSet.of(INSTALL, JAVA, K3S, K3S_NEEDS, NODE, PROGRAM, ROTATE, UPDATE).contains(this);
+    return EnumSet.of(INSTALL, JAVA, K3S, K3S_DOWNLOAD, K3S_NEEDS, NODE, PROGRAM, ROTATE, UPDATE)
+        .contains(this);
   }
 
   boolean onlyReads(List<String> arguments) {

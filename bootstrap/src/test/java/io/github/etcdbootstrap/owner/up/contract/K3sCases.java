@@ -5,9 +5,11 @@ import static io.github.etcdbootstrap.owner.up.ssh.HostScript.ADDRESS;
 import static io.github.etcdbootstrap.owner.up.ssh.HostScript.ETCDCTL;
 import static io.github.etcdbootstrap.owner.up.ssh.HostScript.FILE;
 import static io.github.etcdbootstrap.owner.up.ssh.HostScript.K3S;
+import static io.github.etcdbootstrap.owner.up.ssh.HostScript.K3S_DOWNLOAD;
 import static io.github.etcdbootstrap.owner.up.ssh.HostScript.K3S_READY;
 import static io.github.etcdbootstrap.owner.up.ssh.HostScript.K3S_SERVICE;
 import static io.github.etcdbootstrap.owner.up.ssh.HostScript.K3S_TRIAL;
+import static io.github.etcdbootstrap.owner.up.ssh.HostScript.K3S_VERSION;
 import static io.github.etcdbootstrap.owner.up.ssh.HostScript.KUBECTL;
 import static io.github.etcdbootstrap.owner.up.ssh.HostScript.LOOK;
 import static io.github.etcdbootstrap.owner.up.ssh.HostScript.NODE;
@@ -31,6 +33,7 @@ record K3sCases(Contract on) {
         new Case("K3s ends", this::ends),
         new Case("K3s crashes", this::crashes),
         new Case("K3s waits", this::waits),
+        new Case("download", this::download),
         new Case("agent", this::agent),
         new Case("shared address", this::address),
         new Case("token", this::token));
@@ -72,7 +75,10 @@ record K3sCases(Contract on) {
             ModelK3s.AUDIT_OPTION + "/srv/audit.yaml");
     on.expect(2, K3S_TRIAL.call("begin", "/etc/init.d/k3s"), 0);
     on.expect(
-        2, K3S.call("upgrade", line.toString(), "", "k3s", ""), NOT_READY, "K3s keeps exiting: .+");
+        2,
+        K3S.call("upgrade", line.withoutInternet().toString(), "", "k3s", ""),
+        NOT_READY,
+        "K3s keeps exiting: .+");
     on.look(2, "k3s-runs yes", "k3s-respawns yes");
     on.expect(2, server("check"), NOT_READY, "K3s has exited: .+");
     on.write(
@@ -106,6 +112,23 @@ record K3sCases(Contract on) {
     on.expect(3, K3S_TRIAL.call("undo"), 0);
     on.await(3, server("check"), 0);
     on.expect(3, K3S_TRIAL.call("end"), 0);
+  }
+
+  private void download() {
+    String version = ModelFleets.K3S_VERSION;
+    HostCall place = K3S.call("restart", "", "", "k3s", "", version);
+    on.write(2, "/run/offline", "yes");
+    on.expect(2, K3S_DOWNLOAD.call(version), 1, "cannot download https://get.k3s.io");
+    on.look(2, "!k3s-download .*");
+    on.expect(2, place, 1, "its download of K3s .* is gone");
+    on.expect(2, FILE.call("delete", "/run/offline"), 0);
+    on.expect(2, K3S_DOWNLOAD.call("v1.35.1+k3s1"), 0);
+    on.look(2, "k3s-download v1.35.1.k3s1");
+    on.expect(2, K3S_VERSION.call("file", "/usr/local/bin/k3s"), 0, "k3s version v1.34.3.k3s1.*");
+    on.expect(2, place, 1, "its download of K3s .* is gone");
+    on.expect(2, K3S_DOWNLOAD.call(version), 0);
+    on.expect(2, place, 0);
+    on.look(2, "!k3s-download .*");
   }
 
   private void agent() {

@@ -33,7 +33,7 @@ class UpK3sInstallTest {
         .type("up --k3s", "no")
         .expect(0)
         .says(
-            "Next, on x-k3s-m-1, then x-k3s-m-2, then x-k3s-m-3:\n  " + InstallLine.USUAL,
+            "Next, on x-k3s-m-1, x-k3s-m-2, x-k3s-m-3:\n  " + InstallLine.USUAL,
             "fetches the kubeconfig");
     fleet.type("up --k3s").expect(0).says(COPIES).neverSays("Once etcd is up");
 
@@ -57,7 +57,7 @@ class UpK3sInstallTest {
   }
 
   @Test
-  void asksOnceAndInstallsOnOneHostAtATime() {
+  void asksOnceAndInstallsOnEachHost() {
 
     ModelRun run =
         fleet
@@ -96,22 +96,21 @@ class UpK3sInstallTest {
   }
 
   @Test
-  void stopsAtTheFirstFailureAndContinuesThere() {
-    fleet.pi(2).answer("k3s install.*", 1, "[INFO]  Downloading binary\n[ERROR]  Download failed");
-
-    fleet
-        .type(INSTALL)
-        .expect(ExitCode.FAILED)
-        .says("seen: [ERROR]  Download failed", "can reach github.com");
-    assertThat(fleet.pi(3).k3s().isInstalled()).isFalse();
-
-    fleet.observers.clear();
+  void aFailedDownloadStopsOnlyThatPiAndTheNextRunContinuesThere() {
+    fleet.pi(1).write("/run/offline", "yes");
+    ModelRun failed =
+        fleet
+            .type(INSTALL)
+            .expect(ExitCode.FAILED)
+            .says("x-k3s-m-1: K3s v1.34.3+k3s1 could not be downloaded", "can reach github.com");
+    assertThat(failed.pisOf(STARTS)).containsExactly(2, 3);
+    fleet.pi(1).delete("/run/offline");
     fleet
         .pi(1)
         .answer("kubectl nodes.*", 0, "Welcome!\n/usr/local/bin/k3s\nNAME  STATUS\none   Ready");
     assertThat(
             fleet.type(INSTALL).expect(0).says("one   Ready").neverSays("Welcome!").pisOf(STARTS))
-        .containsExactly(2, 3);
+        .containsExactly(1);
   }
 
   /** The first server creates the keys that the others have to find. */

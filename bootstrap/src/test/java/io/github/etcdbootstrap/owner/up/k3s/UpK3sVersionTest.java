@@ -38,8 +38,8 @@ class UpK3sVersionTest {
 
     assertThat(run.calls(" snapshot|" + STARTS).get(0)).contains("snapshot");
     assertThat(run.pisOf(STARTS)).containsExactly(1, 2, 3, 1, 2, 3, 4);
-    assertThat(run.calls(STARTS).subList(0, 3))
-        .allMatch(call -> call.contains("VERSION=v1.35.3+k3s1"));
+    assertThat(run.calls(STARTS).subList(0, 3)).allMatch(call -> call.endsWith(" v1.35.3+k3s1"));
+    assertThat(run.pisOf("k3s-download v|" + STARTS)).startsWith(1, 2, 3, 1, 2, 3, 1, 2, 3, 4, 1);
     assertThat(fleet.pi(3).k3s().version()).isEqualTo("v1.36.1+k3s1");
     assertThat(fleet.pi(3).k3s().arguments()).contains("--disable=traefik");
   }

@@ -93,7 +93,8 @@ final class ModelConnection implements RemoteHost {
       return new Commands.Outcome(name, 0, script.get().strip(), "");
     } catch (ScriptExit e) {
       boolean isOnOutput =
-          Set.of(HostScript.K3S, HostScript.PROGRAM, HostScript.ROTATE).contains(call.script());
+          Set.of(HostScript.K3S, HostScript.K3S_DOWNLOAD, HostScript.PROGRAM, HostScript.ROTATE)
+              .contains(call.script());
       return new Commands.Outcome(
           name, e.code, isOnOutput ? e.getMessage() : "", isOnOutput ? "" : e.getMessage());
     }
@@ -181,10 +182,11 @@ final class ModelConnection implements RemoteHost {
       case GATE -> pi.member().gate();
       case INSTALL -> pi.system().install(!words.isEmpty());
       case JAVA -> pi.system().installJava();
-      case K3S -> k3s.run(word[0], word[1], word[2]);
+      case K3S -> k3s.run(word[0], word[1], word[2], words.size() > 5 ? word[5] : "");
       case K3S_FOLDER -> ModelK3s.DATA;
       case K3S_NEEDS -> k3s.needs(word[0]);
       case K3S_READY -> pi.sharedAddress().ready(!words.isEmpty());
+      case K3S_DOWNLOAD -> k3s.download(word[0]);
       case K3S_SERVICE -> k3s.service(word[0]);
       case K3S_SETTINGS -> k3s.settings();
       case K3S_TRIAL -> k3s.trial(word[0], word[1]);

@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 
 /** K3s on a Pi, as a server or an agent. It reads its files only when it starts. */
 public record ModelK3s(ModelPi pi) {
+  public static final String STAGING = "/usr/local/lib/etcd-bootstrap/k3s-download";
   public static final String DATA = "/var/lib/rancher/k3s";
   public static final String SETTINGS = "/etc/rancher/k3s";
   public static final String REGISTRIES = SETTINGS + "/registries.yaml";

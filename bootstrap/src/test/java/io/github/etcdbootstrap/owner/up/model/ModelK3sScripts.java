@@ -20,6 +20,8 @@ import java.util.stream.Stream;
 record ModelK3sScripts(ModelPi pi, ModelK3s k3s) {
   static final String TRIAL = "/etc/etcd-bootstrap/k3s-trial";
   static final String STOPPED = "/run/etcd-bootstrap/k3s-stopped";
+
+  private static final String OFFLINE = "/run/offline";
   private static final String FIRST_START = ModelK3s.SETTINGS + "/first-start";
   private static final String NEEDS_MET = "/etc/conf.d/k3s-needs";
   private static final String STABLE = "v1.34.3+k3s1";
@@ -68,8 +70,22 @@ record ModelK3sScripts(ModelPi pi, ModelK3s k3s) {
     return pi.has(NEEDS_MET) ? "" : "missing the service cgroups";
   }
 
+  String download(String version) {
+    pi.delete(ModelK3s.STAGING);
+    ScriptExit.unless(!pi.has(OFFLINE), "cannot download https://get.k3s.io");
+    pi.write(ModelK3s.STAGING + "/version", version);
+    return "";
+  }
+
   /** Runs the script `k3s`. */
-  String run(String action, String argument, String version) {
+  String run(String action, String argument, String version, String download) {
+    if (!download.isEmpty()) {
+      ScriptExit.unless(
+          pi.read(ModelK3s.STAGING + "/version").equals(download),
+          "its download of K3s %s is gone".formatted(download));
+      pi.write(ModelK3s.PROGRAM, download);
+      pi.delete(ModelK3s.STAGING);
+    }
     switch (action) {
       case "await", "check" -> {}
       case "start" -> k3s.start();
@@ -111,11 +127,7 @@ record ModelK3sScripts(ModelPi pi, ModelK3s k3s) {
       if (!k3s.isInstalled()) {
         pi.write(FIRST_START, "yes");
       }
-      if (!line.contains("SKIP_DOWNLOAD")) {
-        pi.write(
-            ModelK3s.PROGRAM,
-            release(line.replaceFirst("(?s).*INSTALL_K3S_(?:VERSION|CHANNEL)=(\\S+).*", "$1")));
-      }
+      ScriptExit.unless(pi.has(ModelK3s.PROGRAM), "[ERROR]  Executable k3s binary not found");
       String arguments =
           words.stream().skip(1).map("\t'%s' \\\n"::formatted).collect(Collectors.joining());
       pi.write(

@@ -132,6 +132,7 @@ final class ModelLook {
       report.append(file("k3s.crt", k3s.certificate().get().text()));
     }
     sayIf(runsServer && (k3s.isReady() || k3s.hangs()), "k3s-answers", "yes");
+    say("k3s-download", pi.read(ModelK3s.STAGING + "/version"));
     sayIf(pi.has(ModelK3s.SETTINGS + "/first-start"), "k3s-first-start", "yes");
     sayIf(
         k3s.isAgent() && pi.k3s.isPresent(),

@@ -267,6 +267,12 @@ record FleetCell(String name, Supplier<FleetOwner> beginning, Consumer<FleetOwne
               .afterCall(
                   "node close x-k3s-m-3.*",
                   () -> owner.fleet.pi(1).inflict(LastingFault.K3S_EXITS));
+      case DOWNLOAD_FAILS -> owner.cutInternet(OFF);
+      case REBOOT_AFTER_DOWNLOAD ->
+          owner
+              .fleet
+              .pi(SickPi.TARGET)
+              .afterCall("k3s-download .*", () -> owner.reboot(SickPi.TARGET));
       case LAPTOP_DIES, NOT_CONFIRMED -> {}
     }
     if (day == FleetDay.HOST_TYPED) {

@@ -20,10 +20,15 @@ enum FleetDay {
   /** K3s stops on another server while a server is drained. */
   K3S_DIES_IN_DRAIN,
   /** A script runs the command, without a terminal and without `--yes`. */
-  NOT_CONFIRMED;
+  NOT_CONFIRMED,
+  /** The second member cannot download K3s. */
+  DOWNLOAD_FAILS,
+  /** The third member reboots between its download of K3s and its turn. */
+  REBOOT_AFTER_DOWNLOAD;
 
   boolean fits(FleetJob job) {
     return switch (this) {
+      case DOWNLOAD_FAILS, REBOOT_AFTER_DOWNLOAD -> job.toString().matches("k3s|k3s-upgrade");
       case K3S_DIES_IN_DRAIN -> job.line.matches("up --(reboot|update|replace).*");
       // Without a yes, an installation prepares the Pis and prints the installer's command.
       case NOT_CONFIRMED ->

@@ -252,6 +252,9 @@ final class FleetJudge implements ModelFleet.Observer {
       }
     }
     fleet.pis.stream()
+        .filter(pi -> pi.isOn && pi.has(ModelK3s.STAGING))
+        .forEach(pi -> findings.add("a download is left: on " + pi));
+    fleet.pis.stream()
         .filter(
             pi -> pi.isOn && pi.volumes().areCopied() && !pi.volumes().unusableStores().isEmpty())
         .findFirst()

@@ -163,6 +163,22 @@ final class FleetOwner implements AutoCloseable {
     transcript.add("# x-k3s-m-%d loses its power".formatted(number));
   }
 
+  void cutInternet(int number) {
+    fleet.pi(number).write("/run/offline", "yes");
+    cures.add(() -> fleet.pi(number).delete("/run/offline"));
+  }
+
+  /** Reboots a Pi, which has to come back with the K3s that it had. */
+  void reboot(int number) {
+    ModelPi pi = fleet.pi(number);
+    String before = pi.k3s().isInstalled() ? pi.k3s().version() : "";
+    cutPower(number);
+    pi.switchOn();
+    if (!before.equals(pi.k3s().isInstalled() ? pi.k3s().version() : "")) {
+      judge.findings.add("comes back with another K3s: " + pi);
+    }
+  }
+
   /** Lets one of the calls that only read get no answer, in the run and not in its plan. */
   void typeJobWithoutAnswer(int question) {
     AtomicInteger left = new AtomicInteger(question);

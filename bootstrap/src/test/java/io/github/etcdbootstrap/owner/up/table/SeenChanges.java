@@ -30,7 +30,8 @@ final class SeenChanges implements ModelFleet.Observer {
           Map.entry(".*k3s/registries", "registries.yaml|install (the )?K3s"),
           Map.entry(".*init.d/k3s$", "options"),
           Map.entry(".*(settings-id|unpack-settings)", "settings"),
-          Map.entry("k3s (install|upgrade)", "(install|upgrade|start) (the )?K3s"),
+          Map.entry(".*delete .*k3s-download", "download|(install|upgrade|start) (the )?K3s"),
+          Map.entry("k3s (install|upgrade)|k3s-download", "(install|upgrade|start) (the )?K3s"),
           Map.entry("k3s (re|start)", "restart (the )?K3s"),
           Map.entry(".*k3s-token", "K3s|etcd"),
           Map.entry(
