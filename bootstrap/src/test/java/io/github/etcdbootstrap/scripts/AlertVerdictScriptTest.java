@@ -50,7 +50,9 @@ class AlertVerdictScriptTest {
 
   @Test
   void aFindingBeginsAndEndsOnlyWithTwoLooks() throws Exception {
-    String everyOtherLook = "if rm odd; then echo '%s'; else touch odd; fi".formatted(AGENT);
+    String everyOtherLook =
+        "[ ! \"${LOWEST:-}\" ] || exit 143; if rm odd; then echo '%s'; else touch odd; fi"
+            .formatted(AGENT);
     cluster.put(1, "odd", "");
     cluster.put(1, "status", everyOtherLook);
     assertThat(quarter(1)).isEmpty();
@@ -137,5 +139,26 @@ class AlertVerdictScriptTest {
         cluster.now + "\na-1: Alpine has had no updates since 2026-10-01: run `host update`\n");
 
     assertThat(quarter(1)).isEmpty();
+  }
+
+  /** The stand-in for `nice` sets LOWEST. */
+  @Test
+  void aJarThatIsStarvedAtTheLowestPriorityRaisesNoAlertAndHidesNone() throws Exception {
+    cluster.put(1, "status", "[ ! \"${LOWEST:-}\" ] || exit 143");
+    assertThat(quarter(1)).isEmpty();
+
+    cluster.put(1, "status", "[ ! \"${LOWEST:-}\" ] || exit 143; echo '%s'".formatted(AGENT));
+    assertThat(quarter(1)).containsExactly("k3s: K3s is down on a-1" + ASK);
+  }
+
+  @Test
+  void withoutNewsTheJarRunsOnceAtTheLowestPriority() throws Exception {
+    cluster.finds(1, AGENT);
+    quarter(1);
+    cluster.put(1, "status", "echo \"${LOWEST:-no}\" >>runs; echo '%s'".formatted(AGENT));
+
+    quarter(1);
+
+    assertThat(cluster.of(1).resolve("runs")).hasContent("yes");
   }
 }

@@ -47,6 +47,8 @@ public final class AlertedCluster implements AutoCloseable {
     sender.command("dmesg", "");
     sender.command("df", "echo title; echo card 30000000 0 20000000 33% /");
     sender.command("etcdctl", etcdctl());
+    // On a busy machine, a program that yields to all others would not end in time.
+    sender.command("nice", "shift 2\nLOWEST=yes exec \"$@\"");
     sender.command("etcd-bootstrap", "cd \"$ETCD_ALERT_ROOT\"; [ ! -e $1 ] || . ./$1");
     for (int member = 1; member <= 3; member++) {
       put(member, "etc/profile.d/etcd.sh", "");

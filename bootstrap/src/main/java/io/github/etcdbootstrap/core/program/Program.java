@@ -47,7 +47,7 @@ public final class Program {
         resource("/sh/bin/etcdctl"),
         script("cron/etcd-snapshot"),
         script("cron/etcd-disk"),
-        resource("/sh/cron/etcd-classes"),
+        script("cron/etcd-classes"),
         resource("/sh/cron/etcd-defrag"),
         script("cron/etcd-alert"),
         resource("/sh/cron/send-alert"),
