@@ -3,6 +3,8 @@
 # ways are loops that run the shell script, loops that copy the seed and the JAR to each host and run the JAR there, and
 # the installed `up`, also that of an earlier commit.
 
+megabits=50
+
 prepare_k3s() {
     mkdir "$work/ssh/k3s"
     test-fixtures/k3s/files "$work/ssh/k3s"
@@ -19,10 +21,11 @@ measure_up() { # SIDE SIDE
         if [[ $way == loops || $way == copies ]]; then
             timed first "$way" first_until_healthy "first_by_$way"
             timed again "$way" "again_by_$way"
-            [[ $way != loops ]] || timed login loops on_all true
+            [[ $way != loops ]] || measure_k3s_by_loop
         else
             measure_etcd "$way"
             measure_k3s "$way"
+            measure_slow_k3s "$way"
         fi
     done
 }
@@ -40,9 +43,8 @@ measure_etcd() { # SIDE
 }
 
 measure_k3s() { # SIDE
-    local side=$1 host
-    # A test host lacks Alpine's packages and the Internet.
-    for host in 1 2 3; do "$hosts" sh "$host" 'cp -a /opt/ssh/packages/. /; ln -sf /opt/ssh/k3s/apk /sbin/apk'; done
+    local side=$1
+    connect_hosts
     timed k3s-first "$side" on_terminal "$side" 0 up --k3s --yes
     timed k3s-again "$side" on_terminal "$side" 0 up
     timed k3s-status "$side" on_terminal "$side" 0 status
@@ -55,6 +57,35 @@ measure_k3s() { # SIDE
     timed silent-again "$side" on_terminal "$side" 1 up
     "$hosts" cable-in 3
     on_laptop ip neighbour delete 192.168.7.13 dev br0
+}
+
+# A test host lacks Alpine's packages and the Internet.
+connect_hosts() { # [MEGABITS-PER-SECOND]
+    local host
+    for host in 1 2 3; do
+        "$hosts" sh "$host" "cp -a /opt/ssh/packages/. /; ln -sf /opt/ssh/k3s/apk /sbin/apk${1:+; echo $1 >/run/megabits}"
+    done
+}
+
+measure_slow_k3s() { # SIDE
+    local side=$1
+    fresh_laptop
+    timed learning "$side" first_until_healthy first_by_up "$side"
+    connect_hosts "$megabits"
+    timed k3s-slow "$side" with_times installed "$side" up --k3s --yes
+    cat "$work/out-1" >&2
+}
+
+measure_k3s_by_loop() {
+    timed login loops on_all true
+    connect_hosts "$megabits"
+    timed k3s-slow loops k3s_by_loop
+}
+
+# Runs K3s' installer on one server after the other, and waits for its node, as k3sup does.
+k3s_by_loop() {
+    local number
+    for number in 1 2 3; do on_laptop ssh "root@192.168.7.1$number" sh <"$parts/k3s-by-shell"; done
 }
 
 # Gives the hosts new cards with an ssh server, and the laptop a seed that has not been used.
@@ -134,10 +165,14 @@ first_by_copies() {
 
 again_by_copies() { on_all "java -jar /root/given/of-3/etcd-bootstrap.jar"; }
 
-# Prints each line with the milliseconds since the start.
 first_by_up() { # SIDE
+    with_times installed "$1" up --ca-dir "$work/ca-3" root@192.168.7.1{1,2,3}
+}
+
+# Prints each line of a command with the milliseconds since its start.
+with_times() { # COMMAND...
     local start=${EPOCHREALTIME/[.,]/} line
-    installed "$1" up --ca-dir "$work/ca-3" root@192.168.7.1{1,2,3} 2>&1 | while IFS= read -r line; do
+    "$@" 2>&1 | while IFS= read -r line; do
         printf '%6d ms  %s\n' $(((${EPOCHREALTIME/[.,]/} - start) / 1000)) "$line"
     done
 }
@@ -152,6 +187,7 @@ print_up() { # ROUNDS COMMIT
     up_row "$ways" login 'only log in to all Pis'
     up_row "$ways" status '`status`'
     up_row "$ways" k3s-first 'add K3s, on a terminal'
+    up_row "$ways" k3s-slow "add K3s, with downloads at $megabits Mbit/s"
     up_row "$ways" k3s-again '`up` with K3s and nothing to do, on a terminal'
     up_row "$ways" k3s-status '`status` with K3s, on a terminal'
     up_row "$ways" silent-again '`up` while one Pi is silent, on a terminal'
