@@ -21,12 +21,6 @@ public record MinorStep(EtcdVersion to, EtcdVersion floor) {
           new MinorStep(new EtcdVersion(3, 6, 0), new EtcdVersion(3, 5, 32)),
           new MinorStep(new EtcdVersion(3, 7, 0), new EtcdVersion(3, 6, 11)));
 
-  /**
-   * Examples for messages: recent releases of each minor version. Those of 3.5 and 3.6 are the
-   * newest with known checksums. The first is the recommended one.
-   */
-  private static final List<String> LATE = List.of("3.6.15", "3.7.4", "3.5.33");
-
   /** Returns the upgrade to this minor version; empty for the first one, and for unknown ones. */
   public static Optional<MinorStep> into(EtcdVersion version) {
     return ALL.stream().filter(step -> step.to.isOfSameMinor(version)).findFirst();
@@ -48,15 +42,9 @@ public record MinorStep(EtcdVersion to, EtcdVersion floor) {
     return ALL.stream().map(MinorStep::floor);
   }
 
-  /**
-   * Returns a recent release as an example, from the minor version that {@code text} mentions, or
-   * the recommended one.
-   */
-  public static String example(String text) {
-    return LATE.stream()
-        .filter(late -> text.matches("(|.*[^\\d.])" + late.substring(0, 3) + "(|\\D.*)"))
-        .findFirst()
-        .orElse(LATE.get(0));
+  /** Returns the first release that this program can run of each minor version. */
+  public static List<EtcdVersion> firstReleases() {
+    return Stream.concat(Stream.of(EtcdVersion.DEFAULT), ALL.stream().map(MinorStep::to)).toList();
   }
 
   /**
@@ -65,10 +53,7 @@ public record MinorStep(EtcdVersion to, EtcdVersion floor) {
    * @param last the word before the last one, such as `or`
    */
   public static String known(String last) {
-    List<String> series =
-        Stream.concat(Stream.of(EtcdVersion.DEFAULT), ALL.stream().map(MinorStep::to))
-            .map(EtcdVersion::series)
-            .toList();
+    List<String> series = firstReleases().stream().map(EtcdVersion::series).toList();
     int end = series.size() - 1;
     return "%s %s %s".formatted(String.join(", ", series.subList(0, end)), last, series.get(end));
   }

@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.core.release;
 import io.github.etcdbootstrap.core.model.Architecture;
 import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.model.EtcdVersion;
+import io.github.etcdbootstrap.core.model.MinorStep;
 import io.github.etcdbootstrap.core.model.Release;
 import io.github.etcdbootstrap.core.model.Release.SumOrigin;
 import io.github.etcdbootstrap.core.model.Sha256;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * The releases of etcd whose checksums are part of this program, and their download addresses.
@@ -122,6 +124,19 @@ public record PinnedReleases(Map<String, Sha256> sums, Set<String> inferred) {
   /** The version for a new cluster: the newest known 3.6. For an existing one, see newestOf. */
   public EtcdVersion recommended() {
     return newestOf(new EtcdVersion(3, 6, 0));
+  }
+
+  /**
+   * Returns a release for a message: of the minor version that a text mentions, or else the
+   * recommended one.
+   */
+  public EtcdVersion example(String text) {
+    for (EtcdVersion first : MinorStep.firstReleases()) {
+      if (text.matches("(|.*[^\\d.])" + Pattern.quote(first.series()) + "(|\\D.*)")) {
+        return newestOf(first);
+      }
+    }
+    return recommended();
   }
 
   /**

@@ -15,6 +15,7 @@ import io.github.etcdbootstrap.core.model.Retention;
 import io.github.etcdbootstrap.core.model.Setting;
 import io.github.etcdbootstrap.core.model.Sha256;
 import io.github.etcdbootstrap.core.model.SnapshotSchedule;
+import io.github.etcdbootstrap.core.release.PinnedReleases;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.NearestWord;
 import io.github.etcdbootstrap.core.text.Parse;
@@ -173,7 +174,7 @@ public record ClusterFile(YamlFields fields) {
   }
 
   private static EtcdVersion version(YamlFields etcd) {
-    String example = MinorStep.example(etcd.rawText("version").orElse(""));
+    EtcdVersion example = PinnedReleases.load().example(etcd.rawText("version").orElse(""));
     Optional<EtcdVersion> version =
         etcd.value(
             "version",

@@ -21,7 +21,7 @@ final class EtcdOption {
   @Option(
       names = "--etcd",
       paramLabel = "VERSION",
-      description = "The version of etcd, such as 3.6.15.")
+      description = "The version of etcd; 3.6 is its newest known one.")
   private Optional<String> version = Optional.empty();
 
   /** Returns the inventory with the chosen version, if there is one. */
@@ -48,9 +48,8 @@ final class EtcdOption {
   }
 
   private static BadInput unclear(String typed, PinnedReleases pinned) {
-    String example = MinorStep.example(typed);
-    String recommended =
-        example.equals(pinned.recommended().toString()) ? ", which is recommended" : "";
+    EtcdVersion example = pinned.example(typed);
+    String recommended = example.equals(pinned.recommended()) ? ", which is recommended" : "";
     return new BadInput(
         "--etcd %s is not a release of etcd %s"
             .formatted(SafeText.text(typed), MinorStep.known("or")),

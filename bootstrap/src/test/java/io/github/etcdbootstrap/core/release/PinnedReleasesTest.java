@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import io.github.etcdbootstrap.core.model.Architecture;
 import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.model.EtcdVersion;
-import io.github.etcdbootstrap.core.model.MinorStep;
 import io.github.etcdbootstrap.core.model.Release;
 import io.github.etcdbootstrap.core.model.Sha256;
 import io.github.etcdbootstrap.core.model.SpecBuilder;
@@ -93,8 +92,8 @@ class PinnedReleasesTest {
 
   @Test
   void messagesSuggestTheNewestRelease() {
-    assertThat(MinorStep.example("")).isEqualTo(pinned.recommended().toString());
-    assertThat(MinorStep.example("3.5")).isEqualTo(pinned.newestOf(EtcdVersion.DEFAULT).toString());
+    assertThat(pinned.example("")).isEqualTo(pinned.recommended());
+    assertThat(pinned.example("3.5")).isEqualTo(pinned.newestOf(EtcdVersion.DEFAULT));
   }
 
   /** Older programs, on sticks and baked cards, do not know later releases. */
