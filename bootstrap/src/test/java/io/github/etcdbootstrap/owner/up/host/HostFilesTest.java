@@ -86,9 +86,9 @@ class HostFilesTest {
     assertThat(paths(files())).containsExactly(SEED + "client.pem");
   }
 
-  /** After a power cut in between, the seed is invalid and not a mixture of two. */
+  /** The script `unpack-files` needs it to keep a partly replaced seed from being used. */
   @Test
-  void copiesTheInventoryLastIfSeveralFilesOfTheSeedChange() {
+  void sendsTheInventoryAgainIfSeveralFilesOfTheSeedChange() {
     give(files());
     seed.files.put("client.pem", Content.of("new"));
     seed.files.put("client-key.pem", Content.of("new key"));

@@ -13,6 +13,8 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the script `unpack-files` in a folder that stands for a host. */
 class UnpackFilesScriptTest {
@@ -34,6 +36,10 @@ class UnpackFilesScriptTest {
 
   /** Sends the laptop's files through a filter, and names `alert` as obsolete. */
   private Commands.Outcome unpack(String filter) {
+    return unpack(filter, "");
+  }
+
+  private Commands.Outcome unpack(String filter, String functions) {
     String script =
         HostScript.UNPACK_FILES
             .text()
@@ -46,7 +52,7 @@ class UnpackFilesScriptTest {
             "sh",
             "-c",
             line,
-            script,
+            functions + script,
             laptop.toString(),
             root.resolve(SEED + "alert").toString());
   }
@@ -68,5 +74,22 @@ class UnpackFilesScriptTest {
     for (String file : List.of("cluster.yml", "ca.pem", "alert")) {
       assertThat(root.resolve(SEED + file)).hasContent("old");
     }
+  }
+
+  /**
+   * The power is cut before one of three moves. The seed is then invalid, and not a mixture of two.
+   */
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 2})
+  void theInventoryIsMissingUntilAllOtherFilesAreInPlace(int moves) throws IOException {
+    Files.writeString(laptop.resolve(SEED + "client.pem"), "new");
+    Path count = Files.createFile(laptop.resolve("moves"));
+    String cut =
+        "mv() { [ $(wc -l <%1$s) -lt %2$d ] || exit 9; echo >>%1$s; command mv \"$@\"; }\n"
+            .formatted(count, moves);
+
+    assertThat(unpack("cat", cut).exit()).isEqualTo(9);
+
+    assertThat(root.resolve(SEED + "cluster.yml")).doesNotExist();
   }
 }
