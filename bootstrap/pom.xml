@@ -503,8 +503,6 @@
       <properties>
         <surefire.excludesFile>${project.basedir}/src/test/left-to-test.txt</surefire.excludesFile>
         <unit.forks>1C</unit.forks>
-        <!-- No test of these packages would run, and they are half of the test code. -->
-        <uncompiled.tests>%regex[.*/(hosts|owner/up|scripts)/.*]</uncompiled.tests>
       </properties>
       <build>
         <plugins>
@@ -517,23 +515,10 @@
               <compilerArgs combine.children="append">
                 <arg>-J-XX:TieredStopAtLevel=1</arg>
               </compilerArgs>
-              <testExcludes>
-                <testExclude>${uncompiled.tests}</testExclude>
-              </testExcludes>
             </configuration>
           </plugin>
         </plugins>
       </build>
-    </profile>
-    <profile>
-      <id>named-test</id>
-      <activation><property><name>test</name></property></activation>
-      <properties><uncompiled.tests>none</uncompiled.tests></properties>
-    </profile>
-    <profile>
-      <id>named-slow-test</id>
-      <activation><property><name>it.test</name></property></activation>
-      <properties><uncompiled.tests>none</uncompiled.tests></properties>
     </profile>
   </profiles>
 </project>
