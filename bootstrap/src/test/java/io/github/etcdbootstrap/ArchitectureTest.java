@@ -125,7 +125,7 @@ class ArchitectureTest {
 
   @ArchTest
   static final ArchRule ownersFilesDependencies =
-      knowsOnly(OWNER_FILES, HOST, SEED, STORAGE, PORT, MODEL, TEXT);
+      knowsOnly(OWNER_FILES, HOST, K3S, SEED, STORAGE, PORT, MODEL, TEXT);
 
   @ArchTest
   static final ArchRule fleetStepsDependencies =
@@ -209,7 +209,8 @@ class ArchitectureTest {
 
   @ArchTest static final ArchRule confDependencies = knowsOnly(CONF, PORT, MODEL, TEXT);
 
-  @ArchTest static final ArchRule seedDependencies = knowsOnly(SEED, PKI, CONF, PORT, MODEL, TEXT);
+  @ArchTest
+  static final ArchRule seedDependencies = knowsOnly(SEED, RELEASE, PKI, CONF, PORT, MODEL, TEXT);
 
   @ArchTest static final ArchRule k3sDependencies = knowsOnly(K3S, PORT, MODEL, TEXT);
 
@@ -251,7 +252,7 @@ class ArchitectureTest {
 
   @ArchTest
   static final ArchRule etcdStepsDependencies =
-      knowsOnlyOf(UP, UP + ".etcd", UP + ".restore", UP_STEP, UP_SEED, UP_HOST, SSH);
+      knowsOnlyOf(UP, UP + ".etcd", UP + ".restore", GATE, UP_STEP, UP_SEED, UP_HOST, SSH);
 
   @ArchTest
   static final ArchRule settingsDependencies =

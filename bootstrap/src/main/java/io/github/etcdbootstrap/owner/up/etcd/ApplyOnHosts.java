@@ -1,7 +1,11 @@
 package io.github.etcdbootstrap.owner.up.etcd;
 
 import io.github.etcdbootstrap.core.message.Message;
+import io.github.etcdbootstrap.core.model.ClusterSpec;
+import io.github.etcdbootstrap.core.model.EtcdVersion;
 import io.github.etcdbootstrap.core.port.ExitCode;
+import io.github.etcdbootstrap.owner.seed.VersionChoice;
+import io.github.etcdbootstrap.owner.up.gate.MemberGate;
 import io.github.etcdbootstrap.owner.up.host.HostFiles;
 import io.github.etcdbootstrap.owner.up.host.HostResult;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
@@ -40,8 +44,21 @@ public record ApplyOnHosts(UpContext context) implements FleetStep {
                 now ->
                     Changes.found(
                         apply(now, plans.stream().filter(HostResult::succeeded).toList())))
-            .expecting(fleet.with(plans));
+            .expecting(fleet.with(plans))
+            .checkedInPlan(now -> MemberGate.foreseeRestarts(withOtherVersion(now), now));
     return fleet.healthy().equals(fleet.hosts()) ? changes : changes.leadingToMore();
+  }
+
+  private List<ReachedHost> withOtherVersion(Fleet fleet) {
+    Optional<EtcdVersion> wanted =
+        fleet
+            .changes()
+            .wanted()
+            .map(VersionChoice::version)
+            .or(() -> context.seed().spec().map(ClusterSpec::version));
+    return fleet.healthy().stream()
+        .filter(host -> wanted.isPresent() && !host.report().etcd().version().equals(wanted))
+        .toList();
   }
 
   /**

@@ -14,6 +14,7 @@ import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.HostChange;
 import io.github.etcdbootstrap.owner.up.step.HostRole;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -166,14 +167,22 @@ public record K3sGate(
   public Changes rollout(Stream<ReachedHost> hosts, Function<ReachedHost, HostChange> change) {
     List<ReachedHost> all = hosts.toList();
     Map<ReachedHost, K3sState> states = states(all);
-    return Changes.inTurn(
-        all.stream()
-            .sorted(Comparator.comparing(states::get))
-            .map(
-                host ->
-                    states.get(host) == K3sState.DOWN
-                        ? change.apply(host).asCure()
-                        : change.apply(host)));
+    List<HostChange> changes = new ArrayList<>();
+    for (ReachedHost host : all.stream().sorted(Comparator.comparing(states::get)).toList()) {
+      changes.add(
+          states.get(host) == K3sState.DOWN ? change.apply(host).asCure() : change.apply(host));
+    }
+    return Changes.inTurn(changes.stream()).checkedInPlan(fleet -> foresee(all, fleet));
+  }
+
+  /**
+   * Refuses in a plan what a rollout would refuse. An earlier step may still bring a server back,
+   * but not one whose Pi is off.
+   */
+  private void foresee(List<ReachedHost> hosts, Fleet fleet) {
+    if (!fleet.survey().missing().isEmpty()) {
+      hosts.forEach(this::permit);
+    }
   }
 
   /** Returns the command with which the owner restarts K3s on a host. */

@@ -3,11 +3,15 @@ package io.github.etcdbootstrap.owner.up.gate;
 import io.github.etcdbootstrap.core.host.CommandInput;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.port.HostFailure;
+import io.github.etcdbootstrap.core.port.Refusal;
+import io.github.etcdbootstrap.core.text.Enumeration;
 import io.github.etcdbootstrap.owner.up.host.HostReport;
 import io.github.etcdbootstrap.owner.up.host.ListedMembers;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.host.StepFailure;
 import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import io.github.etcdbootstrap.owner.up.ssh.HostTasks;
+import io.github.etcdbootstrap.owner.up.step.Fleet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -85,6 +89,25 @@ public final class MemberGate {
    */
   public static Optional<Integer> smallCluster(ReachedHost host) {
     return GateAnswer.of(host).smallCluster();
+  }
+
+  /**
+   * Refuses in a plan the restarts that these members would refuse themselves, because the Pi of
+   * another voter is off. The run may bring any other voter back first.
+   */
+  public static void foreseeRestarts(List<ReachedHost> hosts, Fleet fleet) {
+    if (hosts.isEmpty() || fleet.survey().missing().isEmpty()) {
+      return;
+    }
+    GateAnswer answer = GateAnswer.of(hosts.get(0));
+    if (answer.isUp() && !answer.down().isEmpty()) {
+      String down = Enumeration.and(answer.down());
+      throw StepFailure.refused(
+          Refusal.stands(
+              "etcd needs a restart on %s, but without %s the cluster could lose its quorum"
+                  .formatted(ReachedHost.names(hosts), down),
+              "switch on or repair %s, then run the same command again".formatted(down)));
+    }
   }
 
   /** Returns the gate's script, for the timer that restarts a host after `up` has gone. */

@@ -4,6 +4,7 @@ import io.github.etcdbootstrap.owner.up.host.Job;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -128,6 +129,17 @@ public record Changes(
 
   public Changes expecting(UnaryOperator<Fleet> forecast) {
     return new Changes(words, onHosts, isTogether, advice, rest, found, forecast, reach);
+  }
+
+  /**
+   * Lets a plan make a check that the work makes later. It only reads, and throws what a run would.
+   */
+  public Changes checkedInPlan(Consumer<Fleet> check) {
+    return expecting(
+        fleet -> {
+          check.accept(fleet);
+          return expected.apply(fleet);
+        });
   }
 
   public Changes reaching(Reach other) {

@@ -68,4 +68,15 @@ class K3sQuestionsTest {
         .expect(ExitCode.REFUSED)
         .says("of K3s v1.34.3+k3s1, from before the upgrade. The Pis keep v1.35.1+k3s1");
   }
+
+  @Test
+  void thePlanRefusesRestartsWhileAMemberIsOff() {
+    fleet.pi(2).cutPower();
+    fleet.rest();
+
+    fleet
+        .type("up --plan --etcd 3.5.32")
+        .expect(ExitCode.REFUSED)
+        .says("switch on or repair x-k3s-m-2");
+  }
 }

@@ -186,6 +186,8 @@ final class FleetJudge implements ModelFleet.Observer {
     boolean isForeseen = refusals.contains(plan.exit()) || plan.out().contains(CANNOT_SEE_FURTHER);
     if (refusals.contains(run.exit()) && !isForeseen && !UNANSWERED.matcher(run.out()).find()) {
       findings.add("refused, but not by the plan: " + run.line());
+    } else if (plan.exit() == ExitCode.REFUSED && run.exit() == ExitCode.OK) {
+      findings.add("refused only by the plan: " + run.line());
     }
   }
 
