@@ -24,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.apache.commons.compress.archivers.tar.TarConstants;
@@ -126,27 +125,14 @@ public record HostFiles(List<NodeFile> missing, List<String> obsolete) {
     return files;
   }
 
+  /** Returns a member's copy of the seed: the common files, the records and its own keys. */
   public static List<NodeFile> ofSeed(Member self, ClusterSpec spec, Seed seed) {
-    Stream<String> texts =
-        Stream.concat(
-            Stream.of(
-                ClusterSpec.FILE,
-                Birth.FILE,
-                Seed.TEMPLATE,
-                SeedRevision.FILE,
-                Seed.K3S_TOKEN,
-                Seed.ALERT,
-                Seed.K3S_ADDRESS,
-                Seed.REGISTRIES,
-                CardSettings.FILE,
-                Seed.AGENTS,
-                Seed.VOLUMES,
-                Seed.VOLUME_STORE,
-                CertificateFiles.STORE,
-                CertificateFiles.keyOf(CertificateFiles.STORE),
-                Seed.STOLEN_SSH_KEYS),
-            seed.list("").stream().filter(Birth::isEarlierFile));
-    return Stream.concat(texts, SeedCertificates.of(seed, spec, self.name()).all().stream())
+    List<String> names = new ArrayList<>(SeedRevision.TEXTS);
+    names.addAll(List.of(Birth.FILE, SeedRevision.FILE, Seed.K3S_TOKEN));
+    names.addAll(List.of(CertificateFiles.STORE, CertificateFiles.keyOf(CertificateFiles.STORE)));
+    names.addAll(seed.list("").stream().filter(Birth::isEarlierFile).toList());
+    names.addAll(SeedCertificates.of(seed, spec, self.name()).all());
+    return names.stream()
         .distinct()
         .flatMap(name -> seed.read(name).map(content -> secret(name, content)).stream())
         .toList();
