@@ -56,7 +56,7 @@ public final class UpCommand extends FleetCommand {
   @Option(
       names = "--spare",
       paramLabel = "MEMBER",
-      description = "Replace this silent host with a spare Pi.")
+      description = "Replace this silent host with a spare card.")
   private Optional<String> spare = Optional.empty();
 
   @Option(names = "--install", description = "Erase the card and install Alpine, after asking.")

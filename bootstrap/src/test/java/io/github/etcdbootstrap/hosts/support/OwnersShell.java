@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
 
 /**
  * A terminal on the owner's machine, with a new home folder, on the network of the test hosts. Its
@@ -73,7 +74,10 @@ public final class OwnersShell implements AutoCloseable {
             .formatted(files))
         .expect(0);
     List<String> steps = ManualPage.eightSteps().get(0);
-    steps.forEach(line -> type(line.replace(" URL ", " " + files + " ")).expect(0));
+    steps.forEach(
+        line ->
+            type(line.replaceFirst("(?<=git clone )\\S+", Matcher.quoteReplacement("" + files)))
+                .expect(0));
   }
 
   /** Installs a JAR by README's steps, from a repository in which it is built already. */
