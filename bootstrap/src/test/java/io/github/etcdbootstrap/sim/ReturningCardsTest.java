@@ -2,7 +2,6 @@ package io.github.etcdbootstrap.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.etcdbootstrap.TestClasses;
 import io.github.etcdbootstrap.core.model.Birth;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.member.plan.ExampleCluster;
@@ -12,7 +11,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -23,7 +21,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * on each host in any order. No run calls a member of the old cluster healthy ({@link
  * Violation.Rule#LIE}), and the printed commands solve the problem.
  */
-@Tag(TestClasses.EXTENDED)
 class ReturningCardsTest {
   private static final int SURVIVOR = 1;
   private static final List<List<Integer>> ORDERS =

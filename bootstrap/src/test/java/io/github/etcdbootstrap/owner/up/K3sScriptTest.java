@@ -2,7 +2,6 @@ package io.github.etcdbootstrap.owner.up;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.etcdbootstrap.TestClasses;
 import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.program.Program;
 import java.io.IOException;
@@ -12,14 +11,12 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs the script that installs K3s, in a folder that stands for a host. */
-@Tag(TestClasses.EXTENDED)
 class K3sScriptTest {
   private static final String INSTALL = "echo x >@/etc/init.d/k3s; ";
   private static final String LOGS_WAITING =

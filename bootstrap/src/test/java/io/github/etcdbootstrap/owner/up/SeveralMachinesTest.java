@@ -3,7 +3,6 @@ package io.github.etcdbootstrap.owner.up;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.github.etcdbootstrap.TestClasses;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.IpAddress;
 import io.github.etcdbootstrap.core.model.Member;
@@ -29,14 +28,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests two machines that run `up` for the same cluster, and merge their seeds. */
-@Tag(TestClasses.EXTENDED)
 class SeveralMachinesTest {
   private static final int HOSTS = 6;
 

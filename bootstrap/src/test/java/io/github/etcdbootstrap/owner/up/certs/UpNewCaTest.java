@@ -5,7 +5,6 @@ import static io.github.etcdbootstrap.owner.up.k3s.K3sFleets.members;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.etcdbootstrap.Phrases;
-import io.github.etcdbootstrap.TestClasses;
 import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.message.Message;
 import io.github.etcdbootstrap.core.model.Content;
@@ -24,14 +23,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** When `up` takes the next step to another certificate authority. */
-@Tag(TestClasses.EXTENDED)
 class UpNewCaTest {
   private static final String TRUST = "list-trusted-cas";
   private static final String CLIENT = "/etc/etcd/client.pem";

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
-import io.github.etcdbootstrap.TestClasses;
 import io.github.etcdbootstrap.core.k3s.Token;
 import io.github.etcdbootstrap.core.model.Birth;
 import io.github.etcdbootstrap.core.model.ClusterSpec;
@@ -28,13 +27,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests what a second machine takes from the Pis, what it says, and what it keeps. */
-@Tag(TestClasses.EXTENDED)
 class SeedIntakeTest {
   private static final String ON_PI = "/etc/etcd-bootstrap/seed/";
   private static final String FETCH = "up root@192.168.7.11";

@@ -2,7 +2,6 @@ package io.github.etcdbootstrap.owner.up.table;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.etcdbootstrap.TestClasses;
 import io.github.etcdbootstrap.core.text.Unchecked;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,7 +13,6 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -23,7 +21,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Runs random histories on the fleet in memory: `-Dfleet.histories=COUNT` of them, beginning with
  * `-Dfleet.seed`. `-Dfleet.history=EVENTS` repeats one.
  */
-@Tag(TestClasses.EXTENDED)
 class FleetHistoryTest {
   private static final Path TRANSCRIPTS = Path.of("target/fleet");
 

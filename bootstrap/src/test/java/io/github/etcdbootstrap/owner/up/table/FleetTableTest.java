@@ -90,7 +90,6 @@ class FleetTableTest {
 
   /** In these jobs an answer that is taken for "none" would lose a volume. */
   @Test
-  @Tag(TestClasses.EXTENDED)
   void noQuestionWithoutAnAnswerLosesData() {
     check(
         sampled(
