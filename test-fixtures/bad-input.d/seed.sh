@@ -25,7 +25,7 @@ no_seed() {
     bad  'seed: cluster.yml links out of the seed' 2 '/media/usb/cluster.yml is a link that leads out of'     in_place_of cluster.yml outward
     bad  'seed: cluster.yml with an I/O error' 1 '/media/usb/cluster.yml cannot be read: Input/output error' io_error cluster.yml
     bad  'seed: birth.yml is a folder'     2 '/media/usb/birth.yml is not a file'                       in_place_of birth.yml folder
-    bad  'alert: an incomplete address'    2 '/media/usb/alert:1 is a web address without https://' alert_is 'ntfy.sh/topic\n'
+    bad  'alert: an incomplete address'    2 '/media/usb/alert:1 is a web address, but lacks https://' alert_is 'ntfy.sh/topic\n'
     bad  'seed: members is a file'         2 '/media/usb/members is not a folder'                       in_place_of members file
 }
 

@@ -78,6 +78,8 @@ measure_slow_k3s() { # SIDE
 
 measure_k3s_by_loop() {
     timed login loops on_all true
+    # With an older kernel, K3s runs without the preparation of Alpine that `up` makes.
+    on_all 'mkdir -p /boot; echo CONFIG_NETFILTER_XTABLES_LEGACY=y >/boot/config-rpi'
     connect_hosts "$megabits"
     timed k3s-slow loops k3s_by_loop
 }

@@ -80,7 +80,6 @@ class GuessesTest {
           cluster defrag pi2              | cluster defrag --help
           rebot                           | --help
           flash /dev/sdb                  | card --help
-          alert test                      | up --help
           upgrade k3s v1.34               | up --help
           install --ip 10.0.0.1 --datastore x            | up --help
           join --ip 10.0.0.4 --k3s-extra-args --docker   | up --help

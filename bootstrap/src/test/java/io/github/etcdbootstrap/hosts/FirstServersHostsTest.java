@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.hosts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.etcdbootstrap.Covers;
+import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.hosts.support.K3sOnLaptop;
 import io.github.etcdbootstrap.hosts.support.K3sPod;
 import io.github.etcdbootstrap.hosts.support.Laptop;
@@ -46,9 +47,11 @@ class FirstServersHostsTest {
 
     System.out.printf("three servers were ready after %.0f s%n", installed.seconds());
     assertThat(installed.out())
-        .containsSubsequence("x-k3s-m-3: installing K3s", "x-k3s-m-2: its node is ready");
+        .containsSubsequence(
+            "x-k3s-m-3: installing K3s", "x-k3s-m-2: " + Phrases.ITS_NODE_IS_READY);
     assertThat(installed.out())
-        .containsSubsequence("x-k3s-m-2: installing K3s", "x-k3s-m-3: its node is ready");
+        .containsSubsequence(
+            "x-k3s-m-2: installing K3s", "x-k3s-m-3: " + Phrases.ITS_NODE_IS_READY);
     assertThat(onEach("grep -c 'msg=.Starting k3s v' /var/log/k3s.log")).containsOnly("1\n");
     assertThat(onEach("cat /var/lib/rancher/k3s/server/tls/server-ca.crt").distinct()).hasSize(1);
     assertThat(onEach("k3s kubectl get nodes | grep -c ' Ready '")).containsOnly("3\n");

@@ -41,6 +41,9 @@ public record PinnedReleases(Map<String, Sha256> sums, Set<String> inferred) {
   private static final List<EtcdVersion> KNOWN_TO_ALL =
       List.of(new EtcdVersion(3, 5, 33), new EtcdVersion(3, 6, 14));
 
+  /** The example for a minor version of which the table has no release yet. */
+  private static final EtcdVersion WITHOUT_CHECKSUMS = new EtcdVersion(3, 7, 4);
+
   /** The official places to download releases from. */
   static final List<URI> PLACES =
       List.of(
@@ -133,7 +136,7 @@ public record PinnedReleases(Map<String, Sha256> sums, Set<String> inferred) {
   public EtcdVersion example(String text) {
     for (EtcdVersion first : MinorStep.firstReleases()) {
       if (text.matches("(|.*[^\\d.])" + Pattern.quote(first.series()) + "(|\\D.*)")) {
-        return newestOf(first);
+        return newestOf(first.isOfSameMinor(WITHOUT_CHECKSUMS) ? WITHOUT_CHECKSUMS : first);
       }
     }
     return recommended();

@@ -1,5 +1,6 @@
 package io.github.etcdbootstrap.owner.files;
 
+import com.google.errorprone.annotations.CheckReturnValue;
 import io.github.etcdbootstrap.core.host.CommandInput;
 import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.host.OutputListener;
@@ -12,7 +13,7 @@ import java.util.stream.Stream;
 /**
  * The settings that ssh would use for a host, as `ssh -G` prints them. That opens no connection.
  */
-public record SshSettings(Commands.Outcome printed) {
+public record SshSettings(@CheckReturnValue Commands.Outcome printed) {
   private static final Duration SHORT = Duration.ofSeconds(10);
 
   /** Asks for the settings in the user's own configuration. */

@@ -46,8 +46,8 @@ class AlertAddressTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "ntfy.sh/secret | lacks https:// or http:// | or with http:// if that server has no TLS",
-        "192.168.7.2:8080/secret | is a web address without https:// | write https://",
+        "ntfy.sh/secret | is a web address, but lacks https:// or http:// | begin it with https://, or with http:// if that server has no TLS",
+        "192.168.7.2:8080/secret | is a web address, but lacks https:// | begin it with https://",
         "ftp://secret/ | is not an address that begins with https:// | use the one at which",
         "ntfy://secret/topic | is not an address that begins with https:// | use the one at which",
         "https:///secret | is a web address without a valid host | write it like https://USER",

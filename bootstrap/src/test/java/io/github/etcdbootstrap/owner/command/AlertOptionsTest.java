@@ -38,7 +38,7 @@ class AlertOptionsTest {
     Files.writeString(file, "ntfy.sh/secret");
     assertThatThrownBy(() -> address("--alert-file", file.toString()))
         .isInstanceOf(BadInput.class)
-        .hasMessageStartingWith("--alert-file " + file + " is a web address without https://")
+        .hasMessageStartingWith("--alert-file " + file + " is a web address, but lacks https://")
         .hasMessageNotContaining("secret");
 
     Files.writeString(file, "https://discord.com/channels/1/secret");

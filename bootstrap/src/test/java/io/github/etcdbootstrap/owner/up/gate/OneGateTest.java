@@ -27,33 +27,24 @@ class OneGateTest {
 
   /** The only places with such a command, and how often each has one. */
   private static final Map<String, Long> KNOWN =
-      Map.of(
-          "MemberGate.java",
-          3L,
-          "StopPermit.java",
-          3L,
+      Map.ofEntries(
+          Map.entry("MemberGate.java", 3L),
+          Map.entry("StopPermit.java", 3L),
           // Needs a StopPermit.
-          "take-down",
-          3L,
-          "ErasePermit.java",
-          1L,
+          Map.entry("take-down", 3L),
+          Map.entry("ErasePermit.java", 1L),
           // Needs an ErasePermit, and asks etcd once more.
-          "remove",
-          1L,
+          Map.entry("remove", 1L),
           // The timer, which asks the gate's rule first.
-          "update",
-          1L,
+          Map.entry("update", 1L),
           // Needs a StopPermit. One of the matches ends the script for alerts, not etcd.
-          "shutdown",
-          4L,
+          Map.entry("shutdown", 4L),
           // Only lists the volumes.
-          "HostCleanup.java",
-          1L,
+          Map.entry("HostCleanup.java", 1L),
           // Advice that is printed for the owner.
-          "DisklessHost.java",
-          1L,
-          "ReplaceAuthority.java",
-          1L);
+          Map.entry("DisklessHost.java", 1L),
+          Map.entry("GateAnswer.java", 1L),
+          Map.entry("ReplaceAuthority.java", 1L));
 
   /** A call of a script that starts or stops K3s. Java cannot send a host any other command. */
   private static final Pattern K3S_CALL =
