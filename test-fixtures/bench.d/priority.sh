@@ -4,6 +4,7 @@
 busy_host=3
 volume=/var/lib/rancher/k3s/storage/pvc-6f1f4b0e-1111-4222-8333-444455556666_home_photos
 copy_volumes='/usr/local/lib/etcd-bootstrap/k3s-volumes copy'
+good_copies='/usr/local/lib/etcd-bootstrap/k3s-volumes list | grep -w good'
 check_for_alerts='ETCD_ALERT_HOUR=24 ETCD_ALERT_PAUSE=1 ETCD_ALERT_TURN=1 /etc/periodic/15min/etcd-alert'
 
 measure_priority() { # SIDE SIDE
@@ -16,7 +17,8 @@ measure_priority() { # SIDE SIDE
         note share-restic "$side" "$(share_beside '[r]estic backup' "$copy_volumes")"
         "$hosts" sh "$busy_host" "head -c 20000000 /dev/urandom >$volume/new"
         timed busy-alert "$side" with_busy_cores "$check_for_alerts; ! grep . /run/messages"
-        timed busy-copy "$side" with_busy_cores "$copy_volumes && ${copy_volumes% *} list | grep -w good"
+        timed busy-copy "$side" with_busy_cores "$good_copies >/run/before; $copy_volumes &&
+            [ \$($good_copies | grep -cvxFf /run/before) = 2 ]"
     done
 }
 

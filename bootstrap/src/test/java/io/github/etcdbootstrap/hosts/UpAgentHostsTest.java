@@ -120,6 +120,11 @@ class UpAgentHostsTest {
         Duration.ofMinutes(5),
         () -> laptop.hosts.shell(AGENT, agent + "ls $(cat old)").exit() == 0);
     laptop.hosts.shell(1, "sed -i /%s/d %s; rc-service k3s restart".formatted(days, variables));
+    // A plan leaves the agents out while no server answers.
+    Wait.until(
+        "the server answers",
+        Duration.ofMinutes(5),
+        () -> laptop.hosts.shell(1, "netstat -ltn | grep ':6443 '").exit() == 0);
   }
 
   private String nodes() {
