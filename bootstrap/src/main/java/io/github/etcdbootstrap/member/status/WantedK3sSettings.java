@@ -1,5 +1,6 @@
 package io.github.etcdbootstrap.member.status;
 
+import io.github.etcdbootstrap.core.k3s.AgentSettings;
 import io.github.etcdbootstrap.core.k3s.K3sCommandLine;
 import io.github.etcdbootstrap.core.k3s.Registries;
 import io.github.etcdbootstrap.core.k3s.ServerSettings;
@@ -29,10 +30,9 @@ import java.util.stream.Stream;
  * has.
  */
 record WantedK3sSettings(Seed seed, List<KnownPi> pis, OwnersCommands commands) {
-  private static final HostPath OF_AGENT = ServerSettings.MORE.child("agent.yaml");
+
   private static final HostPath AGENT_TOKEN = ServerSettings.MORE.child("agent-token.yaml");
-  private static final Pattern JOIN =
-      Pattern.compile("server: \"(https://(.*):(\\d+))\"\ntoken: \"(.*)\"\\s*");
+  private static final Pattern SERVER = Pattern.compile("https://(.*):(\\d+)");
 
   /**
    * @param config empty for an agent
@@ -43,7 +43,7 @@ record WantedK3sSettings(Seed seed, List<KnownPi> pis, OwnersCommands commands) 
       findings.add(differs(vitals, K3sCommandLine.FILE, commands.setUpK3s()));
     }
     if (config.isEmpty() && !canJoin(vitals)) {
-      findings.add(differs(vitals, OF_AGENT, commands.of("up")));
+      findings.add(differs(vitals, AgentSettings.FILE, commands.of("up")));
     }
     if (!hasRightAgentToken(vitals)) {
       findings.add(
@@ -100,13 +100,27 @@ record WantedK3sSettings(Seed seed, List<KnownPi> pis, OwnersCommands commands) 
   }
 
   private boolean canJoin(Vitals vitals) {
-    Matcher join = JOIN.matcher(vitals.textOf(OF_AGENT));
-    List<String> passwords = agentPasswords();
-    if (!join.matches() || !isServer(join.group(1), join.group(2), join.group(3))) {
+    Optional<AgentSettings> settings =
+        AgentSettings.read(vitals.host(), vitals.textOf(AgentSettings.FILE));
+    if (settings.isEmpty()) {
       return false;
     }
-    Optional<String> password = Token.of(join.group(4)).map(Token::password);
-    return passwords.isEmpty() || password.filter(passwords::contains).isPresent();
+    Matcher url = SERVER.matcher(settings.get().server());
+    return url.matches()
+        && isServer(url.group(), url.group(1), url.group(2))
+        && hasRightToken(settings.get());
+  }
+
+  /** An agent's own token is known only to K3s, but it begins with the hash of the servers' CA. */
+  private boolean hasRightToken(AgentSettings agent) {
+    if (agent.hasOwnToken()) {
+      String hash = agent.token().substring(0, agent.token().indexOf("::"));
+      List<String> ofServers = onServers(K3sVitals::serverTokens).toList();
+      return ofServers.isEmpty() || ofServers.stream().anyMatch(token -> token.startsWith(hash));
+    }
+    List<String> passwords = agentPasswords();
+    Optional<Token> token = Token.of(agent.token());
+    return passwords.isEmpty() || token.isPresent() && passwords.contains(token.get().password());
   }
 
   /** `up` takes the port from the kubeconfig, and the address from there or from a member. */

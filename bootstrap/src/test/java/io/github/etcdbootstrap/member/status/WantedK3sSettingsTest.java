@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.member.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.core.k3s.AgentSettings;
 import io.github.etcdbootstrap.core.k3s.ServerSettings;
 import io.github.etcdbootstrap.core.k3s.Token;
 import io.github.etcdbootstrap.core.model.Content;
@@ -59,6 +60,21 @@ class WantedK3sSettingsTest {
   })
   void anAgentNeedsTheTokenAndAnyServer(String token, String server, int problems) {
     String text = "server: \"https://192.168.7.%s\"\ntoken: \"%s\"\n".formatted(server, token);
+
+    assertThat(findings("agent.yaml", text, Optional.empty())).hasSize(problems);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "pi, K10ca::abcdef.0123456789abcdef, 0",
+    "pi, K10ca::node:right, 0",
+    "pi, K10ca::node:wrong, 1",
+    "pi, K10other::abcdef.0123456789abcdef, 1",
+    "renamed, K10ca::abcdef.0123456789abcdef, 1"
+  })
+  void judgesTheFileThatUpWritesForAnAgent(String name, String token, int problems) {
+    String text =
+        new AgentSettings(name, "https://192.168.7.50:6443", token).file().content().text();
 
     assertThat(findings("agent.yaml", text, Optional.empty())).hasSize(problems);
   }

@@ -1,5 +1,6 @@
 package io.github.etcdbootstrap.owner.up.agent;
 
+import io.github.etcdbootstrap.core.k3s.AgentSettings;
 import io.github.etcdbootstrap.core.k3s.K3sVersion;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.Majority;
@@ -52,7 +53,9 @@ record AgentTokens(UpContext context, Fleet fleet) {
    * Returns the token for an agent, which is made if need be; empty if there is no server for that.
    */
   Optional<String> tokenFor(ReachedHost agent) {
-    Optional<String> present = AgentSettings.of(agent).map(AgentSettings::token);
+    Optional<String> present =
+        AgentSettings.read(agent.name(), agent.report().k3s().agentSettings())
+            .map(AgentSettings::token);
     if (present.isPresent() && !isOutdated(present.get())) {
       return present;
     }

@@ -1,6 +1,7 @@
 package io.github.etcdbootstrap.owner.up.agent;
 
 import io.github.etcdbootstrap.core.k3s.Agent;
+import io.github.etcdbootstrap.core.k3s.AgentSettings;
 import io.github.etcdbootstrap.core.k3s.K3sNode;
 import io.github.etcdbootstrap.core.k3s.K3sVersion;
 import io.github.etcdbootstrap.core.k3s.ServerSettings;
@@ -270,7 +271,8 @@ public record SetUpAgents(UpContext context, K3sRequest request, boolean isRollo
     }
     // An agent that has never joined knows no other server, so its own has to be one that answers.
     List<String> usable = host.report().k3s().isInFirstStart() ? servers.subList(0, 1) : servers;
-    Optional<AgentSettings> settings = AgentSettings.of(host);
+    Optional<AgentSettings> settings =
+        AgentSettings.read(host.name(), host.report().k3s().agentSettings());
     return settings.isPresent()
         && usable.contains(settings.get().server())
         && trustsServers(host, fleet)

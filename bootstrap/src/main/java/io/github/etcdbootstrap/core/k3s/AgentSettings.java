@@ -1,6 +1,5 @@
-package io.github.etcdbootstrap.owner.up.agent;
+package io.github.etcdbootstrap.core.k3s;
 
-import io.github.etcdbootstrap.core.k3s.ServerSettings;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.model.NodeFile;
@@ -9,7 +8,6 @@ import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.YamlFields;
 import io.github.etcdbootstrap.core.text.YamlReader;
 import io.github.etcdbootstrap.core.text.YamlString;
-import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -19,19 +17,19 @@ import java.util.Optional;
  *
  * @param hostname the name under which the agent has got them
  */
-record AgentSettings(String hostname, String server, String token) {
-  private static final HostPath FILE = ServerSettings.MORE.child("agent.yaml");
+public record AgentSettings(String hostname, String server, String token) {
+  public static final HostPath FILE = ServerSettings.MORE.child("agent.yaml");
 
-  /** Returns what an agent has; empty unless its file is as this program writes it. */
-  static Optional<AgentSettings> of(ReachedHost agent) {
-    String text = agent.report().k3s().agentSettings();
+  /** Reads the file of an agent; empty unless it is as this program writes it. */
+  public static Optional<AgentSettings> read(String hostname, String file) {
+    String text = file.strip();
     try {
       YamlFields fields =
           new YamlFields(
               FILE.name(), YamlReader.readMapping(FILE.name(), Content.of(text).bytes()));
       AgentSettings settings =
           new AgentSettings(
-              agent.name(), fields.string("server").orElse(""), fields.string("token").orElse(""));
+              hostname, fields.string("server").orElse(""), fields.string("token").orElse(""));
       return settings.text().equals(text) ? Optional.of(settings) : Optional.empty();
     } catch (BadInput e) {
       return Optional.empty();
@@ -39,11 +37,11 @@ record AgentSettings(String hostname, String server, String token) {
   }
 
   /** Returns whether its token is from `k3s token create`, and so has no user. */
-  boolean hasOwnToken() {
+  public boolean hasOwnToken() {
     return token.matches("K10\\w+::[^:]+");
   }
 
-  NodeFile file() {
+  public NodeFile file() {
     return new NodeFile(FILE, Content.of(text() + "\n"), Ownership.root(0600));
   }
 
