@@ -95,26 +95,26 @@ class K3sNeedsHostsTest {
 
   @Test
   @RunsJobs("reboot-all")
-  void anEarlierClusterGetsThemWithoutARestartOfK3s() {
+  void anEarlierClusterGetsThemWithoutARestartOfItsServer() {
     FixturePrograms.buildOldJar("3612be12", OLD_JAR);
     BOTH.forEach(host -> K3sOnLaptop.giveLegacyTables(laptop.hosts, host));
     shell(SERVER, "printf %%s \"%s\" >/etc/conf.d/k3s".formatted(OWNERS_LINE));
     install(laptop.with(OLD_JAR), "--agent", Laptop.login(AGENT)).expect(0);
     BOTH.forEach(host -> awaitRules(host, "legacy"));
-    List<String> processes = BOTH.stream().map(this::process).toList();
+    String server = process(SERVER);
 
     laptop.up("--plan").expect(3);
     assertThat(laptop.up().expect(0).out())
         .contains(" host reboot")
         .containsPattern("nftables .* on x-k3s-m-1, x-k3s-m-2")
-        .containsPattern("open files on x-k3s-m-1, x-k3s-m-2");
-
-    assertThat(BOTH.stream().map(this::process)).isEqualTo(processes);
+        .containsPattern("open files on x-k3s-m-1\n");
+    // The agent has restarted for its own token, and so has the higher limit already.
+    assertThat(process(SERVER)).isEqualTo(server);
     BOTH.forEach(this::hasSharedRoot);
     startPods();
 
     shell(SERVER, "rc-service k3s restart");
-    assertThat(laptop.up().expect(0).out()).containsPattern("open files on x-k3s-m-2");
+    assertThat(laptop.up().expect(0).out()).doesNotContain("open files on");
     assertThat(rules(SERVER, "nft")).as("the old rules would stay beside them").isEmpty();
 
     // The kernel of the next boot has no legacy tables.
