@@ -44,7 +44,9 @@ final class FleetJudge implements ModelFleet.Observer {
   private static final String PHOTO = "tree, and the newest photo";
   private static final String CANNOT_SEE_FURTHER = "the other changes depend on";
 
-  private static final Pattern UNANSWERED = Pattern.compile("--yes|on a terminal");
+  /** No plan can know of a question without an answer, or of a change that fails before a gate. */
+  private static final Pattern UNFORESEEABLE =
+      Pattern.compile("(?s)--yes|on a terminal|: error: .*refused: ");
 
   final Set<String> findings = new LinkedHashSet<>();
   final FinishedJobs jobs;
@@ -184,7 +186,7 @@ final class FleetJudge implements ModelFleet.Observer {
   void judgeRefusal(ModelRun plan, ModelRun run) {
     List<Integer> refusals = List.of(ExitCode.WRONG_INPUT, ExitCode.REFUSED);
     boolean isForeseen = refusals.contains(plan.exit()) || plan.out().contains(CANNOT_SEE_FURTHER);
-    if (refusals.contains(run.exit()) && !isForeseen && !UNANSWERED.matcher(run.out()).find()) {
+    if (refusals.contains(run.exit()) && !isForeseen && !UNFORESEEABLE.matcher(run.out()).find()) {
       findings.add("refused, but not by the plan: " + run.line());
     } else if (plan.exit() == ExitCode.REFUSED && run.exit() == ExitCode.OK) {
       findings.add("refused only by the plan: " + run.line());
