@@ -206,7 +206,7 @@ class LeastKeysHostsTest {
 
   @Test
   @Order(5)
-  void aNewCardGetsANewToken() {
+  void replacingTheCardIssuesANewToken() {
     String before = token();
     laptop.newCards(AGENT);
     connect(AGENT);

@@ -130,8 +130,8 @@ public record PinnedReleases(Map<String, Sha256> sums, Set<String> inferred) {
   }
 
   /**
-   * Returns a release for a message: of the minor version that a text mentions, or else the
-   * recommended one.
+   * Returns an example release for a message. It matches the minor version that the text mentions,
+   * and defaults to the recommended release.
    */
   public EtcdVersion example(String text) {
     for (EtcdVersion first : MinorStep.firstReleases()) {

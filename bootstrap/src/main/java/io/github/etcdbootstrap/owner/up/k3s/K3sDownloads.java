@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  */
 public record K3sDownloads(Progress progress) {
   /** The Pis share one line, so more downloads at once would only make each slower. */
-  static final int MOST_AT_ONCE = 8;
+  private static final int BATCH_SIZE = 8;
 
   private static final HostPath STAGING = Layout.RUNNER.parent().child("k3s-download");
   private static final Duration QUERY_TIMEOUT = Duration.ofMinutes(5);
@@ -79,9 +79,9 @@ public record K3sDownloads(Progress progress) {
     }
     progress.resume(lacking);
     lacking.forEach(host -> progress.idle(host.destination(), "queued"));
-    for (int first = 0; first < lacking.size(); first += MOST_AT_ONCE) {
+    for (int first = 0; first < lacking.size(); first += BATCH_SIZE) {
       HostTasks.forEach(
-          lacking.subList(first, Math.min(first + MOST_AT_ONCE, lacking.size())),
+          lacking.subList(first, Math.min(first + BATCH_SIZE, lacking.size())),
           host -> attempt(host, version).ifPresent(failure -> failures.put(host, failure)));
     }
     progress.end();
