@@ -12,9 +12,9 @@ run_kernel() {
     done
     mount -t proc proc /proc
     connect_kernel
-    # By default, user-mode Linux adds a root device, reboots instead of ending, and makes 256 terminals.
-    HOME=$folder linux.uml mem=1G root= noreboot pty.legacy_count=0 loglevel=3 con=null con0=null,fd:1 \
-        "eth0=tuntap,tap0,$mac" initrd="$folder/initrd" "${disks[@]}" </dev/null 2>&1 | sed -u 's/\r$//'
+    # By default, user-mode Linux adds a root device.
+    "${0%/*}/../user-mode-linux" "$folder" mem=1G root= "eth0=tuntap,tap0,$mac" initrd="$folder/initrd" \
+        "${disks[@]}" 2>&1 | sed -u 's/\r$//'
     disconnect_kernel
     # 129 tells `power` to start the host again.
     ! tail -n 5 "$folder/console.log" | grep -q 'Restarting system' || exit 129

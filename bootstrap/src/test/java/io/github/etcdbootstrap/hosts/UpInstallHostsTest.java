@@ -48,7 +48,9 @@ import org.junit.jupiter.params.provider.ValueSource;
   "sh/ssh/keep-config",
   "sh/ssh/java",
   "test-fixtures/hosts.d/diskless*",
-  "test-fixtures/hosts.d/own-kernel.sh"
+  "test-fixtures/hosts.d/own-kernel.sh",
+  "test-fixtures/hosts.d/registers.c",
+  "test-fixtures/user-mode-linux"
 })
 class UpInstallHostsTest {
   private static final int WRONG_INPUT = 2;
