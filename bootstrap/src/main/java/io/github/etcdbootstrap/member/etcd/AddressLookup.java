@@ -10,8 +10,8 @@ import java.net.UnknownHostException;
 import java.util.Optional;
 
 /** Looks up the members' addresses in this machine's resolver and interfaces. */
-final class MemberAddresses {
-  private MemberAddresses() {}
+final class AddressLookup {
+  private AddressLookup() {}
 
   static boolean isThisMachine(Member member) {
     try {
