@@ -101,13 +101,11 @@ public record K3sGate(
 
   /** Returns why K3s must not restart on a host now. */
   public Optional<Refusal> objection(ReachedHost host) {
-    return exemption.filter(Exemption::liftsAllRules).isPresent()
-        ? Optional.empty()
-        : objection(
-            host,
-            state(host),
-            isAgent(host) ? "agents" : "servers",
-            node -> node.isServer() != isAgent(host));
+    if (areAllRulesLifted()) {
+      return Optional.empty();
+    }
+    String others = isAgent(host) ? "agents" : "servers";
+    return objection(host, state(host), others, node -> node.isServer() != isAgent(host));
   }
 
   /**
@@ -137,6 +135,14 @@ public record K3sGate(
         .objection(
             "K3s keeps running on %s, since it may only stop while all other %s are ready"
                 .formatted(host.label(), others));
+  }
+
+  private boolean mayRestartSilentNode() {
+    return isExempt(Exemption.AGREED) || areAllRulesLifted();
+  }
+
+  private boolean areAllRulesLifted() {
+    return exemption.filter(Exemption::liftsAllRules).isPresent();
   }
 
   private boolean isExempt(Exemption reason) {
@@ -172,16 +178,23 @@ public record K3sGate(
       changes.add(
           states.get(host) == K3sState.DOWN ? change.apply(host).asCure() : change.apply(host));
     }
-    return Changes.inTurn(changes.stream()).checkedInPlan(fleet -> foresee(all, fleet));
+    Changes rollout =
+        Changes.inTurn(changes.stream()).checkedInPlan(fleet -> foresee(all, states, fleet));
+    boolean mayCureSilentNode = states.containsValue(K3sState.SILENT) && mayRestartSilentNode();
+    return mayCureSilentNode ? rollout.leadingToMore() : rollout;
   }
 
   /**
    * Refuses in a plan what a rollout would refuse. An earlier step may still bring a server back,
-   * but not one whose Pi is off.
+   * but not one whose Pi is off. A silent node only comes back by a change that leads to more.
    */
-  private void foresee(List<ReachedHost> hosts, Fleet fleet) {
-    if (!fleet.survey().missing().isEmpty()) {
-      hosts.forEach(this::permit);
+  private void foresee(List<ReachedHost> hosts, Map<ReachedHost, K3sState> states, Fleet fleet) {
+    boolean isMemberOff = !fleet.survey().missing().isEmpty();
+    boolean isSilenceRefused = !mayRestartSilentNode() && !fleet.mayMoreFollow();
+    for (ReachedHost host : hosts) {
+      if (isMemberOff || isSilenceRefused && states.get(host) == K3sState.SILENT) {
+        permit(host);
+      }
     }
   }
 

@@ -38,6 +38,7 @@ public final class Fleet implements Cloneable {
   private boolean isChanged;
   private boolean isFirstPass = true;
   private boolean isForecast;
+  private boolean mayMoreFollow;
   private boolean isCancelled;
 
   private Fleet() {}
@@ -183,6 +184,11 @@ public final class Fleet implements Cloneable {
     return isForecast;
   }
 
+  /** Returns whether a plan has named changes after which later steps may find something else. */
+  public boolean mayMoreFollow() {
+    return mayMoreFollow;
+  }
+
   /** Returns whether a question was declined, or the snapshot before a change has failed. */
   public boolean isCancelled() {
     return isCancelled;
@@ -285,8 +291,12 @@ public final class Fleet implements Cloneable {
     return copy(fleet -> fleet.doneJobs = all);
   }
 
-  Fleet forecast() {
-    return copy(fleet -> fleet.isForecast = true);
+  Fleet forecast(boolean leadsToMore) {
+    return copy(
+        fleet -> {
+          fleet.isForecast = true;
+          fleet.mayMoreFollow |= leadsToMore;
+        });
   }
 
   Fleet cancelled() {

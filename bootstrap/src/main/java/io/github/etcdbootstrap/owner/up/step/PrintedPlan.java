@@ -13,7 +13,6 @@ final class PrintedPlan {
   private final Progress view;
   private final Set<String> printed = new HashSet<>();
   private final List<String> changes = new ArrayList<>();
-  private boolean leadsToMore;
   private boolean hasGap;
 
   PrintedPlan(Progress view) {
@@ -29,8 +28,7 @@ final class PrintedPlan {
       return after;
     }
     changes.addAll(step.words());
-    leadsToMore |= step.reach() != Changes.Reach.THIS_STEP;
-    return after.forecast();
+    return after.forecast(step.reach() != Changes.Reach.THIS_STEP);
   }
 
   /** Notes that some steps could not be planned. */
@@ -40,7 +38,7 @@ final class PrintedPlan {
 
   void end(Fleet fleet) {
     List<ReachedHost> hosts = fleet.allUsable();
-    if (leadsToMore) {
+    if (fleet.mayMoreFollow()) {
       view.say("More may follow: the other changes depend on these.");
     } else if (!hasGap
         && changes.stream()

@@ -46,6 +46,24 @@ class SickNodeTest {
   }
 
   @Test
+  void thePlanRefusesToRestartAHungAgentUnlessAnUpgradeComesFirst() {
+    inflict(4, LastingFault.K3S_HANGS);
+    K3sFleets.saveInSeed(fleet, Seed.REGISTRIES, Jobs.REGISTRIES);
+    String upgrade = "up --k3s --k3s-version v1.35.1+k3s1";
+
+    fleet.type("up --plan").expect(ExitCode.REFUSED).says("it may only be slow");
+    fleet.type(upgrade + " --plan").neverSays("refused: ");
+    fleet.type(upgrade, "yes").expect(0);
+  }
+
+  @Test
+  void thePlanSeesNoFurtherThanTheRestartOfAHungServer() {
+    inflict(2, LastingFault.K3S_HANGS);
+
+    fleet.type("up --plan --k3s-address 192.168.7.50").says("More may follow");
+  }
+
+  @Test
   void aHungServerStaysOnWhileAnotherHangsAndThePlanSaysSo() {
     inflict(2, LastingFault.K3S_HANGS);
     inflict(3, LastingFault.K3S_HANGS);

@@ -56,7 +56,8 @@ class FleetHistoryTest {
       strings = {
         "job:replace,job:stolen-laptop",
         "other:stolen-laptop,job:replace",
-        "other:stolen-laptop,job:new-card"
+        "other:stolen-laptop,job:new-card",
+        "fault:K3S_HANGS:7,job:registries"
       })
   void anEarlierFailureStaysCorrected(String events) {
     assertThat(judge(new FleetHistory(List.of(events.split(","))), "history-earlier")).isEmpty();
