@@ -59,7 +59,7 @@ public record LostVolumes(
       return;
     }
     NodeStores stores = new NodeStores(seed, members, host, node.name(), view);
-    CopyList copies = wasCopied(node) ? copies(stores, node) : CopyList.NONE;
+    CopyList copies = wasCopied(node, stores) ? copies(stores, node) : CopyList.NONE;
     Instant now = clock.now();
     VolumeDisks disks = new VolumeDisks(seed.folder(), node);
     Function<Gap, Optional<String>> diskOf = gap -> disks.of(gap.volume(), copies, now);
@@ -117,9 +117,13 @@ public record LostVolumes(
         || copies.reported(node, volume, clock.now()).isPresent();
   }
 
-  /** Returns false if this node never made a copy, as far as this machine and K3s know. */
-  private boolean wasCopied(K3sNode node) {
-    return keys().of(node.name()).isPresent() || !node.copies().volumes().isEmpty();
+  /**
+   * Returns false if this node never made a copy, as far as this machine, K3s and the stores know.
+   */
+  private boolean wasCopied(K3sNode node, NodeStores stores) {
+    return keys().of(node.name()).isPresent()
+        || !node.copies().volumes().isEmpty()
+        || reached.stream().anyMatch(stores::hasFolderOn);
   }
 
   private VolumeKeys keys() {

@@ -139,7 +139,12 @@ record NodeStores(
   private boolean storesNothing(String store, List<ReachedHost> reached) {
     return reached.stream()
         .filter(member -> member.address().map(IpAddress::value).equals(Optional.of(store)))
-        .anyMatch(member -> !member.has(HostPath.of(STORED + node)));
+        .anyMatch(member -> !hasFolderOn(member));
+  }
+
+  /** Returns true if a member stores copies of this node, with whatever password. */
+  boolean hasFolderOn(ReachedHost member) {
+    return member.has(HostPath.of(STORED + node));
   }
 
   /**

@@ -179,6 +179,14 @@ class LostVolumesTest extends VolumesFixture {
   }
 
   @Test
+  void copiesThatOnlyAStoreKnowsOfNeedTheirPassword() {
+    copy(PHOTOS, 22, "good");
+    reached = List.of(fleet.pi(1).reached());
+    OwnersFolder.at(folder.resolve("volume-keys").toString()).remove("x-k3s-m-3");
+    refuses("the password of the copies is missing", PHOTOS);
+  }
+
+  @Test
   void aVolumeOfAnotherDiskWaitsForIt() {
     refuses("home/films: /mnt/ssd/pvc-2_home_films", ON_SSD);
     copy(PHOTOS, 22, "good", 1, "/var/lib/rancher");
