@@ -166,8 +166,8 @@ public final class ModelFleet implements Clock {
     for (String name : List.of("seed-ca", "seed/volume-keys")) {
       Path own = folderOf(machine).resolve(name);
       Path other = folderOf(3 - machine).resolve(name);
-      if (Files.exists(own) && Files.exists(other)) {
-        ModelHome.delete(own);
+      if (Files.exists(other)) {
+        ModelHome.delete(Unchecked.of(() -> Files.createDirectories(own)));
         ModelHome.copy(other, Unchecked.of(() -> Files.createDirectories(own)));
       }
     }

@@ -12,8 +12,8 @@ final class ModelScreen extends RecordedProgress {
   private final Map<String, Boolean> confirmed = new HashMap<>();
 
   /**
-   * @param given the answers; the last one is given to all further questions. None stands for no
-   *     terminal
+   * @param given the answers; the last one is given to all further questions, but Enter to one that
+   *     rejects it. None stands for no terminal
    */
   ModelScreen(List<String> given) {
     terminal = !given.isEmpty();
@@ -28,7 +28,14 @@ final class ModelScreen extends RecordedProgress {
 
   @Override
   public String ask(String question) {
-    return terminal ? super.ask(question) : "";
+    if (!terminal) {
+      return "";
+    }
+    boolean isAskedAgain = !said.isEmpty() && said.get(said.size() - 1).equals(question);
+    if (isAskedAgain && answers.isEmpty()) {
+      answers.add("");
+    }
+    return super.ask(question);
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.github.etcdbootstrap.owner.up.table;
 
 import io.github.etcdbootstrap.core.host.Commands;
+import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.owner.up.model.LastingFault;
 import io.github.etcdbootstrap.owner.up.model.ModelFleet;
 import io.github.etcdbootstrap.owner.up.model.ModelPi;
@@ -109,9 +110,9 @@ record FleetHistory(List<String> events) {
   private static FleetOwner play(String[] event, FleetOwner owner) {
     IntSupplier number = () -> Integer.parseInt(event[event.length - 1]);
     switch (event[0]) {
-      case "job" -> type(FleetJobs.named(event[1]), owner);
+      case "job" -> type(job(event[1], owner), owner);
       case "cut" -> {
-        return cut(FleetJobs.named(event[1]), number.getAsInt(), owner);
+        return cut(job(event[1], owner), number.getAsInt(), owner);
       }
       case "fault" -> owner.inflict(new SickPi(LastingFault.valueOf(event[1]), number.getAsInt()));
       case "damage" ->
@@ -122,7 +123,7 @@ record FleetHistory(List<String> events) {
               number.getAsInt());
       case "other" -> {
         owner.goToMachine(2);
-        type(FleetJobs.named(event[1]), owner);
+        type(job(event[1], owner), owner);
         owner.goToMachine(1);
       }
       case "off" -> {
@@ -137,6 +138,13 @@ record FleetHistory(List<String> events) {
       default -> throw new IllegalArgumentException("there is no event " + event[0]);
     }
     return owner;
+  }
+
+  /** An edit that leaves this machine's seed as it is asks for nothing, so a newer seed wins. */
+  private static FleetJob job(String name, FleetOwner owner) {
+    boolean hasRegistries = owner.fleet.seed().read(Seed.REGISTRIES).isPresent();
+    boolean isEmptyEdit = name.equals(hasRegistries ? "registries" : "no-registries");
+    return isEmptyEdit ? FleetJobs.UP : FleetJobs.named(name);
   }
 
   private static void type(FleetJob job, FleetOwner owner) {
