@@ -46,7 +46,7 @@ final class FleetJudge implements ModelFleet.Observer {
 
   /** No plan can know of a question without an answer, or of a change that fails before a gate. */
   private static final Pattern UNFORESEEABLE =
-      Pattern.compile("(?s)--yes|on a terminal|: error: .*refused: ");
+      Pattern.compile("(?s)--yes|on a terminal|(: error:|could not be copied there:) .*refused: ");
 
   final Set<String> findings = new LinkedHashSet<>();
   final FinishedJobs jobs;
@@ -153,7 +153,10 @@ final class FleetJudge implements ModelFleet.Observer {
         job.line.contains("stolen") || isInSeed("stolen/stolen.yml") || isInSeed("next");
     List<FleetJob> inEffect = jobs.inEffect();
     ModelRun run = command.get();
-    secrets.lost(mayReplaceKeys).ifPresent(file -> findings.add("a secret is lost: " + file));
+    boolean isLockout = run.line().startsWith("cluster lock-out");
+    secrets
+        .lost(mayReplaceKeys || isLockout)
+        .ifPresent(file -> findings.add("a secret is lost: " + file));
     if (run.line().equals("up")) {
       List<FleetJob> left = jobs.inEffect();
       inEffect.stream()
