@@ -60,7 +60,7 @@ class SickNodeTest {
   void thePlanSeesNoFurtherThanTheRestartOfAHungServer() {
     inflict(2, LastingFault.K3S_HANGS);
 
-    fleet.type("up --plan --k3s-address 192.168.7.50").says("More may follow");
+    fleet.type("up --plan --k3s --k3s-extra-args --disable=runtimes").says("More may follow");
   }
 
   @Test
