@@ -131,7 +131,7 @@ public record UpdateSystems(
     for (PendingWork task : round.finished()) {
       boolean isAllCured =
           task.work() == SystemRequest.Work.REPLACE || task.mayRestart() && task.machine().isDown();
-      if (isAllCured || task.machine().isSick()) {
+      if (isAllCured || task.mayRestart() && task.machine().isSick()) {
         fleet =
             fleet.withCured(
                 task.machine().host(), isAllCured ? Set.of(Subject.values()) : CURED_BY_REBOOT);
