@@ -23,9 +23,11 @@ record CopyList(List<VolumeCopy> all, Map<String, String> failed) {
   /** A copy of this age is not last night's. */
   private static final Duration OLD = Duration.ofDays(2);
 
+  private static final String ALL_STORES = "";
+
   /** Returns the list of a node for which no store could be asked. */
   static CopyList unknown(String reason) {
-    return new CopyList(List.of(), Map.of("any store", reason));
+    return new CopyList(List.of(), Map.of(ALL_STORES, reason));
   }
 
   /**
@@ -52,6 +54,9 @@ record CopyList(List<VolumeCopy> all, Map<String, String> failed) {
 
   /** Names the stores that failed, with their reasons. */
   String failures() {
+    if (failed.containsKey(ALL_STORES)) {
+      return "no store can be read: " + failed.get(ALL_STORES);
+    }
     return failed.entrySet().stream()
         .map(store -> "the store %s cannot be read: %s".formatted(store.getKey(), store.getValue()))
         .collect(Collectors.joining("; "));

@@ -109,6 +109,11 @@ public record EnableVolumeBackups(UpContext context, boolean isForStores) implem
 
   private Optional<HostChange> onNode(
       ReachedHost host, K3sNode node, List<NodeFile> files, NodePasswords passwords) {
+    // A new password would hide the copies that a new card still waits for.
+    boolean mayAwaitCopies = !host.report().k3s().isInstalled() && keys().of(node.name()).isEmpty();
+    if (mayAwaitCopies) {
+      return Optional.empty();
+    }
     OwnStoreTrial trial = new OwnStoreTrial(context.seed().folder(), context.view());
     if (!isSetUp(host, files) || !passwords.isSettled(host, node.name()) || trial.isDue(host)) {
       return Optional.of(

@@ -173,6 +173,14 @@ public final class ModelFleet implements Clock {
     }
   }
 
+  /** Copies the password of a node's copies from the other machine. */
+  public void fetchPasswordFromOtherMachine(String node) {
+    Path file = Path.of("seed/volume-keys", node);
+    Path own = folderOf(machine).resolve(file);
+    Unchecked.of(() -> Files.createDirectories(own.getParent()));
+    Unchecked.of(() -> Files.copy(folderOf(3 - machine).resolve(file), own));
+  }
+
   /** Returns the newest cluster. */
   public Optional<ModelEtcd> etcd() {
     return clusters.values().stream().reduce((older, newer) -> newer);

@@ -57,7 +57,8 @@ class FleetHistoryTest {
         "job:replace,job:stolen-laptop",
         "other:stolen-laptop,job:replace",
         "other:stolen-laptop,job:new-card",
-        "fault:K3S_HANGS:7,job:registries"
+        "fault:K3S_HANGS:7,job:registries",
+        "other:registries,other:replace,job:etcd-version"
       })
   void anEarlierFailureStaysCorrected(String events) {
     assertThat(judge(new FleetHistory(List.of(events.split(","))), "history-earlier")).isEmpty();

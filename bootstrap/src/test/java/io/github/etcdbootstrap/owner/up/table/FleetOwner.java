@@ -44,6 +44,9 @@ final class FleetOwner implements AutoCloseable {
   private static final Pattern PRINTED_DELETION =
       Pattern.compile("ssh root@(\\S+) rm (\\S+/password)");
 
+  private static final Pattern MISSING_PASSWORD =
+      Pattern.compile("the password of the copies is missing: \\S+/(\\S+)");
+
   private static final String CHANGED_TWICE = "another machine has changed the seed";
 
   private static final String OLD_AUTHORITY = "ca-key.pem is not the key of";
@@ -279,7 +282,13 @@ final class FleetOwner implements AutoCloseable {
     if (run.out().contains(OLD_AUTHORITY)) {
       fleet.fetchKeysFromOtherMachine();
       transcript.add("# seed-ca and volume-keys are copied from the other machine");
-      return watch(line, changes, answers);
+      run = watch(line, changes, answers);
+    }
+    Optional<MatchResult> missing = MISSING_PASSWORD.matcher(run.out()).results().findFirst();
+    if (missing.isPresent()) {
+      fleet.fetchPasswordFromOtherMachine(missing.get().group(1));
+      transcript.add("# that password is copied from the other machine");
+      run = watch(line, changes, answers);
     }
     return run;
   }
