@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.hosts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.etcdbootstrap.Covers;
+import io.github.etcdbootstrap.Executables;
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.hosts.support.ChecksumTable;
 import io.github.etcdbootstrap.hosts.support.DownloadPlaces;
@@ -20,7 +21,6 @@ import io.github.etcdbootstrap.owner.card.TestMirror;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
@@ -123,9 +123,7 @@ class ReadmeHostsTest {
   }
 
   private void install(String name, String script) throws IOException {
-    Files.setPosixFilePermissions(
-        Files.writeString(owner.bin.resolve(name), script),
-        PosixFilePermissions.fromString("rwxr-xr-x"));
+    Executables.write(owner.bin.resolve(name), script);
   }
 
   private Path copyOfCheckout() throws IOException {

@@ -1,11 +1,11 @@
 package io.github.etcdbootstrap.scripts;
 
+import io.github.etcdbootstrap.Executables;
 import io.github.etcdbootstrap.SkipReporter;
 import io.github.etcdbootstrap.TestMachine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -24,8 +24,7 @@ final class Applets {
       return Optional.empty();
     }
     Path applets = Files.createDirectory(root.resolve("applets"));
-    Path copy = applets.resolve("busybox");
-    Files.copy(busybox.get(), copy, StandardCopyOption.COPY_ATTRIBUTES);
+    Path copy = Executables.copy(busybox.get(), applets.resolve("busybox"));
     new ProcessBuilder(copy.toString(), "--install", "-s", applets.toString()).start().waitFor();
     return Optional.of(applets);
   }

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.scripts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Executables;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.Retention;
 import io.github.etcdbootstrap.core.program.Program;
@@ -144,10 +145,7 @@ final class CronHost {
 
   /** Replaces a command until the returned file is deleted. */
   Path command(String name, String text) throws Exception {
-    Path file = bin.resolve(name);
-    Files.writeString(file, "#!/bin/sh\n" + text + "\n");
-    assertThat(file.toFile().setExecutable(true)).isTrue();
-    return file;
+    return Executables.write(bin.resolve(name), "#!/bin/sh\n" + text + "\n");
   }
 
   void mount(String folder) throws Exception {

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.scripts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Executables;
 import io.github.etcdbootstrap.TestMachine;
 import io.github.etcdbootstrap.core.k3s.VolumeReport;
 import io.github.etcdbootstrap.core.program.Program;
@@ -88,8 +89,8 @@ final class VolumeHost {
 
   /** Installs a program beside `k3s-volumes`, for the shell of busybox. */
   void program(String name, String text) throws Exception {
-    put(PROGRAMS + "/" + name, text.replaceFirst("#!/bin/sh", "#!" + commands.resolve("sh")));
-    assertThat(file(PROGRAMS + "/" + name).toFile().setExecutable(true)).isTrue();
+    Path file = Files.createDirectories(file(PROGRAMS)).resolve(name);
+    Executables.write(file, text.replaceFirst("#!/bin/sh", "#!" + commands.resolve("sh")));
   }
 
   /** Makes the certificate of a store on this machine, which is its own authority. */
@@ -208,8 +209,7 @@ final class VolumeHost {
 
   /** Puts a command before those of busybox. */
   void command(String name, String text) throws Exception {
-    Path file = Files.writeString(bin.resolve(name), "#!/bin/sh\n" + text + "\n");
-    assertThat(file.toFile().setExecutable(true)).isTrue();
+    Executables.write(bin.resolve(name), "#!/bin/sh\n" + text + "\n");
   }
 
   /** Runs `k3s-volumes`, and returns its exit status. Its output is in the file `out`. */

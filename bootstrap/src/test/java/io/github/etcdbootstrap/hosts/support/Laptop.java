@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.hosts.support;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Executables;
 import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.core.text.Unchecked;
 import io.github.etcdbootstrap.owner.bake.TestMedium;
@@ -366,9 +367,7 @@ public final class Laptop implements AutoCloseable {
     String script =
         "#!/bin/sh\nexec %s %s/bin/ssh \"$@\"\n"
             .formatted(String.join(" ", hosts.inTheirNetwork()), ssh);
-    Unchecked.of(() -> Files.writeString(folder.resolve("ssh"), script))
-        .toFile()
-        .setExecutable(true);
+    Unchecked.of(() -> Executables.write(folder.resolve("ssh"), script));
     return TestSsh.from(folder);
   }
 }

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.member.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Executables;
 import io.github.etcdbootstrap.TestMachine;
 import io.github.etcdbootstrap.core.model.Architecture;
 import io.github.etcdbootstrap.core.model.Birth;
@@ -18,7 +19,6 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -99,8 +99,7 @@ public final class RealEtcd implements AutoCloseable {
     Path release = Files.createDirectories(top.resolve("usr/local/lib/etcd/v3.5.2"));
     Files.createSymbolicLink(release.resolveSibling("current"), release.getFileName());
     for (String program : List.of("etcdctl", "etcdutl")) {
-      Path installed = Files.copy(folder.resolve(program), release.resolve(program));
-      Files.setPosixFilePermissions(installed, PosixFilePermissions.fromString("rwxr-xr-x"));
+      Executables.copy(folder.resolve(program), release.resolve(program));
     }
     Path etc = Files.createDirectories(top.resolve("etc/etcd"));
     Files.copy(certificates.file("ca.pem"), etc.resolve("ca.pem"));
