@@ -16,6 +16,8 @@ import java.util.Objects;
  * per host must be enough.
  */
 final class FinalRuns {
+  static final String RESTORE_NOT_NEEDED = "the interrupted restore is not needed";
+
   private static final int ROUNDS = 3;
 
   private final SimWorld world;
@@ -70,13 +72,17 @@ final class FinalRuns {
     }
   }
 
-  /** The owner follows a refusal: `restore` was interrupted between two births. */
+  /** The owner follows the refusals: `restore` was interrupted between two births. */
   private void restoreAgain(Pi pi) {
     Map<String, Content> seed = world.seeds.filesOf(pi);
     Content birth = seed.get(Birth.FILE);
     boolean isCut = seed.keySet().stream().anyMatch(n -> isAside(n) && seed.get(n).equals(birth));
     if (isCut && pi.log(Layout.restored(ExampleCluster.DATA).child("wal")) != null) {
-      new Run(world, pi, RunOptions.NONE, true).go(Run.TO_THE_END);
+      Run restore = new Run(world, pi, RunOptions.NONE, true);
+      restore.go(Run.TO_THE_END);
+      if (restore.reason.endsWith(RESTORE_NOT_NEEDED)) {
+        seed.entrySet().removeIf(file -> isAside(file.getKey()) && file.getValue().equals(birth));
+      }
     }
   }
 

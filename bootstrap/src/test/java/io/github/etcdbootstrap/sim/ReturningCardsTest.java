@@ -4,13 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.etcdbootstrap.core.model.Birth;
 import io.github.etcdbootstrap.core.model.Content;
+import io.github.etcdbootstrap.core.port.Layout;
+import io.github.etcdbootstrap.core.port.RunOptions;
 import io.github.etcdbootstrap.member.plan.ExampleCluster;
 import io.github.etcdbootstrap.sim.Event.Act;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -81,6 +85,40 @@ class ReturningCardsTest {
         .as(() -> String.join("\n", story))
         .allMatch(pi -> pi.etcd != null && pi.etcd.log.cluster == cluster)
         .allMatch(pi -> pi.etcd.isVoter() && numbers(pi.etcd.log).containsAll(written));
+  }
+
+  @Test
+  void anOldBirthThatWasPutBackIsNoInterruptedRestore() {
+    Pi old = oldClusterWithOldBirth();
+    world.pis.get(SURVIVOR - 1).stop();
+
+    assertThat(refusalOfRestore(old)).endsWith("it needs no restore");
+  }
+
+  @Test
+  void aRestoreThatAnotherHostHasCompletedIsNotTakenBack() {
+    Pi old = oldClusterWithOldBirth();
+    old.putLog(Layout.restored(ExampleCluster.DATA).child("wal"), new Log(1, 2));
+
+    assertThat(refusalOfRestore(old)).endsWith("it needs no restore");
+  }
+
+  /** Returns a host of the old cluster, which has a quorum again and whose birth is birth.yml. */
+  private Pi oldClusterWithOldBirth() {
+    restored(Kind.RESTORING);
+    Stream.of(2, 3).forEach(this::oldCard);
+    adversary.time(5);
+    Pi old = world.pis.get(1);
+    Map<String, Content> seed = world.seeds.filesOf(old);
+    String earlier = seed.keySet().stream().filter(Birth::isEarlierFile).findAny().orElseThrow();
+    seed.put(Birth.FILE, seed.get(earlier));
+    return old;
+  }
+
+  private String refusalOfRestore(Pi pi) {
+    Run restore = new Run(world, pi, RunOptions.NONE, true);
+    restore.go(Run.TO_THE_END);
+    return restore.reason;
   }
 
   private void restored(Kind kind) {

@@ -110,7 +110,7 @@ public record Facts(
   }
 
   /** The member list of the given cluster, if a quorum confirmed it. */
-  Optional<Cluster.MemberList> quorumOf(EtcdId cluster) {
+  public Optional<Cluster.MemberList> quorumOf(EtcdId cluster) {
     return peers.flatMap(Peers::list).filter(l -> l.clusterId().equals(cluster));
   }
 

@@ -83,6 +83,7 @@ public record RestoreCheck(Facts facts, NodeConfig config, Set<MemberName> lost)
         .or(identity::anotherMember)
         .or(new FoundingRules(facts, config)::seedIsNeeded)
         .or(this::unusableSeed)
+        .or(this::oldClusterIsBack)
         .or(this::majorityAnswers)
         .or(identity::foreignData)
         .or(this::unknownMembers)
@@ -100,6 +101,39 @@ public record RestoreCheck(Facts facts, NodeConfig config, Set<MemberName> lost)
                 "the seed in %s is read-only, but the restored cluster's identity must be written there"
                     .formatted(seed().place()),
                 "mount it writable, then run again"));
+  }
+
+  /**
+   * A restore on this host was interrupted after it had given the cluster up, but before it wrote
+   * the new birth. If that cluster has a quorum again, no run accepts it and no restore may replace
+   * it.
+   */
+  private Optional<Refusal> oldClusterIsBack() {
+    Optional<EtcdId> old = seed().halfReplacedBirth().map(Birth::clusterId);
+    boolean wasInterruptedHere = old.isPresent() && data().restoredCluster().isPresent();
+    if (!wasInterruptedHere || !hasQuorum(old.get()) || hasSuccessor(old.get())) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        Refusal.stands(
+            "the cluster has a quorum again, so the interrupted restore is not needed",
+            describePeers(),
+            "in %s, delete the birth-*.yml that is the same as birth.yml; keep birth.yml"
+                .formatted(seed().place()),
+            "then run etcd-bootstrap on each host"));
+  }
+
+  private boolean hasQuorum(EtcdId cluster) {
+    if (facts.health().healthy()) {
+      return data().cluster().equals(Optional.of(cluster));
+    }
+    return facts.quorumOf(cluster).isPresent();
+  }
+
+  private boolean hasSuccessor(EtcdId cluster) {
+    return facts.peers().stream()
+        .flatMap(peers -> peers.lineages().stream())
+        .anyMatch(lineage -> lineage.replaces(cluster));
   }
 
   private Optional<Refusal> majorityAnswers() {
