@@ -208,6 +208,19 @@
               </target>
             </configuration>
           </execution>
+          <!-- For test-fixtures/simulate. The JAR will not do: it lacks what only the tests use. -->
+          <execution>
+            <id>test-classpath</id>
+            <phase>generate-test-resources</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <echo file="${project.build.directory}/test.classpath" message="${toString:maven.test.classpath}"/>
+              </target>
+            </configuration>
+          </execution>
           <!-- Copies the libraries' licences and notices, which would overwrite each other in one JAR. ContentJarTest
                fails for one that is missing here. -->
           <execution>

@@ -1,11 +1,12 @@
 package io.github.etcdbootstrap.sim;
 
-import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 
 /** Runs many histories of one kind and size, on all processors. */
 final class Batch {
@@ -36,26 +37,22 @@ final class Batch {
   private List<Finding> run(int enough) {
     ConcurrentLinkedQueue<Finding> found = new ConcurrentLinkedQueue<>();
     AtomicInteger next = new AtomicInteger();
-    List<Thread> threads = new ArrayList<>();
-    for (int i = 0; i < Runtime.getRuntime().availableProcessors(); i++) {
-      Thread thread =
-          new Thread(
-              () -> {
-                // Every number that was taken is finished, so the lowest one is always found.
-                while (found.size() < enough) {
-                  int number = next.getAndIncrement();
-                  if (number >= histories) {
-                    return;
-                  }
-                  one(seed + number).ifPresent(found::add);
-                }
-              },
-              "histories");
-      threads.add(thread);
-      thread.start();
-    }
-    threads.forEach(Batch::join);
+    // Unlike plain threads, a stream passes a crash on to its caller.
+    IntStream.range(0, Runtime.getRuntime().availableProcessors())
+        .parallel()
+        .forEach(worker -> search(next, found, enough));
     return found.stream().sorted(Comparator.comparing(f -> f.history().seed())).toList();
+  }
+
+  /** Every number that was taken is finished, so the lowest one is always found. */
+  private void search(AtomicInteger next, Collection<Finding> found, int enough) {
+    while (found.size() < enough) {
+      int number = next.getAndIncrement();
+      if (number >= histories) {
+        return;
+      }
+      one(seed + number).ifPresent(found::add);
+    }
   }
 
   private Optional<Finding> one(long number) {
@@ -65,13 +62,5 @@ final class Batch {
         .filter(broken::isShownBy)
         .map(what -> new Finding(history, broken, what))
         .filter(Finding::isOfBrokenRule);
-  }
-
-  private static void join(Thread thread) {
-    try {
-      thread.join();
-    } catch (InterruptedException e) {
-      throw new IllegalStateException(e);
-    }
   }
 }

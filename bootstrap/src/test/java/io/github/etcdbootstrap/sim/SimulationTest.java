@@ -1,8 +1,10 @@
 package io.github.etcdbootstrap.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.etcdbootstrap.sim.Event.Act;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -24,6 +26,23 @@ class SimulationTest {
   void allRulesHoldInRandomHistories(Kind kind, int hosts) {
     List<Finding> findings = new Batch(kind, hosts, 0, EACH, Broken.NOTHING).all();
     assertThat(findings).as(() -> findings.get(0).text()).isEmpty();
+  }
+
+  @Test
+  void aHistoryThatCrashesFailsItsBatch() {
+    Batch withoutHosts = new Batch(Kind.SHARED, -1, 0, EACH, Broken.NOTHING);
+
+    assertThatThrownBy(withoutHosts::all).isInstanceOf(RuntimeException.class);
+  }
+
+  /** In this history, the power is cut between the two births, and the lost members come back. */
+  @Test
+  void anInterruptedRestoreIsTakenBackIfTheQuorumReturns() {
+    List<String> story = new ArrayList<>();
+    History history = History.of(41309842, Kind.RESTORING, 3, Broken.NOTHING);
+
+    assertThat(new Simulation(history, Broken.NOTHING, story).run()).isEmpty();
+    assertThat(story).anyMatch(line -> line.endsWith(FinalRuns.RESTORE_NOT_NEEDED));
   }
 
   /**
