@@ -43,10 +43,11 @@ import java.util.regex.Pattern;
 final class FleetJudge implements ModelFleet.Observer {
   private static final String PHOTO = "tree, and the newest photo";
   private static final String CANNOT_SEE_FURTHER = "the other changes depend on";
+  private static final String FAILED_COPY = "could not be copied there:";
 
   /** No plan can know of a question without an answer, or of a change that fails before a gate. */
   private static final Pattern UNFORESEEABLE =
-      Pattern.compile("(?s)--yes|on a terminal|(: error:|could not be copied there:) .*refused: ");
+      Pattern.compile("(?s)--yes|on a terminal|(: error:|" + FAILED_COPY + ") .*refused: ");
 
   final Set<String> findings = new LinkedHashSet<>();
   final FinishedJobs jobs;
@@ -174,8 +175,15 @@ final class FleetJudge implements ModelFleet.Observer {
         .ifPresent(call -> findings.add("quorum lost: by " + call));
   }
 
-  void judgePlan(ModelRun plan, SeenChanges changes) {
-    boolean isPartial = plan.exit() != ExitCode.OK && plan.out().contains(CANNOT_SEE_FURTHER);
+  void judgePlan(ModelRun plan, ModelRun run, SeenChanges changes) {
+    boolean saysMoreMayFollow =
+        plan.exit() != ExitCode.OK && plan.out().contains(CANNOT_SEE_FURTHER);
+    // A plan ends at a refusal. A run does not get to it if the copy to that host fails.
+    boolean endsAtGateThatRunMisses =
+        plan.exit() == ExitCode.REFUSED
+            && run.out().contains(FAILED_COPY)
+            && !run.out().contains("refused: ");
+    boolean isPartial = saysMoreMayFollow || endsAtGateThatRunMisses;
     changes.all.stream()
         .filter(
             change ->

@@ -276,7 +276,7 @@ final class FleetOwner implements AutoCloseable {
     SeenChanges changes = new SeenChanges();
     ModelRun run = watch(line, changes, answers);
     if (!isDisturbed) {
-      judge.judgePlan(plan, changes);
+      judge.judgePlan(plan, run, changes);
       judge.judgeRefusal(plan, run);
     }
     if (run.out().contains(OLD_AUTHORITY)) {

@@ -14,7 +14,8 @@ import java.util.stream.Stream;
  *
  * <ol>
  *   <li>It gets done, unless it lists one of the faults.
- *   <li>If it is done, it names each Pi that is still sick, and exits with 1.
+ *   <li>If it is done, it names each Pi that is still sick, and exits with 1; or with 4, if the
+ *       restart of another agent has to wait for a sick one.
  *   <li>It takes down one server and one agent at most, and typing it again takes down no more.
  *   <li>No advice is only to type it again.
  * </ol>
@@ -107,8 +108,18 @@ record ProgressJudge(FleetOwner owner, FleetJob job) {
           "not named: " + one);
     }
     require(
-        !isDone || run.exit() == (left.isEmpty() ? ExitCode.OK : ExitCode.FAILED),
+        !isDone || run.exit() == expectedExit(run, left),
         "wrong exit code: %d with %s".formatted(run.exit(), left));
+  }
+
+  private static int expectedExit(ModelRun run, List<SickPi> left) {
+    if (left.isEmpty()) {
+      return ExitCode.OK;
+    }
+    boolean waitsForSickAgent =
+        left.stream().anyMatch(SickPi.NOT_READY.and(SickPi.ON_AGENT))
+            && run.out().contains("may only stop while all other agents are ready");
+    return waitsForSickAgent ? ExitCode.REFUSED : ExitCode.FAILED;
   }
 
   private void require(boolean condition, String finding) {
