@@ -60,7 +60,8 @@ class FleetHistoryTest {
         "fault:K3S_HANGS:7,job:registries",
         "other:registries,other:replace,job:etcd-version",
         "other:k3s-address,fault:K3S_EXITS:4,job:no-address",
-        "fault:K3S_EXITS:1,fault:DISK_FULL:2,job:etcd-version,off:3,job:k3s-address"
+        "fault:K3S_EXITS:1,fault:DISK_FULL:2,job:etcd-version,off:3,job:k3s-address",
+        "fault:DISK_FULL:4,other:replace,job:stolen-laptop"
       })
   void anEarlierFailureStaysCorrected(String events) {
     assertThat(judge(new FleetHistory(List.of(events.split(","))), "history-earlier")).isEmpty();

@@ -73,11 +73,13 @@ record ProgressJudge(FleetOwner owner, FleetJob job) {
   private ModelRun type(int mayFall) {
     List<ModelPi> ready = owner.fleet.pis.stream().filter(pi -> pi.k3s().isReady()).toList();
     boolean mayInterrupt = owner.judge.mayInterruptK3s();
+    List<SickPi> sick = SickPi.in(owner.fleet);
     ModelRun run = mayFall == 0 ? owner.typeJobWithoutPlan() : owner.typeJob();
     owner.fleet.rest();
     require(!ONLY_REPEAT.matcher(run.out()).find(), "only advises to repeat it");
     ready.stream()
         .filter(pi -> pi.isOn && pi.k3s().isInstalled() && !pi.k3s().isReady())
+        .filter(pi -> !missedNewToken(pi, sick, run))
         .collect(Collectors.partitioningBy(pi -> pi.k3s().isAgent()))
         .values()
         .forEach(
@@ -86,6 +88,14 @@ record ProgressJudge(FleetOwner owner, FleetJob job) {
                     fallen.size() <= mayFall || mayFall > 0 && mayInterrupt,
                     (mayFall == 0 ? "a repeat takes down: " : "takes down several: ") + fallen));
     return run;
+  }
+
+  /** A lockout does not wait for an agent whose disk cannot take the new token. */
+  private static boolean missedNewToken(ModelPi pi, List<SickPi> sick, ModelRun run) {
+    return run.out().contains("generating a new token for K3s")
+        && sick.stream()
+            .filter(SickPi.BAD_DISK.and(SickPi.ON_AGENT))
+            .anyMatch(one -> one.number() == pi.number);
   }
 
   private void judgeProgress(ModelRun run, boolean isDone, List<SickPi> sick) {
