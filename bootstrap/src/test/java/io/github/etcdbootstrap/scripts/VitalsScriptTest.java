@@ -332,19 +332,21 @@ class VitalsScriptTest {
   }
 
   /**
-   * The stalled connection comes from 192.168.7.13. Its socket is older than 900, and newer than
-   * 100.
+   * One connection from 192.168.7.13 is stalled, and the parameters describe a second one. The
+   * connection in the other direction looks fine, and its inode is the highest.
    */
   @ParameterizedTest
-  @CsvSource({"900, true", "100, false"})
-  void aStalledConnectionCountsUntilANewerOneLeadsToThatMember(int inode, boolean isReached)
-      throws IOException {
-    String row = "0: %s %s 01 00000000:00000000 00:00000000 %s 100 0 %d 1\n";
-    host.put("proc/net/tcp", row.formatted("0C07A8C0:C001", "0D07A8C0:094C", "00000000", inode));
+  @CsvSource({"00000000, 0, true", "00000000, 1, false", "00000002, 0, false"})
+  void aStalledConnectionCountsUnlessAnotherFromThatMemberWorks(
+      String retransmits, int probes, boolean isReached) throws IOException {
+    String row = "0: %s %s 01 00000000:00000000 00:00000000 %s 100 %d %d 1\n";
+    host.put("proc/net/tcp", row.formatted("0C07A8C0:C001", "0D07A8C0:094C", "00000000", 0, 900));
     String mapped = "0000000000000000FFFF0000";
+    String peerPort = mapped + "0C07A8C0:094C";
     host.put(
         "proc/net/tcp6",
-        row.formatted(mapped + "0C07A8C0:094C", mapped + "0D07A8C0:C002", "00000008", 500));
+        row.formatted(peerPort, mapped + "0D07A8C0:C002", "00000008", 0, 500)
+            + row.formatted(peerPort, mapped + "0D07A8C0:C003", retransmits, probes, 400));
 
     assertThat(at(100).network().reaches(new IpAddress("192.168.7.13"))).isEqualTo(isReached);
   }
