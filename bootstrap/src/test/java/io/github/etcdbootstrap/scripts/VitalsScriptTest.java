@@ -3,9 +3,9 @@ package io.github.etcdbootstrap.scripts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.etcdbootstrap.core.model.IpAddress;
+import io.github.etcdbootstrap.core.port.OwnersCommands;
 import io.github.etcdbootstrap.core.program.Program;
 import io.github.etcdbootstrap.core.status.Finding;
-import io.github.etcdbootstrap.core.status.OwnersCommands;
 import io.github.etcdbootstrap.core.status.PiShell;
 import io.github.etcdbootstrap.core.status.Vitals;
 import io.github.etcdbootstrap.core.status.VitalsFindings;
@@ -55,7 +55,7 @@ class VitalsScriptTest {
   }
 
   private List<String> warnings(Vitals vitals) {
-    return new VitalsFindings(vitals, new OwnersCommands("", false))
+    return new VitalsFindings(vitals, OwnersCommands.onLaptop(""))
         .powerAndHeat().stream().map(Finding::text).toList();
   }
 
@@ -78,7 +78,7 @@ class VitalsScriptTest {
   }
 
   private List<String> problems() throws IOException {
-    return new VitalsFindings(at(100), new OwnersCommands("", false))
+    return new VitalsFindings(at(100), OwnersCommands.onLaptop(""))
         .all().stream().map(Finding::toString).toList();
   }
 
@@ -262,13 +262,13 @@ class VitalsScriptTest {
     host.put("etc/init.d/k3s-agent", "#");
     host.put("boot/cmdline.txt", cmdline);
     Finding found =
-        new VitalsFindings(at(900), new OwnersCommands("", false))
+        new VitalsFindings(at(900), OwnersCommands.onLaptop(""))
             .blockedK3s()
             .findFirst()
             .orElseThrow();
 
     host.run(found.remedy().text().replace("/boot", host.root + "/boot"));
-    assertThat(new VitalsFindings(at(900), new OwnersCommands("", false)).blockedK3s()).isEmpty();
+    assertThat(new VitalsFindings(at(900), OwnersCommands.onLaptop("")).blockedK3s()).isEmpty();
   }
 
   @Test
@@ -363,7 +363,7 @@ class VitalsScriptTest {
       throws IOException {
     host.put("kernel", "[  500.123456] " + logged + "\n");
 
-    assertThat(new VitalsFindings(at(uptime), new OwnersCommands("", false)).all())
+    assertThat(new VitalsFindings(at(uptime), OwnersCommands.onLaptop("")).all())
         .filteredOn(finding -> finding.text().startsWith("pi ran out of memory"))
         .hasSize(isNamed ? 1 : 0);
   }

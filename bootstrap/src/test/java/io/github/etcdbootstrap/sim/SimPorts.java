@@ -8,6 +8,7 @@ import io.github.etcdbootstrap.member.change.Change;
 import io.github.etcdbootstrap.member.change.FileChange;
 import io.github.etcdbootstrap.member.change.ServiceChange;
 import io.github.etcdbootstrap.member.plan.FakeClock;
+import io.github.etcdbootstrap.member.plan.FakeReleases;
 import io.github.etcdbootstrap.member.plan.FakeReport;
 import io.github.etcdbootstrap.member.plan.FakeWorld;
 import java.time.Duration;
@@ -50,7 +51,7 @@ final class SimPorts extends FakeClock {
         cluster,
         cluster.display(),
         seed,
-        FakeWorld::unpack,
+        (FakeReleases) FakeWorld::unpack,
         (config, depth) -> new Certificates.Verdict(List.of(), List.of()),
         new Teller(),
         this);

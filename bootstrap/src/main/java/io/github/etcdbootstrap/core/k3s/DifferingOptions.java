@@ -1,6 +1,8 @@
 package io.github.etcdbootstrap.core.k3s;
 
 import io.github.etcdbootstrap.core.model.SharedAddress;
+import io.github.etcdbootstrap.core.port.OwnersCommands;
+import io.github.etcdbootstrap.core.port.ReaderRemedy;
 import io.github.etcdbootstrap.core.text.Enumeration;
 import io.github.etcdbootstrap.core.text.Shell;
 import java.util.ArrayList;
@@ -20,8 +22,9 @@ import java.util.stream.Stream;
  *
  * @param groups the servers that have the same options. A change takes the servers in the order of
  *     their names, so it has reached the first group
+ * @param version the newest version of K3s among them
  */
-public record DifferingOptions(List<Group> groups) {
+public record DifferingOptions(List<Group> groups, Optional<K3sVersion> version) {
   /** Servers with the same options. */
   public record Group(List<String> names, List<K3sOption> options) {}
 
@@ -55,9 +58,14 @@ public record DifferingOptions(List<Group> groups) {
           .names()
           .add(server.name());
     }
-    return groups.size() < 2
-        ? Optional.empty()
-        : Optional.of(new DifferingOptions(List.copyOf(groups.values())));
+    if (groups.size() < 2) {
+      return Optional.empty();
+    }
+    Optional<K3sVersion> newest =
+        servers.stream()
+            .flatMap(server -> server.version().stream())
+            .max(Comparator.naturalOrder());
+    return Optional.of(new DifferingOptions(List.copyOf(groups.values()), newest));
   }
 
   /** Returns a server's options without those that may be its own, unless all have the same. */
@@ -73,7 +81,7 @@ public record DifferingOptions(List<Group> groups) {
   }
 
   /** Says which server has what. */
-  public String difference() {
+  public String difference(OwnersCommands reader) {
     List<String> parts = new ArrayList<>();
     for (Group group : groups) {
       List<K3sOption> own =
@@ -84,17 +92,30 @@ public record DifferingOptions(List<Group> groups) {
         parts.add("%s on %s".formatted(K3sOption.text(own), Enumeration.and(group.names)));
       }
     }
-    return "K3s' options differ, as after an interrupted change: " + String.join("; ", parts);
+    String likelyCause = reader.usesUp() ? ", as after an interrupted change" : "";
+    return "K3s' options differ%s: %s".formatted(likelyCause, String.join("; ", parts));
   }
 
-  /**
-   * Returns the command that gives all servers the options of the first.
-   *
-   * @param up the command `up`
-   */
-  public String remedy(String up) {
+  /** Returns the command that gives all servers the options of the first. */
+  public ReaderRemedy remedy() {
     Group first = groups.get(0);
-    return "to continue, and give all servers those of %s: %s --k3s --k3s-extra-args %s"
-        .formatted(first.names.get(0), up, Shell.quote(K3sOption.text(first.options)));
+    String options = K3sOption.text(first.options);
+    List<String> others = groups.stream().skip(1).flatMap(group -> group.names.stream()).toList();
+    String goal = "give all servers those of " + first.names.get(0);
+    return ReaderRemedy.of(
+            "up --k3s --k3s-extra-args " + Shell.quote(options),
+            installer(Shell.split(options)).toString())
+        .after(
+            "to continue, and %s: ".formatted(goal),
+            "to %s, type this on %s, one at a time, and add any options that are that Pi's own: "
+                .formatted(goal, Enumeration.and(others)));
+  }
+
+  /** Without a version, the installer would also upgrade K3s. */
+  private InstallLine installer(List<String> arguments) {
+    if (version.isEmpty()) {
+      return new InstallLine("INSTALL_K3S_SKIP_DOWNLOAD=true", arguments, false);
+    }
+    return InstallLine.USUAL.with(version.get(), arguments);
   }
 }

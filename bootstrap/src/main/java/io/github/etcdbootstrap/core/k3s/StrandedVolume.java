@@ -1,10 +1,11 @@
 package io.github.etcdbootstrap.core.k3s;
 
+import io.github.etcdbootstrap.core.port.OwnersCommands;
+import io.github.etcdbootstrap.core.port.ReaderRemedy;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.core.text.Shell;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 
 /** A volume whose Pi was removed from the cluster. K3s still binds its claim to that Pi. */
 public record StrandedVolume(LocalVolume volume) {
@@ -24,12 +25,8 @@ public record StrandedVolume(LocalVolume volume) {
         .formatted(SafeText.text(volume.claim(), LONGEST_CLAIM), SafeText.text(volume.node()));
   }
 
-  /**
-   * Returns the way to its data.
-   *
-   * @param command returns the line for a command of this program
-   */
-  public String remedy(UnaryOperator<String> command) {
+  /** Returns the way to its data. */
+  public String remedy(OwnersCommands commands) {
     String[] claim = SafeText.text(volume.claim(), LONGEST_CLAIM).split("/", 2);
     String name = claim[claim.length - 1];
     return ("add a Pi under that name; or delete the volume's pods and claim (kubectl -n %s delete pvc"
@@ -37,6 +34,7 @@ public record StrandedVolume(LocalVolume volume) {
         .formatted(
             Shell.quote(claim[0]),
             Shell.quote(name),
-            command.apply("volume restore " + Shell.quote(String.join("/", claim))));
+            commands.of(
+                ReaderRemedy.needingUp("volume restore " + Shell.quote(String.join("/", claim)))));
   }
 }

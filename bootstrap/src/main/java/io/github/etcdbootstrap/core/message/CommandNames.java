@@ -38,6 +38,10 @@ public record CommandNames(String run, String command, String login) {
           "(?<![\\w./-]|on each: )%1$s(?= (?:%2$s|--help|--version)(?!\\w))|(?<=\\b[Rr]un )(%1$s)\\b(?![./-])"
               .formatted(NAME, COMMANDS));
 
+  /** The commands that need ssh or the CA's key, so that a Pi's message cannot mean that Pi. */
+  private static final Pattern ONLY_FOR_OWNER =
+      Pattern.compile(" (card|up|host|cluster|volume|seed|certs)\\b");
+
   /** Returns the names for messages that this machine prints for its own user. */
   public static CommandNames here() {
     String command = Program.command();
@@ -70,6 +74,9 @@ public record CommandNames(String run, String command, String login) {
   private String nameAt(MatchResult found, String text) {
     if (found.group(1) != null) {
       return run;
+    }
+    if (!login.isEmpty() && ONLY_FOR_OWNER.matcher(text.substring(found.end())).lookingAt()) {
+      return Program.command();
     }
     boolean isReadOnPi = login.isEmpty() && Program.isOnHost();
     boolean needsNoJar =

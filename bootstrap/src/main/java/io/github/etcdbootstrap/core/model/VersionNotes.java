@@ -1,5 +1,6 @@
 package io.github.etcdbootstrap.core.model;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -88,28 +89,25 @@ public record VersionNotes(List<String> warnings, Optional<String> summary) {
   /**
    * Returns the notes for {@code version}.
    *
-   * @param newest the recommended update, of the same minor version
+   * @param goal the recommended version
+   * @param upgrade how the reader gets there
    */
-  public static VersionNotes of(EtcdVersion version, EtcdVersion newest, int members) {
+  public static VersionNotes of(
+      EtcdVersion version, int members, EtcdVersion goal, String upgrade) {
     Map<String, Optional<String>> notes = new LinkedHashMap<>();
-    notes.put("fixes bugs that can lose data", bugs("lose data", LOSSES, version, newest, members));
+    notes.put("fixes bugs that can lose data", bugs("lose data", LOSSES, version, members));
     notes.put(
         "fixes bugs that mislead its clients",
-        bugs("mislead its clients", MISTAKES, version, newest, members));
-    notes.put("is needed before 3.6", promotions(version, newest, members));
+        bugs("mislead its clients", MISTAKES, version, members));
     notes.values().removeIf(Optional::isEmpty);
+    List<String> warnings = new ArrayList<>();
+    notes.values().forEach(bugs -> warnings.add(bugs.orElseThrow() + "; to upgrade, " + upgrade));
+    promotions(version, members).ifPresent(warnings::add);
     return new VersionNotes(
-        notes.values().stream().flatMap(Optional::stream).toList(),
+        warnings,
         notes.keySet().stream()
             .findFirst()
-            .map(what -> "%s %s; set it in %s".formatted(newest, what, ClusterSpec.FILE)));
-  }
-
-  /** Returns the same notes for a reader who has several copies of cluster.yml. */
-  public VersionNotes naming(String file) {
-    return new VersionNotes(
-        warnings.stream().map(text -> text.replace(ClusterSpec.FILE, file)).toList(),
-        summary.map(text -> text.replace(ClusterSpec.FILE, file)));
+            .map(what -> "%s %s; %s".formatted(goal, what, upgrade)));
   }
 
   /** Returns whether a bug of this version can lose data in a cluster of this size. */
@@ -118,7 +116,7 @@ public record VersionNotes(List<String> warnings, Optional<String> summary) {
   }
 
   private static Optional<String> bugs(
-      String effect, List<Bug> all, EtcdVersion version, EtcdVersion newest, int members) {
+      String effect, List<Bug> all, EtcdVersion version, int members) {
     List<String> bugs =
         all.stream()
             .flatMap(
@@ -128,21 +126,18 @@ public record VersionNotes(List<String> warnings, Optional<String> summary) {
             .toList();
     return bugs.isEmpty()
         ? Optional.empty()
-        : Optional.of(
-            "etcd %s can %s: %s; to upgrade, write `%s` into %s"
-                .formatted(
-                    version, effect, String.join("; ", bugs), line(newest), ClusterSpec.FILE));
+        : Optional.of("etcd %s can %s: %s".formatted(version, effect, String.join("; ", bugs)));
   }
 
   /**
    * Returns a warning to show before K3s is installed. K3s itself only checks the version when it
    * starts.
    */
-  public static Optional<String> beforeK3s(EtcdVersion version, EtcdVersion newest) {
+  public static Optional<String> beforeK3s(EtcdVersion version, String upgrade) {
     return Optional.of(
             ("etcd %s is too old for K3s: some programs will fail with `RequestWatchProgress is"
-                    + " disabled`. Upgrade it before you install K3s: write `%s` into %s")
-                .formatted(version, line(newest), ClusterSpec.FILE))
+                    + " disabled`. Upgrade it before you install K3s: %s")
+                .formatted(version, upgrade))
         .filter(any -> version.compareTo(FIRST_FOR_K3S) < 0);
   }
 
@@ -150,20 +145,16 @@ public record VersionNotes(List<String> warnings, Optional<String> summary) {
    * Warns about a bug that makes the upgrade to 3.6 fail. It affects every cluster in which a
    * member was ever added.
    */
-  private static Optional<String> promotions(EtcdVersion version, EtcdVersion newest, int members) {
+  private static Optional<String> promotions(EtcdVersion version, int members) {
     boolean forgets =
         version.compareTo(FIRST_PROMOTING) >= 0 && version.compareTo(new EtcdVersion(3, 5, 20)) < 0;
     EtcdVersion beforeNext = MinorStep.into(new EtcdVersion(3, 6, 0)).orElseThrow().floor();
     return forgets && members > 1
         ? Optional.of(
             ("etcd %s can forget that a new member became a voter (fixed in 3.5.20): before 3.6,"
-                    + " every member must have run %s or later, for example `%s`")
-                .formatted(version, beforeNext, line(newest)))
+                    + " every member must have run %s or later")
+                .formatted(version, beforeNext))
         : Optional.empty();
-  }
-
-  private static String line(EtcdVersion version) {
-    return "etcd: {version: " + version + "}";
   }
 
   /**

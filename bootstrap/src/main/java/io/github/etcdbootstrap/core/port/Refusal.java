@@ -82,6 +82,10 @@ public record Refusal(
     return stands(problem.cause(), problem.fix());
   }
 
+  public Refusal withRemedies(List<Remedy> others) {
+    return new Refusal(reason, evidence, others, footer, mayPass, dependsOnClock);
+  }
+
   /** Returns the same refusal with lines below the commands. */
   public Refusal with(List<? extends CharSequence> lines) {
     return new Refusal(reason, evidence, remedies, remedies(lines), mayPass, dependsOnClock);

@@ -1,5 +1,6 @@
 package io.github.etcdbootstrap.core.port;
 
+import io.github.etcdbootstrap.core.model.EtcdVersion;
 import io.github.etcdbootstrap.core.model.Release;
 import io.github.etcdbootstrap.core.model.Sha256;
 import java.util.Map;
@@ -14,4 +15,7 @@ public interface Releases {
    * @throws HostFailure if every source failed; the message lists the reasons
    */
   Map<String, Sha256> unpack(Release release, Staging staging);
+
+  /** Returns the newest known release of the same minor version. */
+  EtcdVersion newestOf(EtcdVersion version);
 }

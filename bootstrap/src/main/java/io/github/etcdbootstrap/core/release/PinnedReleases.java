@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.core.release;
 
 import io.github.etcdbootstrap.core.model.Architecture;
 import io.github.etcdbootstrap.core.model.ClusterSpec;
+import io.github.etcdbootstrap.core.model.EtcdUpgrade;
 import io.github.etcdbootstrap.core.model.EtcdVersion;
 import io.github.etcdbootstrap.core.model.MinorStep;
 import io.github.etcdbootstrap.core.model.Release;
@@ -124,9 +125,9 @@ public record PinnedReleases(Map<String, Sha256> sums, Set<String> inferred) {
     return Optional.ofNullable(sums.get(version + "," + architecture));
   }
 
-  /** The version for a new cluster: the newest known 3.6. For an existing one, see newestOf. */
+  /** The version for a new cluster, and the goal of an older one: the newest known 3.6. */
   public EtcdVersion recommended() {
-    return newestOf(new EtcdVersion(3, 6, 0));
+    return newestOf(EtcdUpgrade.RECOMMENDED_SERIES);
   }
 
   /**

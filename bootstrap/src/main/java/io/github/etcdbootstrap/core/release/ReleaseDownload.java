@@ -1,6 +1,7 @@
 package io.github.etcdbootstrap.core.release;
 
 import io.github.etcdbootstrap.core.model.Architecture;
+import io.github.etcdbootstrap.core.model.EtcdVersion;
 import io.github.etcdbootstrap.core.model.Release;
 import io.github.etcdbootstrap.core.model.Sha256;
 import io.github.etcdbootstrap.core.port.HostFailure;
@@ -55,6 +56,11 @@ public final class ReleaseDownload implements Releases {
   /** Returns a download that passes on a published checksum if it replaces an inferred one. */
   public ReleaseDownload onPublishedSum(BiConsumer<Architecture, Sha256> listener) {
     return new ReleaseDownload(report, http, published, listener);
+  }
+
+  @Override
+  public EtcdVersion newestOf(EtcdVersion version) {
+    return PinnedReleases.load().newestOf(version);
   }
 
   @Override

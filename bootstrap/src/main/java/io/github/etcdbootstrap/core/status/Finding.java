@@ -1,6 +1,8 @@
 package io.github.etcdbootstrap.core.status;
 
 import io.github.etcdbootstrap.core.port.MessageText;
+import io.github.etcdbootstrap.core.port.OwnersCommands;
+import io.github.etcdbootstrap.core.port.ReaderRemedy;
 import io.github.etcdbootstrap.core.port.UnlistedMember;
 import io.github.etcdbootstrap.core.text.Remedy;
 import java.util.ArrayList;
@@ -30,10 +32,12 @@ public record Finding(
    * @param isCopy true if cluster.yml is only a Pi's copy, which may lack a member that is new
    */
   public static Finding of(UnlistedMember member, OwnersCommands commands, boolean isCopy) {
-    List<String> steps = new ArrayList<>(member.remedies(commands.remove(member.name())));
+    List<String> steps =
+        new ArrayList<>(member.remedies(commands.of(ReaderRemedy.remove(member.name()))));
     if (isCopy) {
-      String seed = commands.usesUp() ? "" : ", with the stick plugged in";
-      steps.add(0, "if only this Pi's copy of cluster.yml lacks it: " + commands.of("up") + seed);
+      steps.add(
+          0,
+          "if only this Pi's copy of cluster.yml lacks it: " + commands.of(ReaderRemedy.ROLL_OUT));
     }
     return new Finding(
             FindingKind.MEMBER, Severity.WARNING, member.cause(), String.join("\n", steps))

@@ -1,6 +1,8 @@
 package io.github.etcdbootstrap.core.status;
 
 import io.github.etcdbootstrap.core.model.SystemNote;
+import io.github.etcdbootstrap.core.port.OwnersCommands;
+import io.github.etcdbootstrap.core.port.ReaderRemedy;
 import io.github.etcdbootstrap.core.text.Enumeration;
 import java.time.LocalDate;
 import java.util.Comparator;
@@ -27,10 +29,10 @@ public record UpdateReminder(List<SystemNote> notes, LocalDate today, OwnersComm
                     ? "An update or restart is in progress on %s"
                     : "An update or restart was interrupted on %s",
                 note -> note.isUnfinished() && !isAwaitingCard(note),
-                commands.of("up")),
+                commands.of(ReaderRemedy.UP)),
             unfinished(
                 "%s was switched off for a new card",
-                UpdateReminder::isAwaitingCard, "once that is in: " + commands.of("up")),
+                UpdateReminder::isAwaitingCard, "once that is in: " + commands.of(ReaderRemedy.UP)),
             outdated(),
             lackOfUpdates(isReliable))
         .flatMap(Optional::stream)
@@ -60,7 +62,7 @@ public record UpdateReminder(List<SystemNote> notes, LocalDate today, OwnersComm
     String text = "%s runs older programs than are installed".formatted(String.join(", ", names));
     return names.isEmpty()
         ? Optional.empty()
-        : Optional.of(Finding.note(text, commands.of("host update")));
+        : Optional.of(Finding.note(text, commands.of(ReaderRemedy.UPDATE_ALPINE)));
   }
 
   private Optional<Finding> lackOfUpdates(Predicate<SystemNote> isReliable) {
@@ -82,7 +84,11 @@ public record UpdateReminder(List<SystemNote> notes, LocalDate today, OwnersComm
                     .formatted(Enumeration.and(names), day))
         .map(
             text ->
-                new Finding(FindingKind.UPDATES, severity, text, commands.of("host update"))
+                new Finding(
+                        FindingKind.UPDATES,
+                        severity,
+                        text,
+                        commands.of(ReaderRemedy.UPDATE_ALPINE))
                     .about(names));
   }
 

@@ -1,8 +1,11 @@
 package io.github.etcdbootstrap.core.status;
 
+import io.github.etcdbootstrap.core.model.EtcdUpgrade;
 import io.github.etcdbootstrap.core.model.EtcdVersion;
 import io.github.etcdbootstrap.core.model.MinorStep;
 import io.github.etcdbootstrap.core.model.VersionNotes;
+import io.github.etcdbootstrap.core.port.OwnersCommands;
+import io.github.etcdbootstrap.core.port.ReaderRemedy;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.YearMonth;
@@ -18,8 +21,6 @@ public final class VersionsInUse {
    * upgrade.
    */
   private static final int MONTHS_BEFORE = 3;
-
-  private static final EtcdVersion NEXT = new EtcdVersion(3, 6, 0);
 
   private VersionsInUse() {}
 
@@ -49,7 +50,7 @@ public final class VersionsInUse {
     if (lossy.isPresent()) {
       return note(
           "etcd %s has bugs that can lose data".formatted(lossy.get()),
-          commands.of("up --etcd " + newest.apply(lossy.get())));
+          commands.of(ReaderRemedy.upgradeEtcd(EtcdUpgrade.from(lossy.get(), newest))));
     }
     LocalDate today = LocalDate.ofInstant(now, ZoneOffset.UTC);
     String verb =
@@ -60,7 +61,7 @@ public final class VersionsInUse {
             && today.isAfter(MinorStep.END_OF_3_5.minusMonths(MONTHS_BEFORE))
         ? note(
             "etcd 3.5 %s until July 2027".formatted(verb),
-            commands.of("up --etcd " + newest.apply(NEXT)))
+            commands.of(ReaderRemedy.upgradeEtcd(EtcdUpgrade.from(running.get(0), newest))))
         : Optional.empty();
   }
 

@@ -2,6 +2,8 @@ package io.github.etcdbootstrap.core.status;
 
 import io.github.etcdbootstrap.core.port.AlertState;
 import io.github.etcdbootstrap.core.port.Layout;
+import io.github.etcdbootstrap.core.port.OwnersCommands;
+import io.github.etcdbootstrap.core.port.ReaderRemedy;
 import io.github.etcdbootstrap.core.status.Finding.Severity;
 import io.github.etcdbootstrap.core.text.Shell;
 import java.util.List;
@@ -12,7 +14,7 @@ import java.util.stream.Stream;
 public record VitalsFindings(Vitals vitals, OwnersCommands commands) {
   /** Returns the warnings about power and heat. */
   public List<Finding> powerAndHeat() {
-    String shutdown = ". To switch it off for that: " + commands.of("host shutdown " + name());
+    String shutdown = ". To switch it off for that: " + commands.of(ReaderRemedy.shutDown(name()));
     return Stream.concat(vitals.problems(VitalsKey.POWER), vitals.problems(VitalsKey.HEAT))
         .map(problem -> finding(Severity.WARNING, problem, advice -> advice + shutdown))
         .toList();
@@ -98,18 +100,15 @@ public record VitalsFindings(Vitals vitals, OwnersCommands commands) {
   private Finding readOnlyDisk(MachineProblem problem) {
     String cure =
         problem.subject().equals("/")
-            ? ": " + commands.of("host replace-card " + name())
-            : ", or check its cable; then: " + commands.of("host reboot " + name());
+            ? ": " + commands.of(ReaderRemedy.replaceCard(name()))
+            : ", or check its cable; then: " + commands.of(ReaderRemedy.reboot(name()));
     return finding(Severity.FAILURE, problem, advice -> advice + cure);
   }
 
   private String unsentRemedy() {
     String retry = vitals.shell().of(AlertState.TRY);
-    if (!commands.usesUp()) {
-      return "correct the seed's file `alert`, or fix the cause; then: " + retry;
-    }
-    return "if the address is wrong, enter it again: %s\notherwise fix the cause, then: %s"
-        .formatted(commands.of("up --alert"), retry);
+    return "if the address is wrong, %s\notherwise fix the cause, then: %s"
+        .formatted(commands.of(ReaderRemedy.CORRECT_ALERT), retry);
   }
 
   private Stream<Finding> warning(FindingKind kind, VitalsKey key, String form, String remedy) {
@@ -126,7 +125,9 @@ public record VitalsFindings(Vitals vitals, OwnersCommands commands) {
   private Finding finding(
       Severity severity, MachineProblem problem, UnaryOperator<String> complete) {
     String remedy =
-        problem.remedy().isEmpty() ? commands.of("up") : complete.apply(problem.remedy());
+        problem.remedy().isEmpty()
+            ? commands.of(ReaderRemedy.REPAIR_ALL)
+            : complete.apply(problem.remedy());
     return new Finding(FindingKind.MACHINE, severity, problem.cause(), remedy);
   }
 }

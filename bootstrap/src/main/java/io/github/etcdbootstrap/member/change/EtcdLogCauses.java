@@ -4,6 +4,7 @@ import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.member.facts.EtcdLog;
 import io.github.etcdbootstrap.member.facts.EtcdLogLine;
+import io.github.etcdbootstrap.member.quorum.AlarmAdvice;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -92,8 +93,7 @@ public final class EtcdLogCauses {
           rule(
               "mvcc: database space exceeded|etcdserver: no space",
               "the database has reached its quota",
-              "compact the database, defragment each member and disarm the alarm: `etcd-bootstrap"
-                  + " status` shows the commands"),
+              AlarmAdvice.SEE_STEPS),
           rule(
               "found data inconsistency with peers",
               "its data differs from a peer's, and etcd does not say whose is wrong",
@@ -104,8 +104,7 @@ public final class EtcdLogCauses {
           rule(
               "etcdserver: corrupt cluster",
               "the members have different data, and the alarm CORRUPT is raised",
-              "replace the member that differs, then disarm the alarm: `etcd-bootstrap status`"
-                  + " shows the commands"),
+              AlarmAdvice.SEE_STEPS),
           rule(
               "expected IP in URL for binding",
               "a URL to listen on has a name instead of an address",

@@ -4,6 +4,7 @@ import io.github.etcdbootstrap.core.k3s.InstallLine;
 import io.github.etcdbootstrap.core.k3s.K3sCommandLine;
 import io.github.etcdbootstrap.core.k3s.K3sNeeds;
 import io.github.etcdbootstrap.core.message.Message;
+import io.github.etcdbootstrap.core.model.EtcdUpgrade;
 import io.github.etcdbootstrap.core.model.EtcdVersion;
 import io.github.etcdbootstrap.core.model.MemberName;
 import io.github.etcdbootstrap.core.model.VersionNotes;
@@ -11,6 +12,7 @@ import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.MessageText;
+import io.github.etcdbootstrap.core.port.ReaderRemedy;
 import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.port.RefusedChange;
 import io.github.etcdbootstrap.core.program.Program;
@@ -105,8 +107,9 @@ public final class K3sCommand extends MemberCommand implements Callable<Integer>
     Optional<String> aside = own.flatMap(any -> setup.aside());
     if (!setup.isInstalled()) {
       EtcdVersion running = etcd(session);
+      EtcdUpgrade upgrade = EtcdUpgrade.from(running, PinnedReleases.load()::newestOf);
       Optional<String> tooOld =
-          VersionNotes.beforeK3s(running, PinnedReleases.load().newestOf(running));
+          VersionNotes.beforeK3s(running, session.commands().of(ReaderRemedy.upgradeEtcd(upgrade)));
       tooOld.ifPresent(console::warning);
       setup.warnings().forEach(console::warning);
       String line = aside.map(command -> command + "; ").orElse("") + install;

@@ -11,13 +11,15 @@ import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.Host;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.MessageText;
+import io.github.etcdbootstrap.core.port.OwnersCommands;
+import io.github.etcdbootstrap.core.port.ReaderRemedy;
 import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.port.Renumbering;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.port.UnlistedMember;
 import io.github.etcdbootstrap.core.status.Finding;
-import io.github.etcdbootstrap.core.status.OwnersCommands;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.member.change.EtcdLogCauses;
 import io.github.etcdbootstrap.member.facts.EtcdLog;
@@ -69,7 +71,7 @@ public class MemberConsole extends Console {
    * log.
    */
   void notHealthy(Session session, boolean alarm) {
-    if (!alarm || !alarms(session.world().cluster().statuses())) {
+    if (!alarm || !alarms(session, session.world().cluster().statuses())) {
       if (!down(session, session.outage())) {
         toDo("look at %s and %s".formatted(Layout.LOG, Layout.SERVICE_LOG));
       }
@@ -104,7 +106,7 @@ public class MemberConsole extends Console {
   void outage(Session session, Outage outage) {
     tell("error: " + outage.words());
     if (outage.renumbering().isPresent()) {
-      waysBack(session.world().seed(), outage.renumbering().get());
+      waysBack(session, outage.renumbering().get());
       return;
     }
     List<PeerFault> others =
@@ -121,11 +123,12 @@ public class MemberConsole extends Console {
     }
   }
 
-  private void waysBack(Seed seed, Renumbering moved) {
+  private void waysBack(Session session, Renumbering moved) {
+    Seed seed = session.world().seed();
     if (isForUp()) {
       tell(Message.Kind.ADDRESSES, moved.data());
-    } else if (seed.read(Seed.REVISION).isPresent()) {
-      toDo("to see the way back, on your own machine: etcd-bootstrap up");
+    } else if (session.commands().usesUp()) {
+      toDo("to see the way back, " + session.commands().of(ReaderRemedy.UP));
     } else {
       String place = seed.isOnCard() ? USUAL_SEED : Shell.quote(seed.place());
       String issue =
@@ -164,7 +167,7 @@ public class MemberConsole extends Console {
         tell(Message.Kind.UNLISTED, member.data());
       } else {
         Finding finding =
-            Finding.of(member, OwnersCommands.onPi(seedOption, seed), seed.isOnCard());
+            Finding.of(member, OwnersCommands.onPi(seedOption, session.world()), seed.isOnCard());
         warning(finding.text());
         finding
             .remedy()
@@ -175,10 +178,13 @@ public class MemberConsole extends Console {
     }
   }
 
-  boolean alarms(List<MemberStatus> statuses) {
+  /** Prints the alarms with their steps, and returns false if there are none. */
+  boolean alarms(Session session, List<MemberStatus> statuses) {
     Optional<Refusal> alarms = AlarmAdvice.refusal(statuses);
-    // An alarm can be the reason why a member is not healthy.
-    alarms.ifPresent(this::warn);
+    alarms.ifPresent(cause -> warn(cause.withRemedies(List.of())));
+    for (Remedy step : session.alarmSteps(statuses, session.commands())) {
+      tell(Message.Kind.ADVICE, step.between(MessageText.TO_DO, ""));
+    }
     return alarms.isPresent();
   }
 

@@ -9,6 +9,8 @@ import io.github.etcdbootstrap.core.model.DiskWarning;
 import io.github.etcdbootstrap.core.port.Cluster.MemberStatus;
 import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.MessageText;
+import io.github.etcdbootstrap.core.port.OwnersCommands;
+import io.github.etcdbootstrap.core.port.ReaderRemedy;
 import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.program.SystemClock;
@@ -16,7 +18,6 @@ import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.seed.SpareCards;
 import io.github.etcdbootstrap.core.status.Overview;
 import io.github.etcdbootstrap.core.status.OverviewScreen;
-import io.github.etcdbootstrap.core.status.OwnersCommands;
 import io.github.etcdbootstrap.core.status.PiProbe;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Json;
@@ -130,8 +131,8 @@ public final class StatusCommand extends MemberCommand implements Callable<Integ
           outside.orElseGet(() -> sessions.open(request(), Sessions.Purpose.ASK, console));
       OwnersCommands commands =
           outside.isEmpty()
-              ? OwnersCommands.onPi(options.seedArgument(), session.world().seed())
-              : new OwnersCommands(options.seedArgument(), false);
+              ? OwnersCommands.onPi(options.seedArgument(), session.world())
+              : OwnersCommands.onLaptop(options.seedArgument());
       reader =
           outside.isEmpty()
               ? new StatusReader(
@@ -203,7 +204,7 @@ public final class StatusCommand extends MemberCommand implements Callable<Integ
     reader.session().expiringCertificates().forEach(console::warning);
     for (DiskWarning disk : disks) {
       console.warning(disk.text());
-      console.toDo(reader.commands().of("host replace-card " + disk.member()));
+      console.toDo(reader.commands().of(ReaderRemedy.replaceCard(disk.member())));
     }
   }
 
@@ -214,7 +215,7 @@ public final class StatusCommand extends MemberCommand implements Callable<Integ
         members.hasMajority() || !isOnPi ? Optional.empty() : session.outage();
     // The overview has the steps. Scripts read the alarm on standard error.
     if (!console.isTerminal() && isOnPi) {
-      console.alarms(members.all());
+      console.alarms(session, members.all());
     } else if (!console.isTerminal()) {
       AlarmAdvice.refusal(members.all()).map(Refusal::reason).ifPresent(console::warning);
     }

@@ -10,8 +10,8 @@ import io.github.etcdbootstrap.core.port.Cluster.ListedMember;
 import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.MessageText;
+import io.github.etcdbootstrap.core.port.ReaderRemedy;
 import io.github.etcdbootstrap.core.port.Seed;
-import io.github.etcdbootstrap.core.status.OwnersCommands;
 import io.github.etcdbootstrap.core.status.VitalsFindings;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.core.text.Remedy;
@@ -118,8 +118,8 @@ public final class VerifyCommand extends MemberCommand implements Callable<Integ
       }
       if (alerts.trouble().isPresent()) {
         console.toDo(
-            "correct the address in the seed's file `alert` (`up --alert` does that), or fix the cause; then test it: "
-                + AlertState.TRY);
+            "if the address is wrong, " + session.commands().of(ReaderRemedy.CORRECT_ALERT));
+        console.toDo(Remedy.here("otherwise fix the cause, then: ", AlertState.TRY));
       }
       if (!health.healthy()) {
         console.notHealthy(session, health.alarm());
@@ -145,9 +145,7 @@ public final class VerifyCommand extends MemberCommand implements Callable<Integ
                 reading.vitals().stream()
                     .flatMap(
                         vitals ->
-                            new VitalsFindings(
-                                    vitals, OwnersCommands.onPi("", session.world().seed()))
-                                .powerAndHeat().stream())
+                            new VitalsFindings(vitals, session.commands()).powerAndHeat().stream())
                     .forEach(
                         finding -> {
                           console.warning(finding.text());

@@ -33,6 +33,10 @@ public record Plan(
     return new Plan(changes, refusal, warnings, Optional.of(number));
   }
 
+  Plan refusedInstead(Refusal other) {
+    return new Plan(List.of(), Optional.of(other), warnings, row);
+  }
+
   public boolean isEmpty() {
     return changes.isEmpty() && refusal.isEmpty();
   }

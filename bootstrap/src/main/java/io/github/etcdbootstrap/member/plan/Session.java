@@ -9,14 +9,17 @@ import io.github.etcdbootstrap.core.model.VersionNotes;
 import io.github.etcdbootstrap.core.port.Certificates;
 import io.github.etcdbootstrap.core.port.Cluster.ListedMember;
 import io.github.etcdbootstrap.core.port.Cluster.MemberStatus;
+import io.github.etcdbootstrap.core.port.OwnersCommands;
 import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.port.RunOptions;
 import io.github.etcdbootstrap.core.port.UnlistedMember;
 import io.github.etcdbootstrap.core.port.World;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.member.change.Change;
 import io.github.etcdbootstrap.member.change.FirstStartChange;
+import io.github.etcdbootstrap.member.facts.Alarm;
 import io.github.etcdbootstrap.member.facts.Facts;
 import io.github.etcdbootstrap.member.facts.Observer;
 import io.github.etcdbootstrap.member.facts.PeerFault;
@@ -24,6 +27,8 @@ import io.github.etcdbootstrap.member.facts.SnapshotAge;
 import io.github.etcdbootstrap.member.facts.Voters;
 import io.github.etcdbootstrap.member.membership.Evidence;
 import io.github.etcdbootstrap.member.membership.TwoClusters;
+import io.github.etcdbootstrap.member.quorum.AlarmAdvice;
+import io.github.etcdbootstrap.member.quorum.AlarmSteps;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -74,6 +79,11 @@ public final class Session {
 
   public World world() {
     return world;
+  }
+
+  /** Returns the spelling of remedies for a reader on this host. */
+  public OwnersCommands commands() {
+    return OwnersCommands.onPi("", world);
   }
 
   public NodeConfig config() {
@@ -178,7 +188,7 @@ public final class Session {
    * @throws BadInput if something is wrong with the seed or the host, so that no plan can be made
    */
   public Plan plan() {
-    Plan plan = observeAndPlan(Planner::plan);
+    Plan plan = withAlarmSteps(observeAndPlan(Planner::plan));
     boolean foundsCluster =
         facts.quorum().isEmpty()
             && plan.changes().stream()
@@ -188,6 +198,22 @@ public final class Session {
       BadInput.throwIfAny(remarks.address().stream().toList());
     }
     return plan;
+  }
+
+  private Plan withAlarmSteps(Plan plan) {
+    boolean isRefusedByAlarm =
+        plan.refusal().isPresent()
+            && plan.refusal().get().commands().equals(List.of(AlarmAdvice.SEE_STEPS));
+    if (!isRefusedByAlarm) {
+      return plan;
+    }
+    return plan.refusedInstead(
+        plan.refusal().get().withRemedies(alarmSteps(facts.statuses().toList(), commands())));
+  }
+
+  /** Returns the steps that clear the alarms in these statuses. */
+  public List<Remedy> alarmSteps(List<MemberStatus> statuses, OwnersCommands reader) {
+    return new AlarmSteps(statuses, config, reader, world.releases()::newestOf).all();
   }
 
   /** Plans, and if there is nothing to change, compares the members' data as a run would do. */
@@ -291,13 +317,16 @@ public final class Session {
     return remarks;
   }
 
+  /** Returns none during an alarm, whose steps name the only upgrade that is possible then. */
   public VersionNotes versionNotes() {
-    return versionNotes;
+    boolean hasAlarm =
+        facts != null && (facts.health().alarm() || !Alarm.of(facts.statuses().toList()).isEmpty());
+    return hasAlarm ? VersionNotes.NONE : versionNotes;
   }
 
   /** Returns all warnings: about the etcd version, the seed and the host, and those of the plan. */
   public List<String> warnings(Plan plan) {
-    List<String> warnings = new ArrayList<>(versionNotes.warnings());
+    List<String> warnings = new ArrayList<>(versionNotes().warnings());
     warnings.addAll(remarks.warnings());
     remarks.addressWarning().ifPresent(warnings::add);
     warnings.addAll(ReplacedSettings.warnings(world.host(), facts, config));

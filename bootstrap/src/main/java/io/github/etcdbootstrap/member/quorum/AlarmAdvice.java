@@ -6,37 +6,26 @@ import io.github.etcdbootstrap.core.port.Cluster.ListedMember;
 import io.github.etcdbootstrap.core.port.Cluster.MemberStatus;
 import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.port.RefusedChange;
-import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.member.facts.Alarm;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Explains etcd's alarms and gives the commands that clear them. The program runs none itself. */
+/** Explains etcd's alarms. {@link AlarmSteps} has the commands that clear them. */
 public final class AlarmAdvice {
   /**
    * The first version in which listing or disarming alarms cannot leave a member unable to start.
    */
   public static final EtcdVersion SAFE_CALL = new EtcdVersion(3, 5, 5);
 
-  /** The time that etcdctl gets: its default of 5 s is too short for slow cards. */
-  private static final String ETCDCTL = "etcdctl --command-timeout=10m ";
-
   public static final String NO_SPACE = "NOSPACE";
 
   public static final String DISARM = "etcdctl alarm disarm";
 
-  /** Drops the history of all keys. It fails if there is none. */
-  public static final String COMPACT =
-      ETCDCTL
-          + "compact --physical \"$(etcdctl endpoint status --write-out=json |"
-          + " grep -o '\"revision\":[0-9]*' | head -n 1 | cut -d : -f 2)\"";
-
-  public static final String IF_IT_RETURNS =
-      "if the alarm comes back, delete keys that you do not need, or raise `quota-backend-bytes`"
-          + " under `tuning` in cluster.yml";
+  /** The remedy of a rule, which does not know who reads it. A plan gets the steps in its place. */
+  public static final String SEE_STEPS =
+      "do what `etcd-bootstrap status` prints for this alarm, then run again";
 
   private AlarmAdvice() {}
 
@@ -49,9 +38,11 @@ public final class AlarmAdvice {
     String causes = alarms.stream().map(a -> cause(a, statuses)).collect(Collectors.joining("; "));
     return Optional.of(
         Refusal.stands(
-            causes + ": until that is fixed no member is added, removed or promoted",
+            "writes fail because of "
+                + causes
+                + ". Until that is fixed, no member is added, removed or promoted",
             evidence(statuses),
-            commands(alarms, statuses)));
+            SEE_STEPS));
   }
 
   /**
@@ -94,7 +85,7 @@ public final class AlarmAdvice {
     };
   }
 
-  private static String name(EtcdId id, List<MemberStatus> statuses) {
+  static String name(EtcdId id, List<MemberStatus> statuses) {
     return statuses.stream()
         .map(MemberStatus::member)
         .filter(m -> m.id().equals(id))
@@ -103,65 +94,8 @@ public final class AlarmAdvice {
         .orElse("member %s, which is gone,".formatted(id));
   }
 
-  private static List<CharSequence> commands(List<Alarm> alarms, List<MemberStatus> statuses) {
-    List<CharSequence> commands = new ArrayList<>(upgrade(statuses));
-    // One list of commands is enough for several full databases, and its first command would fail
-    // the second time.
-    alarms.stream().map(a -> wayOut(a, statuses)).distinct().forEach(commands::addAll);
-    return commands;
-  }
-
-  private static List<CharSequence> wayOut(Alarm alarm, List<MemberStatus> statuses) {
-    return switch (alarm.kind()) {
-      case "NOSPACE" -> space(statuses);
-      case "CORRUPT" -> corrupt(alarm, statuses);
-      default ->
-          List.of(
-              Remedy.here(
-                  "look this alarm up in etcd's documentation; once it is solved: ", DISARM));
-    };
-  }
-
-  /** Returns the steps before an alarm can be cleared safely; none from {@link #SAFE_CALL} on. */
-  public static List<String> upgrade(List<MemberStatus> statuses) {
-    return statuses.stream()
-            .flatMap(status -> EtcdVersion.read(status.version()).stream())
-            .anyMatch(version -> version.compareTo(SAFE_CALL) < 0)
-        ? List.of(
-            "first set at least version %s in cluster.yml, and run etcd-bootstrap on each host:"
-                    .formatted(SAFE_CALL)
-                + " with an older one, a power cut after `etcdctl alarm` can leave a member unable"
-                + " to start",
-            "if the restart is refused because another member is down, type on one host after the"
-                + " other: rc-service etcd restart")
-        : List.of();
-  }
-
-  private static List<CharSequence> space(List<MemberStatus> statuses) {
-    List<CharSequence> commands = new ArrayList<>();
-    commands.add(Remedy.here("", COMPACT));
-    statuses.stream()
-        .filter(s -> !s.version().isEmpty())
-        .map(s -> Remedy.here("", "ETCDCTL_ENDPOINTS=" + s.endpoint() + " " + ETCDCTL + "defrag"))
-        .forEach(commands::add);
-    commands.add(Remedy.here("", DISARM));
-    commands.add(IF_IT_RETURNS);
-    return commands;
-  }
-
-  private static List<CharSequence> corrupt(Alarm alarm, List<MemberStatus> statuses) {
-    String where =
-        alarm
-            .member()
-            .map(id -> "on " + name(id, statuses))
-            .orElse("on the host whose hash differs from the majority's");
-    List<CharSequence> commands = new ArrayList<>();
-    commands.add(
-        Remedy.here(
-            "",
-            "etcdctl endpoint hashkv --cluster   # the member whose hash differs is the damaged one"));
-    commands.addAll(replaceDamaged(where, DISARM + "   # on another host"));
-    return commands;
+  static boolean isFull(List<MemberStatus> statuses) {
+    return Alarm.of(statuses).stream().anyMatch(alarm -> alarm.kind().equals(NO_SPACE));
   }
 
   /**

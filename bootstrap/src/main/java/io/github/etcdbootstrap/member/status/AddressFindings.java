@@ -2,10 +2,11 @@ package io.github.etcdbootstrap.member.status;
 
 import io.github.etcdbootstrap.core.model.Ipv4Network;
 import io.github.etcdbootstrap.core.model.SharedAddress;
+import io.github.etcdbootstrap.core.port.OwnersCommands;
+import io.github.etcdbootstrap.core.port.ReaderRemedy;
 import io.github.etcdbootstrap.core.status.Finding;
 import io.github.etcdbootstrap.core.status.Finding.Severity;
 import io.github.etcdbootstrap.core.status.FindingKind;
-import io.github.etcdbootstrap.core.status.OwnersCommands;
 import io.github.etcdbootstrap.core.status.Vitals;
 import io.github.etcdbootstrap.core.text.Enumeration;
 import io.github.etcdbootstrap.member.k3s.AddressHolder;
@@ -30,10 +31,14 @@ record AddressFindings(SharedAddress address, List<KnownPi> pis, OwnersCommands 
     if (holder.filter(found -> found.name().isEmpty()).isPresent()) {
       findings.add(
           new Finding(
-              FindingKind.ADDRESS, Severity.FAILURE, holder.get().words(), commands.of("up")));
+              FindingKind.ADDRESS,
+              Severity.FAILURE,
+              holder.get().words(),
+              commands.of(ReaderRemedy.UP)));
     } else if (holders.isEmpty() && areAllAsked) {
       String text = new AddressHolder(address, Optional.empty(), false).words();
-      findings.add(new Finding(FindingKind.ADDRESS, Severity.FAILURE, text, commands.of("up")));
+      findings.add(
+          new Finding(FindingKind.ADDRESS, Severity.FAILURE, text, commands.of(ReaderRemedy.UP)));
     } else if (holders.size() > 1) {
       findings.add(
           new Finding(
@@ -42,7 +47,7 @@ record AddressFindings(SharedAddress address, List<KnownPi> pis, OwnersCommands 
               "%s hold K3s' address %s at the same time"
                   .formatted(Enumeration.and(holders), address),
               "let VRRP (IP protocol 112) through the firewall between them, then: "
-                  + commands.of("up")));
+                  + commands.of(ReaderRemedy.UP)));
     }
     for (KnownPi pi : servers) {
       if (pi.vitals().filter(this::lacksKeepalived).isPresent()) {
@@ -51,7 +56,7 @@ record AddressFindings(SharedAddress address, List<KnownPi> pis, OwnersCommands 
             Severity.WARNING,
             "%s cannot take over K3s' address " + address,
             pi,
-            commands.of("up"));
+            commands.of(ReaderRemedy.UP));
       }
     }
     return findings.all();

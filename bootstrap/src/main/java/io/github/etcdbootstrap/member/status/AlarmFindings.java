@@ -1,21 +1,22 @@
 package io.github.etcdbootstrap.member.status;
 
+import io.github.etcdbootstrap.core.port.OwnersCommands;
 import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.status.Finding;
 import io.github.etcdbootstrap.core.status.Finding.Severity;
 import io.github.etcdbootstrap.core.status.FindingKind;
 import io.github.etcdbootstrap.core.text.Remedy;
-import io.github.etcdbootstrap.member.facts.Alarm;
+import io.github.etcdbootstrap.member.plan.Session;
 import io.github.etcdbootstrap.member.quorum.AlarmAdvice;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Names what stops a cluster whose members all run: an alarm, a second cluster, or etcd's users.
  */
-record AlarmFindings(MemberStates members, List<KnownPi> pis) {
+record AlarmFindings(
+    Session session, MemberStates members, List<KnownPi> pis, OwnersCommands commands) {
   List<Finding> all() {
     List<Finding> findings = new ArrayList<>();
     members
@@ -30,45 +31,36 @@ record AlarmFindings(MemberStates members, List<KnownPi> pis) {
     return findings;
   }
 
-  /**
-   * `defrag` clears the alarm of a full database, and unlike etcdctl's it leaves no client waiting.
-   */
   private Finding alarm(Refusal alarm) {
-    boolean isOnlyFull =
-        Alarm.of(members.all()).stream().allMatch(one -> one.kind().equals(AlarmAdvice.NO_SPACE));
-    boolean canRestart =
-        pis.stream().noneMatch(KnownPi::hasLostEtcd)
-            && AlarmAdvice.upgrade(members.all()).isEmpty();
-    if (!isOnlyFull || !canRestart) {
-      return finding(FindingKind.ETCD_DOWN, alarm.reason(), alarm.remedies());
-    }
-    List<Remedy> steps = new ArrayList<>(List.of(KnownPi.onAnyMember(pis, AlarmAdvice.COMPACT)));
-    pis.stream().filter(KnownPi::isForEtcd).forEach(pi -> steps.add(pi.program("", "defrag")));
-    steps.add(Remedy.of(AlarmAdvice.IF_IT_RETURNS));
-    return outage(FindingKind.ETCD_DOWN, alarm.reason(), steps.stream());
+    return finding(
+        FindingKind.ETCD_DOWN, alarm.reason(), session.alarmSteps(members.all(), commands));
   }
 
   private Finding finding(FindingKind kind, String cause, List<Remedy> steps) {
-    return outage(kind, cause, steps.stream().map(this::withWayToItsPi));
+    Remedy lines =
+        steps.stream()
+            .map(this::withWayToItsPi)
+            .reduce((first, next) -> first.and("\n", next))
+            .orElse(Remedy.of(""));
+    return new Finding(kind, Severity.OUTAGE, cause, lines);
   }
 
-  private static Finding outage(FindingKind kind, String cause, Stream<Remedy> steps) {
-    return new Finding(
-        kind,
-        Severity.OUTAGE,
-        cause,
-        steps.reduce((first, next) -> first.and("\n", next)).orElse(Remedy.of("")));
-  }
-
-  /**
-   * A step that names its Pi says so in its text. With two clusters, no Pi is as good as another.
-   */
+  /** With two clusters, no Pi is as good as another. */
   private Remedy withWayToItsPi(Remedy step) {
     Optional<Remedy.HostCommand> command = step.command();
-    if (command.isEmpty() || command.get().member().isPresent() || members.conflict().isPresent()) {
+    if (command.isEmpty() || members.conflict().isPresent()) {
       return step;
     }
     String line = command.get().line();
-    return new Remedy(step.text().replace(line, KnownPi.onAnyMember(pis, line).text()), command);
+    Optional<String> member = command.get().member();
+    if (member.isEmpty()) {
+      return new Remedy(step.text().replace(line, KnownPi.onAnyMember(pis, line).text()), command);
+    }
+    for (KnownPi pi : pis) {
+      if (!commands.isOnPi() && pi.name().equals(member.get())) {
+        return pi.program("", line.substring(line.indexOf(' ') + 1));
+      }
+    }
+    return step;
   }
 }

@@ -2,12 +2,12 @@ package io.github.etcdbootstrap.member.status;
 
 import io.github.etcdbootstrap.core.model.SnapshotSchedule;
 import io.github.etcdbootstrap.core.port.Layout;
+import io.github.etcdbootstrap.core.port.OwnersCommands;
 import io.github.etcdbootstrap.core.status.Finding;
 import io.github.etcdbootstrap.core.status.Finding.Severity;
 import io.github.etcdbootstrap.core.status.FindingKind;
 import io.github.etcdbootstrap.core.status.Overview;
 import io.github.etcdbootstrap.core.status.OverviewScreen;
-import io.github.etcdbootstrap.core.status.OwnersCommands;
 import io.github.etcdbootstrap.core.status.Vitals;
 import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.member.facts.SnapshotAge;

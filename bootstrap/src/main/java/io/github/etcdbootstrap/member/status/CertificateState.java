@@ -7,13 +7,14 @@ import io.github.etcdbootstrap.core.model.NodeConfig;
 import io.github.etcdbootstrap.core.pki.K3sCertificate;
 import io.github.etcdbootstrap.core.port.Certificates;
 import io.github.etcdbootstrap.core.port.Layout;
+import io.github.etcdbootstrap.core.port.OwnersCommands;
+import io.github.etcdbootstrap.core.port.ReaderRemedy;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.seed.SeedCertificates;
 import io.github.etcdbootstrap.core.status.Finding;
 import io.github.etcdbootstrap.core.status.Finding.Severity;
 import io.github.etcdbootstrap.core.status.FindingKind;
 import io.github.etcdbootstrap.core.status.Overview;
-import io.github.etcdbootstrap.core.status.OwnersCommands;
 import io.github.etcdbootstrap.core.text.Parse;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.member.plan.Session;
@@ -108,13 +109,12 @@ final class CertificateState {
               FindingKind.UNREAD,
               Severity.UNKNOWN,
               "no certificate in the seed could be read",
-              commands.of("certs check")));
+              commands.of(ReaderRemedy.CHECK_CERTIFICATES)));
     }
     // Certificates that are renewed in the seed reach the Pis only by `up`.
     boolean needsRenewal = isExpiring(inSeed.get()) && filesInSeed.contains(inSeed.get().file());
-    String renew =
-        commands.of("certs renew") + (commands.isOnPi() ? "; then " : " && ") + commands.of("up");
-    String remedy = needsRenewal ? renew : commands.of("up");
+    String remedy =
+        commands.of(needsRenewal ? ReaderRemedy.RENEW_CERTIFICATES : ReaderRemedy.ROLL_OUT);
     Findings findings = new Findings();
     onPis.forEach(
         (pi, end) -> {

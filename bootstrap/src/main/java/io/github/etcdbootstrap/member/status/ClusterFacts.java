@@ -3,12 +3,13 @@ package io.github.etcdbootstrap.member.status;
 import io.github.etcdbootstrap.core.k3s.K3sNode;
 import io.github.etcdbootstrap.core.model.DiskWarning;
 import io.github.etcdbootstrap.core.model.SystemNote;
+import io.github.etcdbootstrap.core.port.OwnersCommands;
+import io.github.etcdbootstrap.core.port.ReaderRemedy;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.seed.SpareCards;
 import io.github.etcdbootstrap.core.status.Finding;
 import io.github.etcdbootstrap.core.status.FindingKind;
 import io.github.etcdbootstrap.core.status.Overview;
-import io.github.etcdbootstrap.core.status.OwnersCommands;
 import io.github.etcdbootstrap.member.facts.SnapshotAge;
 import io.github.etcdbootstrap.member.k3s.VolumeStatus;
 import io.github.etcdbootstrap.member.plan.Session;
@@ -55,12 +56,12 @@ final class ClusterFacts {
         "alerts",
         session.world().seed().read(Seed.ALERT).isPresent()
             ? "on"
-            : "not set up: " + commands.of("up --alert"));
+            : "not set up: " + commands.of(ReaderRemedy.SET_UP_ALERTS));
     if (!commands.isOnPi()) {
       String none =
           SpareCards.areUnknown(session.world().seed())
               ? "unknown here: copy seed/spare-cards from your other machine"
-              : "none: " + commands.of("card --spare");
+              : "none: " + commands.of(ReaderRemedy.needingUp("card --spare"));
       String cards = spares.isEmpty() ? none : String.join(", ", spares);
       facts.add(new Overview.Fact("spareCard", "spare card", cards, Optional.empty()));
     }
@@ -85,7 +86,7 @@ final class ClusterFacts {
   }
 
   private void wornDisk(DiskWarning disk) {
-    String replace = commands.of("host replace-card " + disk.member());
+    String replace = commands.of(ReaderRemedy.replaceCard(disk.member()));
     findings.add(
         new Finding(FindingKind.WORN_CARD, Finding.Severity.WARNING, disk.text(), replace));
   }
@@ -100,18 +101,19 @@ final class ClusterFacts {
     if (volumes.rows().isEmpty()) {
       text = volumes.isKnown() ? "none" : UNKNOWN;
     } else if (volumes.rows().stream().allMatch(row -> row.trouble().equals(VolumeStatus.OFF))) {
-      text = "not copied: " + commands.of("up --volume-copies on");
+      text = "not copied: " + commands.of(ReaderRemedy.needingUp("up --volume-copies on"));
     } else if (good.size() < volumes.rows().size()) {
       text += "; why: status --verbose";
     }
     add("volumes", text, oldest);
     Finding.Severity severity =
         volumes.isKnown() ? Finding.Severity.WARNING : Finding.Severity.UNKNOWN;
-    String remedy = commands.of(volumes.isKnown() ? "volume copy" : "up");
+    String remedy =
+        commands.of(volumes.isKnown() ? ReaderRemedy.needingUp("volume copy") : ReaderRemedy.UP);
     boolean isCatchingUp = KnownPi.haveJustBooted(pis, TIME_TO_CATCH_UP);
     for (VolumeStatus.Finding problem : volumes.findings()) {
       if (problem.isProblem() && !isOfLeftoverNode(problem, volumes)) {
-        String cure = problem.stranded().map(volume -> volume.remedy(commands::of)).orElse(remedy);
+        String cure = problem.stranded().map(volume -> volume.remedy(commands)).orElse(remedy);
         Finding found = new Finding(FindingKind.VOLUMES, severity, problem.text(), cure);
         // A Pi has several volumes and stores. The headline names them, and stays the same.
         found = found.about(Integer.toHexString(found.headline().hashCode()));

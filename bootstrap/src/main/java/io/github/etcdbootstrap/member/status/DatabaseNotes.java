@@ -4,13 +4,14 @@ import io.github.etcdbootstrap.core.message.MembersTable;
 import io.github.etcdbootstrap.core.model.DatabaseSize;
 import io.github.etcdbootstrap.core.model.EtcdVersion;
 import io.github.etcdbootstrap.core.port.Cluster.MemberStatus;
+import io.github.etcdbootstrap.core.port.OwnersCommands;
+import io.github.etcdbootstrap.core.port.ReaderRemedy;
 import io.github.etcdbootstrap.core.release.PinnedReleases;
 import io.github.etcdbootstrap.core.status.Finding;
 import io.github.etcdbootstrap.core.status.FindingKind;
-import io.github.etcdbootstrap.core.status.OwnersCommands;
 import io.github.etcdbootstrap.core.status.VersionsInUse;
+import io.github.etcdbootstrap.member.facts.Alarm;
 import io.github.etcdbootstrap.member.plan.Session;
-import io.github.etcdbootstrap.member.quorum.AlarmAdvice;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -20,6 +21,10 @@ import java.util.stream.Collectors;
 record DatabaseNotes(Session session, List<KnownPi> pis, OwnersCommands commands) {
   List<Finding> all() {
     List<MemberStatus> members = pis.stream().flatMap(pi -> pi.status().stream()).toList();
+    if (!Alarm.of(members).isEmpty()) {
+      // Its finding has the only steps that are possible now.
+      return List.of();
+    }
     List<Finding> notes = new ArrayList<>();
     List<EtcdVersion> versions =
         members.stream().flatMap(status -> EtcdVersion.read(status.version()).stream()).toList();
@@ -40,14 +45,9 @@ record DatabaseNotes(Session session, List<KnownPi> pis, OwnersCommands commands
       notes.add(
           Finding.note(
               "the database of %s is mostly free space".formatted(shrinkable),
-              commands.isOnPi()
-                  ? "run `etcd-bootstrap defrag` there"
-                  : commands.of("cluster defrag")));
+              commands.of(ReaderRemedy.DEFRAGMENT)));
     }
-    // An alarm has a finding of its own.
-    if (AlarmAdvice.full(members).isEmpty()) {
-      notes.addAll(nearQuota(quota));
-    }
+    notes.addAll(nearQuota(quota));
     return notes;
   }
 
@@ -55,9 +55,7 @@ record DatabaseNotes(Session session, List<KnownPi> pis, OwnersCommands commands
     Findings findings = new Findings();
     String text =
         "the database of %s is over 90 % of its quota: writes fail at " + MembersTable.size(quota);
-    String raise =
-        "raise `quota-backend-bytes` under `tuning` in cluster.yml, then: "
-            + commands.repair(List.of("each Pi"));
+    String raise = commands.of(ReaderRemedy.raiseQuota(quota));
     // Above this, the warning would be back soon after a defragmentation.
     long roomy = quota / 10 * 8;
     for (KnownPi pi : pis) {

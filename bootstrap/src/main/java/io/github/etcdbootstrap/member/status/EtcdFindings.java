@@ -6,16 +6,18 @@ import io.github.etcdbootstrap.core.model.EtcdVersion;
 import io.github.etcdbootstrap.core.model.IpAddress;
 import io.github.etcdbootstrap.core.port.Cluster.MemberStatus;
 import io.github.etcdbootstrap.core.port.Layout;
+import io.github.etcdbootstrap.core.port.OwnersCommands;
+import io.github.etcdbootstrap.core.port.ReaderRemedy;
 import io.github.etcdbootstrap.core.port.UnlistedMember;
 import io.github.etcdbootstrap.core.status.Finding;
 import io.github.etcdbootstrap.core.status.Finding.Severity;
 import io.github.etcdbootstrap.core.status.FindingKind;
-import io.github.etcdbootstrap.core.status.OwnersCommands;
 import io.github.etcdbootstrap.core.status.Vitals;
 import io.github.etcdbootstrap.core.text.Enumeration;
 import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.member.facts.PeerFault;
+import io.github.etcdbootstrap.member.plan.Session;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -25,17 +27,16 @@ import java.util.function.Predicate;
  * Compares etcd's members with those in cluster.yml, and judges each.
  *
  * @param spares the names of the spare cards
- * @param isCopy true if cluster.yml is a Pi's own copy
  */
 record EtcdFindings(
-    ClusterSpec spec,
+    Session session,
     MemberStates members,
     List<KnownPi> pis,
     List<String> spares,
-    OwnersCommands commands,
-    boolean isCopy) {
+    OwnersCommands commands) {
   List<Finding> all() {
-    List<Finding> findings = new ArrayList<>(new AlarmFindings(members, pis).all());
+    List<Finding> findings =
+        new ArrayList<>(new AlarmFindings(session, members, pis, commands).all());
     boolean isExplained = !findings.isEmpty();
     List<KnownPi> silent =
         where(pi -> pi.hasSilentEtcd() && isVoter(pi) && !(pi.isStray() && members.hasMajority()));
@@ -58,7 +59,10 @@ record EtcdFindings(
         ofMember(pi).ifPresent(found -> findings.add(asCause(found, List.of(pi))));
       }
     }
-    unlisted().forEach(member -> findings.add(Finding.of(member, commands, isCopy)));
+    unlisted()
+        .forEach(
+            member ->
+                findings.add(Finding.of(member, commands, session.world().seed().isOnCard())));
     absent().ifPresent(findings::add);
     findings.addAll(brokenLinks());
     otherVersion().ifPresent(findings::add);
@@ -68,14 +72,18 @@ record EtcdFindings(
     return findings;
   }
 
+  private ClusterSpec spec() {
+    return session.config().spec();
+  }
+
   private Finding twoMembers() {
-    String how = commands.usesUp() ? ": " + commands.of("up root@ADDRESS") : " to cluster.yml";
-    return Finding.note("with two members, etcd stops if either Pi fails", "add a third Pi" + how);
+    return Finding.note(
+        "with two members, etcd stops if either Pi fails", commands.of(ReaderRemedy.ADD_THIRD_PI));
   }
 
   /** Returns the members that cluster.yml lacks. One that never started has its own finding. */
   private List<UnlistedMember> unlisted() {
-    return UnlistedMember.among(members.all(), spec).stream()
+    return UnlistedMember.among(members.all(), spec()).stream()
         .filter(UnlistedMember::hasRun)
         .toList();
   }
@@ -86,7 +94,7 @@ record EtcdFindings(
         ? network
         : network
             + "\nif their addresses have changed, or cluster.yml lacks a member, this prints the way back: "
-            + commands.of("up");
+            + commands.of(ReaderRemedy.REPAIR_ALL);
   }
 
   private List<KnownPi> where(Predicate<KnownPi> which) {
@@ -122,7 +130,8 @@ record EtcdFindings(
         Severity.UNKNOWN,
         "etcd has a leader, but does not answer this machine on %s: %s"
             .formatted(Enumeration.and(KnownPi.names(silent)), why),
-        "let this machine reach port 2379 of the Pis; if it does: " + commands.of("up"));
+        "let this machine reach port 2379 of the Pis; if it does: "
+            + commands.of(ReaderRemedy.REPAIR_ALL));
   }
 
   private Finding silence(List<KnownPi> silent, SilentMembers count) {
@@ -157,7 +166,7 @@ record EtcdFindings(
 
   /** Returns what brings these members back. A repair alone does so only if their Pis work. */
   private CharSequence repair(List<KnownPi> broken) {
-    String repair = commands.repair(KnownPi.names(broken));
+    String repair = commands.of(ReaderRemedy.repair(KnownPi.names(broken)));
     for (KnownPi pi : broken) {
       if (!pi.failedDisks(commands).isEmpty()) {
         return "once the disk of %s works: %s".formatted(pi.name(), repair);
@@ -179,7 +188,8 @@ record EtcdFindings(
     }
     String newCards = off == 1 ? "a new card" : "new cards";
     if (commands.usesUp()) {
-      newCards += " (%s)".formatted(commands.of("card " + (off == 1 ? names.get(0) : "NAME")));
+      String card = "card " + (off == 1 ? names.get(0) : "NAME");
+      newCards += " (%s)".formatted(commands.of(ReaderRemedy.needingUp(card)));
     }
     return "check power, cable and whether the address has changed, or put in %s; then: %s"
         .formatted(
@@ -267,8 +277,8 @@ record EtcdFindings(
         "etcd has no member on %s. It has %d of the %d in cluster.yml."
             .formatted(
                 Enumeration.and(KnownPi.names(absent)),
-                spec.members().size() - absent.size(),
-                spec.members().size());
+                spec().members().size() - absent.size(),
+                spec().members().size());
     return Optional.of(
         asCause(
             new Finding(FindingKind.ETCD_DOWN, Severity.FAILURE, text, repair(absent)), absent));
@@ -302,7 +312,9 @@ record EtcdFindings(
 
   private boolean runsOtherVersion(KnownPi pi) {
     Optional<EtcdVersion> running = pi.status().flatMap(own -> EtcdVersion.read(own.version()));
-    return pi.member().isPresent() && running.isPresent() && !running.get().equals(spec.version());
+    return pi.member().isPresent()
+        && running.isPresent()
+        && !running.get().equals(spec().version());
   }
 
   private Optional<Finding> otherVersion() {
@@ -312,9 +324,13 @@ record EtcdFindings(
     }
     String text =
         "etcd on %s is not the %s that cluster.yml names"
-            .formatted(Enumeration.and(names), spec.version());
+            .formatted(Enumeration.and(names), spec().version());
     return Optional.of(
-        new Finding(FindingKind.ETCD_VERSION, Severity.WARNING, text, commands.repair(names))
+        new Finding(
+                FindingKind.ETCD_VERSION,
+                Severity.WARNING,
+                text,
+                commands.of(ReaderRemedy.repair(names)))
             .about(names));
   }
 }

@@ -7,11 +7,12 @@ import io.github.etcdbootstrap.core.k3s.UnfinishedUpgrade;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.port.Layout;
+import io.github.etcdbootstrap.core.port.OwnersCommands;
+import io.github.etcdbootstrap.core.port.ReaderRemedy;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.status.Finding;
 import io.github.etcdbootstrap.core.status.Finding.Severity;
 import io.github.etcdbootstrap.core.status.FindingKind;
-import io.github.etcdbootstrap.core.status.OwnersCommands;
 import io.github.etcdbootstrap.core.status.Vitals;
 import io.github.etcdbootstrap.core.status.VitalsFindings;
 import io.github.etcdbootstrap.core.text.BadInput;
@@ -76,7 +77,7 @@ record K3sFindings(
   }
 
   private Finding unfinished(UnfinishedUpgrade upgrade) {
-    String up = commands.of("up --k3s --k3s-version " + upgrade.version());
+    String up = commands.of(ReaderRemedy.finishK3sUpgrade(upgrade.version().toString()));
     return new Finding(
         FindingKind.K3S_VERSION,
         Severity.WARNING,
@@ -85,7 +86,7 @@ record K3sFindings(
   }
 
   private void judgeState(KnownPi pi, Findings findings) {
-    String up = commands.repairK3s();
+    String up = commands.of(ReaderRemedy.REPAIR_K3S);
     String service = pi.vitals().flatMap(Vitals::k3sService).orElse("k3s");
     if (pi.isOff()) {
       findings.add(
@@ -113,7 +114,11 @@ record K3sFindings(
           FindingKind.K3S, Severity.UNKNOWN, "K3s has not heard of %s for minutes", pi, cure(pi));
     } else if (pi.k3s() == KnownPi.K3s.NONE && pi.member().isPresent() && hasHadK3s()) {
       findings.add(
-          FindingKind.ADVICE, Severity.NOTE, "K3s has no node on %s", pi, commands.of("up --k3s"));
+          FindingKind.ADVICE,
+          Severity.NOTE,
+          "K3s has no node on %s",
+          pi,
+          commands.of(ReaderRemedy.INSTALL_K3S));
     }
   }
 
@@ -130,7 +135,7 @@ record K3sFindings(
             .formatted(pi.name());
     CharSequence remedy =
         hasLongerLeases
-            ? "give it a faster card or an SSD: " + commands.of("host replace-card " + pi.name())
+            ? "give it a faster card or an SSD: " + commands.of(ReaderRemedy.replaceCard(pi.name()))
             : pi.shell("let it wait longer, which also slows failover: ", LONGER_LEASES);
     return new Finding(FindingKind.K3S, Severity.WARNING, text, remedy).about(pi.name());
   }
@@ -150,7 +155,9 @@ record K3sFindings(
       String restart = "rc-service %s restart".formatted(running.get());
       return pi.shell("unless it is just starting: ", restart);
     }
-    return pi.isForEtcd() && pi.node().isEmpty() ? commands.of("up --k3s") : commands.repairK3s();
+    return pi.isForEtcd() && pi.node().isEmpty()
+        ? commands.of(ReaderRemedy.INSTALL_K3S)
+        : commands.of(ReaderRemedy.REPAIR_K3S);
   }
 
   private Optional<NodeLimits> limits(KnownPi pi) {
@@ -192,20 +199,21 @@ record K3sFindings(
       return List.of();
     }
     Vitals vitals = pi.vitals().orElseThrow();
-    String up = commands.repairK3s();
+    String up = commands.of(ReaderRemedy.REPAIR_K3S);
     // `up` installs a server again only if its service is gone.
     Remedy remove = pi.shell("", "rc-service k3s stop; rm /etc/init.d/k3s");
     return Stream.of(
             new VitalsFindings(vitals, commands).blockedK3s(),
             mistakeInOwnersFiles(vitals).stream(),
             warnings(
-                vitals.k3s().missingProgram(), pi.isK3sServer() ? remove.then(" && " + up) : up),
+                vitals.k3s().missingProgram(),
+                pi.isK3sServer() ? remove.then((commands.isOnPi() ? "\nthen " : " && ") + up) : up),
             warnings(
                 vitals.k3s().missingRoute(),
                 "see that /etc/network/interfaces or DHCP names a gateway, then: "
-                    + commands.of("host reboot " + pi.name())),
+                    + commands.of(ReaderRemedy.reboot(pi.name()))),
             vitals.k3s().missingDatastore().findAny().isPresent()
-                ? warnings(vitals.k3s().missingDatastore(), commands.setUpK3s())
+                ? warnings(vitals.k3s().missingDatastore(), commands.of(ReaderRemedy.SET_UP_K3S))
                 : wrongSettings(pi))
         .flatMap(some -> some)
         .toList();
@@ -249,9 +257,8 @@ record K3sFindings(
 
   /** Finds what K3s starts without, but should have. */
   private void judgeFiles(KnownPi pi, Vitals vitals, Findings findings) {
-    String up = commands.repairK3s();
     PiFiles files = new PiFiles(vitals);
-    warnings(vitals.k3s().unmetNeeds(), commands.isOnPi() ? commands.setUpK3s() : up)
+    warnings(vitals.k3s().unmetNeeds(), commands.of(ReaderRemedy.MEET_K3S_NEEDS))
         .limit(1)
         .forEach(findings::add);
     if (pi.node().isPresent() && VolumeStatus.areCopied(seed) && !files.isProgram(VOLUME_JOB)) {
@@ -260,7 +267,7 @@ record K3sFindings(
           Severity.WARNING,
           "the nightly copy of volumes is not set up on %s",
           pi,
-          up);
+          commands.of(ReaderRemedy.UP));
     }
   }
 }

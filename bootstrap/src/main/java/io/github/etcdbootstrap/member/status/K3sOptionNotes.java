@@ -5,8 +5,8 @@ import io.github.etcdbootstrap.core.k3s.K3sNode;
 import io.github.etcdbootstrap.core.k3s.K3sOption;
 import io.github.etcdbootstrap.core.k3s.OwnEtcdOptions;
 import io.github.etcdbootstrap.core.model.SharedAddress;
+import io.github.etcdbootstrap.core.port.OwnersCommands;
 import io.github.etcdbootstrap.core.status.Finding;
-import io.github.etcdbootstrap.core.status.OwnersCommands;
 import io.github.etcdbootstrap.core.status.Vitals;
 import io.github.etcdbootstrap.core.text.Enumeration;
 import java.util.ArrayList;
@@ -26,7 +26,7 @@ record K3sOptionNotes(List<KnownPi> pis, List<K3sNode> nodes, OwnersCommands com
   List<Finding> all(Optional<SharedAddress> address) {
     List<Finding> notes = new ArrayList<>();
     DifferingOptions.of(nodes, address, this::inServices)
-        .map(found -> Finding.note(found.difference(), found.remedy(commands.of("up"))))
+        .map(found -> Finding.note(found.difference(commands), commands.of(found.remedy())))
         .ifPresent(notes::add);
     List<String> listed = nodes.stream().flatMap(node -> node.options().stream()).toList();
     OwnEtcdOptions.among(K3sOption.parse(listed))

@@ -1,10 +1,11 @@
 package io.github.etcdbootstrap.member.status;
 
+import io.github.etcdbootstrap.core.port.OwnersCommands;
+import io.github.etcdbootstrap.core.port.ReaderRemedy;
 import io.github.etcdbootstrap.core.status.Finding;
 import io.github.etcdbootstrap.core.status.Finding.Severity;
 import io.github.etcdbootstrap.core.status.FindingKind;
 import io.github.etcdbootstrap.core.status.OverviewScreen;
-import io.github.etcdbootstrap.core.status.OwnersCommands;
 import io.github.etcdbootstrap.core.status.Vitals;
 import io.github.etcdbootstrap.core.status.VitalsFindings;
 import io.github.etcdbootstrap.core.text.BadInput;
@@ -85,7 +86,7 @@ record PiFindings(List<KnownPi> pis, FileCheck check, Instant now, OwnersCommand
     if (pi.isForEtcd() && pi.status().isEmpty() || pi.hasSilentEtcd() && !vitals.hasEtcdLeader()) {
       return;
     }
-    String repair = commands.repair(List.of(pi.name()));
+    String repair = commands.of(ReaderRemedy.repair(List.of(pi.name())));
     try {
       List<Finding> files = check.files(pi, pis);
       files.forEach(
@@ -115,7 +116,7 @@ record PiFindings(List<KnownPi> pis, FileCheck check, Instant now, OwnersCommand
     if (!lines.isEmpty()) {
       String more = lines.size() == 1 ? "" : " (the first of %d problems)".formatted(lines.size());
       boolean differs = lines.get(0).startsWith(LastVerify.DIFFERS);
-      String repair = commands.isOnPi() ? "etcd-bootstrap apply" : commands.of("up");
+      String repair = commands.of(ReaderRemedy.REPAIR_HERE);
       findings.add(
           differs ? FindingKind.FILES : FindingKind.VERIFY,
           Severity.WARNING,

@@ -2,8 +2,8 @@ package io.github.etcdbootstrap.member.status;
 
 import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.port.Daemon;
+import io.github.etcdbootstrap.core.port.OwnersCommands;
 import io.github.etcdbootstrap.core.status.Overview;
-import io.github.etcdbootstrap.core.status.OwnersCommands;
 import io.github.etcdbootstrap.core.status.PiProbe;
 import io.github.etcdbootstrap.core.status.PiReading;
 import io.github.etcdbootstrap.member.plan.Session;

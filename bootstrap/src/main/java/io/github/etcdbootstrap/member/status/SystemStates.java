@@ -1,8 +1,8 @@
 package io.github.etcdbootstrap.member.status;
 
 import io.github.etcdbootstrap.core.model.SystemNote;
+import io.github.etcdbootstrap.core.port.OwnersCommands;
 import io.github.etcdbootstrap.core.status.Finding;
-import io.github.etcdbootstrap.core.status.OwnersCommands;
 import io.github.etcdbootstrap.core.status.UpdateReminder;
 import io.github.etcdbootstrap.core.status.Vitals;
 import java.time.LocalDate;

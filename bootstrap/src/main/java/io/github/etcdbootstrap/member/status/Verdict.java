@@ -3,12 +3,13 @@ package io.github.etcdbootstrap.member.status;
 import io.github.etcdbootstrap.core.message.SilentMembers;
 import io.github.etcdbootstrap.core.model.CertificateFiles;
 import io.github.etcdbootstrap.core.model.SharedAddress;
+import io.github.etcdbootstrap.core.port.OwnersCommands;
+import io.github.etcdbootstrap.core.port.ReaderRemedy;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.status.Finding;
 import io.github.etcdbootstrap.core.status.Finding.Severity;
 import io.github.etcdbootstrap.core.status.FindingKind;
 import io.github.etcdbootstrap.core.status.Overview;
-import io.github.etcdbootstrap.core.status.OwnersCommands;
 import io.github.etcdbootstrap.core.status.Vitals;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Enumeration;
@@ -77,14 +78,7 @@ final class Verdict {
     List<Finding> findings =
         Stream.of(
                 failedDisks(impact),
-                new EtcdFindings(
-                        session.config().spec(),
-                        answers.members(),
-                        pis,
-                        spares,
-                        commands,
-                        session.world().seed().isOnCard())
-                    .all(),
+                new EtcdFindings(session, answers.members(), pis, spares, commands).all(),
                 unfinishedJobs(),
                 k3s(impact, files),
                 certificates.findings(),
@@ -113,7 +107,8 @@ final class Verdict {
         .filter(job -> session.world().seed().read(job.file).isPresent())
         .map(
             job ->
-                new Finding(FindingKind.JOB, Severity.WARNING, job.text, commands.of("up"))
+                new Finding(
+                        FindingKind.JOB, Severity.WARNING, job.text, commands.of(ReaderRemedy.UP))
                     .about(job.file))
         .toList();
   }
@@ -153,7 +148,7 @@ final class Verdict {
   }
 
   private Finding withoutSecondUp(Finding finding) {
-    return KnownPi.isUpRunning(pis) && finding.remedy().text().equals(commands.of("up"))
+    return KnownPi.isUpRunning(pis) && finding.remedy().text().equals(commands.of(ReaderRemedy.UP))
         ? finding.withRemedy("wait for the `up` or job that is running")
         : finding;
   }

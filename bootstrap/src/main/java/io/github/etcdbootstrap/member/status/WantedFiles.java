@@ -6,11 +6,12 @@ import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.model.NodeConfig;
 import io.github.etcdbootstrap.core.model.NodeFile;
 import io.github.etcdbootstrap.core.port.Layout;
+import io.github.etcdbootstrap.core.port.OwnersCommands;
+import io.github.etcdbootstrap.core.port.ReaderRemedy;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.program.Program;
 import io.github.etcdbootstrap.core.status.Finding;
 import io.github.etcdbootstrap.core.status.FindingKind;
-import io.github.etcdbootstrap.core.status.OwnersCommands;
 import io.github.etcdbootstrap.core.status.Vitals;
 import io.github.etcdbootstrap.core.text.InputProblems;
 import io.github.etcdbootstrap.member.change.KeptCopy;
@@ -72,8 +73,8 @@ final class WantedFiles implements FileCheck {
               Finding.Severity.WARNING,
               "files on %s are missing or differ from the seed: " + differing.get(0) + more,
               commands.isOnPi() && ofMember.isEmpty()
-                  ? commands.setUpK3s()
-                  : commands.repair(List.of(pi.name()))));
+                  ? commands.of(ReaderRemedy.SET_UP_K3S)
+                  : commands.of(ReaderRemedy.repair(List.of(pi.name())))));
     }
     // `up` compares these files only by their content.
     for (NodeFile file : added) {

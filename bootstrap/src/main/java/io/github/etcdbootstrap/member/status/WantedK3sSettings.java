@@ -9,12 +9,13 @@ import io.github.etcdbootstrap.core.k3s.TokenParts;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.model.NodeConfig;
+import io.github.etcdbootstrap.core.port.OwnersCommands;
+import io.github.etcdbootstrap.core.port.ReaderRemedy;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.status.Finding;
 import io.github.etcdbootstrap.core.status.Finding.Severity;
 import io.github.etcdbootstrap.core.status.FindingKind;
 import io.github.etcdbootstrap.core.status.K3sVitals;
-import io.github.etcdbootstrap.core.status.OwnersCommands;
 import io.github.etcdbootstrap.core.status.Vitals;
 import io.github.etcdbootstrap.core.text.YamlString;
 import io.github.etcdbootstrap.member.k3s.ServerSetup;
@@ -41,10 +42,10 @@ record WantedK3sSettings(Seed seed, List<KnownPi> pis, OwnersCommands commands) 
   List<Finding> of(Vitals vitals, Optional<NodeConfig> config) {
     List<Finding> findings = new ArrayList<>();
     if (config.isPresent() && !hasRightDatastore(vitals, config.get())) {
-      findings.add(differs(vitals, K3sCommandLine.FILE, commands.setUpK3s()));
+      findings.add(differs(vitals, K3sCommandLine.FILE, commands.of(ReaderRemedy.SET_UP_K3S)));
     }
     if (config.isEmpty() && !canJoin(vitals)) {
-      findings.add(differs(vitals, AgentSettings.FILE, commands.of("up")));
+      findings.add(differs(vitals, AgentSettings.FILE, commands.of(ReaderRemedy.UP)));
     }
     if (!hasRightAgentToken(vitals)) {
       findings.add(
@@ -54,7 +55,7 @@ record WantedK3sSettings(Seed seed, List<KnownPi> pis, OwnersCommands commands) 
               "copy it from another server, or put back the token from server/agent-token in K3s' folder"));
     }
     if (!commands.isOnPi() && !hasRightRegistries(vitals)) {
-      findings.add(differs(vitals, Registries.FILE, commands.of("up")));
+      findings.add(differs(vitals, Registries.FILE, commands.of(ReaderRemedy.UP)));
     }
     return findings;
   }

@@ -9,6 +9,7 @@ import io.github.etcdbootstrap.core.model.CertificateFiles;
 import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.Endpoints;
+import io.github.etcdbootstrap.core.model.EtcdUpgrade;
 import io.github.etcdbootstrap.core.model.HostPlacement;
 import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.model.NodeConfig;
@@ -18,6 +19,9 @@ import io.github.etcdbootstrap.core.model.VersionNotes;
 import io.github.etcdbootstrap.core.pki.PemFile;
 import io.github.etcdbootstrap.core.port.Host;
 import io.github.etcdbootstrap.core.port.Layout;
+import io.github.etcdbootstrap.core.port.OwnersCommands;
+import io.github.etcdbootstrap.core.port.Reader;
+import io.github.etcdbootstrap.core.port.ReaderRemedy;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.program.Program;
 import io.github.etcdbootstrap.core.release.PinnedReleases;
@@ -127,19 +131,20 @@ public final class NodeConfigs {
       unusedRelease(tarball).ifPresent(warnings::add);
     }
     Release release = pinned.of(spec, architecture, tarballInSeed);
+    EtcdUpgrade upgrade = EtcdUpgrade.from(spec.version(), pinned::newestOf);
     versionNotes =
-        VersionNotes.of(spec.version(), pinned.newestOf(spec.version()), spec.members().size())
-            .naming(fileToEdit());
+        VersionNotes.of(spec.version(), spec.members().size(), upgrade.goal(), stepsOf(upgrade));
     return release;
   }
 
-  /** Names the cluster.yml that counts: the next run with the seed overwrites a host's own copy. */
-  private String fileToEdit() {
-    if (!seed.isOnCard()) {
-      return seed.nameOf(ClusterSpec.FILE);
+  /**
+   * A host's own copy of cluster.yml must not be edited: the next run with the seed overwrites it.
+   */
+  private String stepsOf(EtcdUpgrade upgrade) {
+    if (seed.isOnCard()) {
+      return new OwnersCommands("", Reader.onPi(host, seed)).of(ReaderRemedy.upgradeEtcd(upgrade));
     }
-    return ClusterSpec.FILE
-        + (seed.read(Seed.REVISION).isPresent() ? " on your own machine" : " on the stick");
+    return upgrade.firstEdit() + " in " + seed.nameOf(ClusterSpec.FILE) + upgrade.rest();
   }
 
   /**

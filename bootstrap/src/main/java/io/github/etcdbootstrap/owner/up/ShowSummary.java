@@ -3,7 +3,6 @@ package io.github.etcdbootstrap.owner.up;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.status.Finding;
 import io.github.etcdbootstrap.core.status.OverviewScreen;
-import io.github.etcdbootstrap.core.status.OwnersCommands;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Enumeration;
 import io.github.etcdbootstrap.owner.up.host.FinalMemberStates;
@@ -133,7 +132,7 @@ record ShowSummary(UpContext context, List<Job> jobs, Supplier<OverviewScreen> s
       view.say(members.verdict(context.clock().sinceStart()));
     }
     members
-        .findings(new OwnersCommands(context.next().seed(), false), context.clock().now())
+        .findings(context.next().remedies(), context.clock().now(), !fleet.healthy().isEmpty())
         .forEach(view::say);
     return members.areAllUp();
   }

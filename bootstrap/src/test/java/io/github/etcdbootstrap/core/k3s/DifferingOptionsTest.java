@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.SharedAddress;
+import io.github.etcdbootstrap.core.port.OwnersCommands;
+import io.github.etcdbootstrap.core.port.Reader;
 import io.github.etcdbootstrap.core.text.Shell;
 import java.util.List;
 import java.util.Optional;
@@ -32,9 +34,11 @@ class DifferingOptionsTest {
                 node("b", common + "--debug"))
             .orElseThrow();
 
-    assertThat(found.difference()).endsWith(": --disable=traefik on a; --debug on b and c");
-    assertThat(found.remedy("up"))
-        .endsWith(" of a: up --k3s --k3s-extra-args '--data-dir=/mnt/k3s --disable=traefik'");
+    assertThat(found.difference(OwnersCommands.onLaptop("")))
+        .endsWith(": --disable=traefik on a; --debug on b and c");
+    assertThat(OwnersCommands.onLaptop("").of(found.remedy()))
+        .endsWith(
+            " of a: etcd-bootstrap up --k3s --k3s-extra-args '--data-dir=/mnt/k3s --disable=traefik'");
   }
 
   @Test
@@ -57,5 +61,23 @@ class DifferingOptionsTest {
     assertThat(
             DifferingOptions.of(nodes, Optional.empty(), () -> K3sOption.parse(List.of("--debug"))))
         .isEmpty();
+  }
+
+  @Test
+  void withoutSshTheInstallerSetsTheOptionsAndKeepsTheVersion() {
+    K3sNode first =
+        new K3sNode(
+            "a",
+            "",
+            K3sVersion.read("v1.34.3+k3s1"),
+            List.of("server", "--tls-san", "k3s.lan"),
+            true);
+    DifferingOptions found = of(first, node("b", "server")).orElseThrow();
+    OwnersCommands stick = new OwnersCommands("", Reader.STICK);
+
+    assertThat(found.difference(stick)).isEqualTo("K3s' options differ: --tls-san=k3s.lan on a");
+    assertThat(stick.of(found.remedy()))
+        .contains("type this on b,")
+        .endsWith("| INSTALL_K3S_VERSION=v1.34.3+k3s1 sh -s - server --tls-san=k3s.lan");
   }
 }

@@ -87,4 +87,10 @@ class CommandNamesTest {
       assertThat(BY_SSH.rewrite(text)).isEqualTo(text);
     }
   }
+
+  @Test
+  void aPisAdviceForTheOwnersMachineGetsNoSsh() {
+    String advice = "etcd-bootstrap certs renew, then etcd-bootstrap up --etcd 3.5.33";
+    assertThat(BY_SSH.rewrite(advice)).isEqualTo(advice);
+  }
 }

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.core.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.core.release.PinnedReleases;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -9,7 +10,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class VersionNotesTest {
-  private static final EtcdVersion NEWEST = new EtcdVersion(3, 5, 33);
+  private static final EtcdVersion GOAL = new EtcdVersion(3, 6, 15);
+  private static final String HOW = "set it in cluster.yml";
 
   @Test
   void namesFixedFaultsAndHowToUpgrade() {
@@ -18,27 +20,25 @@ class VersionNotesTest {
             "etcd 3.5.13 can lose data: a power cut during a compaction can undo changes on a"
                 + " member (fixed in 3.5.14); a failed write can be partly applied (fixed in"
                 + " 3.5.17); `etcdctl defrag` can damage a member that is catching up (fixed in"
-                + " 3.5.23); to upgrade, write `etcd: {version: 3.5.33}` into cluster.yml",
+                + " 3.5.23); to upgrade, set it in cluster.yml",
             "etcd 3.5.13 can mislead its clients: a deletion can be missed around a compaction (fixed in"
                 + " 3.5.18); a watch for future changes can report old ones (fixed in 3.5.22); a"
                 + " read can be outdated after a change of leader (fixed in 3.5.28); to upgrade,"
-                + " write `etcd: {version: 3.5.33}` into cluster.yml",
+                + " set it in cluster.yml",
             "etcd 3.5.13 can forget that a new member became a voter (fixed in 3.5.20): before"
-                + " 3.6, every member must have run 3.5.32 or later, for example `etcd: {version:"
-                + " 3.5.33}`");
+                + " 3.6, every member must have run 3.5.32 or later");
   }
 
   @Test
   void namesTheReleaseOfTheSameMinorVersionThatFixesAFault() {
-    EtcdVersion newest = new EtcdVersion(3, 6, 15);
 
-    assertThat(VersionNotes.of(new EtcdVersion(3, 6, 8), newest, 3).warnings())
+    assertThat(VersionNotes.of(new EtcdVersion(3, 6, 8), 3, GOAL, HOW).warnings())
         .containsExactly(
             "etcd 3.6.8 can lose data: a member may not start after a power cut while it catches up"
-                + " (fixed in 3.6.15); to upgrade, write `etcd: {version: 3.6.15}` into"
+                + " (fixed in 3.6.15); to upgrade, set it in"
                 + " cluster.yml",
             "etcd 3.6.8 can mislead its clients: a read can be outdated after a change of leader (fixed in"
-                + " 3.6.9); to upgrade, write `etcd: {version: 3.6.15}` into cluster.yml");
+                + " 3.6.9); to upgrade, set it in cluster.yml");
   }
 
   @ParameterizedTest
@@ -68,13 +68,13 @@ class VersionNotesTest {
 
   @ParameterizedTest
   @CsvSource({
-    "3.5.2, 3.5.33 fixes bugs that can lose data; set it in cluster.yml",
-    "3.5.22, 3.5.33 fixes bugs that can lose data; set it in cluster.yml",
-    "3.5.23, 3.5.33 fixes bugs that mislead its clients; set it in cluster.yml",
+    "3.5.2, 3.6.15 fixes bugs that can lose data; set it in cluster.yml",
+    "3.5.22, 3.6.15 fixes bugs that can lose data; set it in cluster.yml",
+    "3.5.23, 3.6.15 fixes bugs that mislead its clients; set it in cluster.yml",
     "3.5.28, ''"
   })
   void theShortFormNamesTheFixAndHowToUpgrade(String version, String brief) {
-    VersionNotes notes = VersionNotes.of(EtcdVersion.parse(version), NEWEST, 3);
+    VersionNotes notes = VersionNotes.of(EtcdVersion.parse(version), 3, GOAL, HOW);
     assertThat(notes.summary().orElse("")).isEqualTo(brief);
   }
 
@@ -96,8 +96,8 @@ class VersionNotesTest {
   @ParameterizedTest
   @CsvSource({"3.5.2, true", "3.5.12, true", "3.5.13, false", "3.6.0, false"})
   void reportsAnEtcdThatIsTooOldForK3s(String version, boolean named) {
-    Optional<String> warning = VersionNotes.beforeK3s(EtcdVersion.parse(version), NEWEST);
-    assertThat(warning.filter(w -> w.contains("{version: 3.5.33}")).isPresent()).isEqualTo(named);
+    Optional<String> warning = VersionNotes.beforeK3s(EtcdVersion.parse(version), HOW);
+    assertThat(warning.filter(w -> w.contains(HOW)).isPresent()).isEqualTo(named);
   }
 
   @Test
@@ -126,6 +126,13 @@ class VersionNotesTest {
   }
 
   private static List<String> notes(String version, int members) {
-    return VersionNotes.of(EtcdVersion.parse(version), NEWEST, members).warnings();
+    return VersionNotes.of(EtcdVersion.parse(version), members, GOAL, HOW).warnings();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3.5.2, 3.5.33, 3.6.15", "3.5.32, 3.6.15, 3.6.15", "3.6.1, 3.6.15, 3.6.15"})
+  void theGoalIsTheRecommendedRelease(String running, String first, String goal) {
+    assertThat(EtcdUpgrade.from(EtcdVersion.parse(running), PinnedReleases.load()::newestOf))
+        .isEqualTo(new EtcdUpgrade(EtcdVersion.parse(first), EtcdVersion.parse(goal)));
   }
 }

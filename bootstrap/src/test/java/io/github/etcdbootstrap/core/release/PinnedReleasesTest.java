@@ -87,7 +87,7 @@ class PinnedReleasesTest {
   void theNewestReleaseHasNoKnownBug(String series) {
     EtcdVersion newest = pinned.newestOf(EtcdVersion.parse(series));
 
-    assertThat(VersionNotes.of(newest, newest, 3)).isEqualTo(VersionNotes.NONE);
+    assertThat(VersionNotes.of(newest, 3, newest, "")).isEqualTo(VersionNotes.NONE);
   }
 
   @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.model.SystemNote;
+import io.github.etcdbootstrap.core.port.OwnersCommands;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -14,7 +15,7 @@ class UpdateReminderTest {
     return new UpdateReminder(
             List.of(SystemNote.read("pi", value)),
             LocalDate.parse("2026-12-31"),
-            new OwnersCommands("", false))
+            OwnersCommands.onLaptop(""))
         .findings(false, note -> true).stream()
             .map(Finding::toString)
             .collect(Collectors.joining());

@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.core.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.etcdbootstrap.core.model.EtcdVersion;
+import io.github.etcdbootstrap.core.port.OwnersCommands;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
@@ -30,7 +31,7 @@ class VersionsInUseTest {
   void aVersionThatCanLoseDataIsReportedWithTheUpgrade() {
     assertThat(on("2026-12-22", "3.5.36", "3.5.2", ""))
         .isEqualTo(
-            "note: etcd 3.5.2 has bugs that can lose data\n  do: etcd-bootstrap up --etcd 3.5.33");
+            "note: etcd 3.5.2 has bugs that can lose data\n  do: etcd-bootstrap up --etcd 3.6.15");
     assertThat(on("2026-12-22", "3.6.14", "3.6.17", "3.6.17"))
         .startsWith("note: etcd 3.6.14 has bugs that can lose data")
         .endsWith(" up --etcd 3.6.15");
@@ -55,7 +56,7 @@ class VersionsInUseTest {
             versions.length,
             VersionsInUseTest::newest,
             Instant.parse(day + "T00:00:00Z"),
-            new OwnersCommands("", false))
+            OwnersCommands.onLaptop(""))
         .map(Finding::toString)
         .orElse("");
   }

@@ -13,10 +13,10 @@ import io.github.etcdbootstrap.core.model.Ownership;
 import io.github.etcdbootstrap.core.port.FileState;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.Layout;
-import io.github.etcdbootstrap.core.port.Releases;
 import io.github.etcdbootstrap.core.port.World;
 import io.github.etcdbootstrap.member.plan.ExampleCluster;
 import io.github.etcdbootstrap.member.plan.FactsBuilder;
+import io.github.etcdbootstrap.member.plan.FakeReleases;
 import io.github.etcdbootstrap.member.plan.ObservedHost;
 import java.util.List;
 import java.util.Optional;
@@ -154,7 +154,7 @@ class KeptCopyTest extends ObservedHost {
    */
   @Test
   void aReleaseThatCannotBeDownloadedMayBeInTheSeed() {
-    Releases none =
+    FakeReleases none =
         (release, staging) -> {
           throw new HostFailure("it could not be had", "name a source");
         };

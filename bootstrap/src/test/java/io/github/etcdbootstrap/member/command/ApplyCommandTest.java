@@ -194,14 +194,16 @@ class ApplyCommandTest {
   /** The owner did not choose the version, so the advice must not look like a mistake of theirs. */
   @Test
   void mentionsANewerEtcdAfterTheResult() {
-    VersionNotes notes = VersionNotes.of(EtcdVersion.DEFAULT, EtcdVersion.parse("3.5.33"), 1);
+    VersionNotes notes =
+        VersionNotes.of(
+            EtcdVersion.DEFAULT, 1, EtcdVersion.parse("3.6.15"), "set it in cluster.yml");
     FakeSessions sessions = on(1);
     sessions.versionNotes = notes;
     Ran ran = sessions.run();
 
     assertThat(ran.err()).isEmpty();
     assertThat(ran.out())
-        .contains("\n  newer etcd    3.5.33 fixes bugs that can lose data; set it in cluster.yml");
+        .contains("\n  newer etcd    3.6.15 fixes bugs that can lose data; set it in cluster.yml");
     assertThat(sessions.run("plan").err()).contains(notes.warnings());
     assertThat(sessions.run("verify").err())
         .contains(notes.summary().orElseThrow())

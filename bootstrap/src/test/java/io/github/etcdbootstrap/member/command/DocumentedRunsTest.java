@@ -3,12 +3,14 @@ package io.github.etcdbootstrap.member.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.etcdbootstrap.core.model.Birth;
+import io.github.etcdbootstrap.core.model.EtcdUpgrade;
 import io.github.etcdbootstrap.core.model.EtcdVersion;
 import io.github.etcdbootstrap.core.model.VersionNotes;
 import io.github.etcdbootstrap.core.port.Cluster.ListedMember;
 import io.github.etcdbootstrap.core.port.Cluster.MemberList;
 import io.github.etcdbootstrap.core.port.Cluster.MemberStatus;
 import io.github.etcdbootstrap.core.port.Cluster.MemberStatus.Contact;
+import io.github.etcdbootstrap.core.release.PinnedReleases;
 import io.github.etcdbootstrap.member.command.FakeSessions.Ran;
 import io.github.etcdbootstrap.member.plan.ExampleCluster;
 import io.github.etcdbootstrap.member.plan.FakeEtcd;
@@ -54,7 +56,13 @@ class DocumentedRunsTest {
     etcd.runsOn(world);
     world.source = Optional.of(URI.create("file:///media/usb/seed/etcd-v3.5.2-linux-arm64.tar.gz"));
     FakeSessions sessions = new FakeSessions(world, root);
-    sessions.versionNotes = VersionNotes.of(EtcdVersion.DEFAULT, new EtcdVersion(3, 5, 33), 3);
+    EtcdUpgrade upgrade = EtcdUpgrade.from(EtcdVersion.DEFAULT, PinnedReleases.load()::newestOf);
+    sessions.versionNotes =
+        VersionNotes.of(
+            EtcdVersion.DEFAULT,
+            3,
+            upgrade.goal(),
+            upgrade.firstEdit() + " in cluster.yml" + upgrade.rest());
     return sessions;
   }
 

@@ -149,9 +149,10 @@ class ReadOnlyCommandsTest extends ReadOnlyCommandFixture {
         MembersTableTest.status(1, true, 1, List.of("alarm:NOSPACE ")));
 
     assertThat(sessions.run(command).err())
-        .contains("warning: alarm NOSPACE: the database of a member has reached its quota")
+        .contains(
+            "warning: writes fail because of alarm NOSPACE: the database of a member has reached its quota")
         .contains("  seen: x-k3s-m-1 says alarm:NOSPACE\n")
-        .contains("  do: etcdctl alarm disarm\n")
+        .contains(": etcdctl alarm disarm\n")
         .doesNotContain("etcd's log");
   }
 
@@ -187,7 +188,7 @@ class ReadOnlyCommandsTest extends ReadOnlyCommandFixture {
         .contains(
             "x-k3s-m-2 does not answer. The cluster cannot work now",
             "do: switch x-k3s-m-2 on again",
-            "note: etcd 3.5.2 has bugs that can lose data\n  do: write `etcd: {version: "
+            "note: etcd 3.5.2 has bugs that can lose data\n  do: set `version: "
                 + PinnedReleases.load().newestOf(EtcdVersion.DEFAULT),
             "snapshot     none yet, the first is taken within an hour\n")
         .endsWith(MembersTable.of(sessions.world.cluster.statuses));

@@ -186,7 +186,7 @@ class VerifyHostTest extends ReadOnlyCommandFixture {
     Ran bad = sessions.run("verify");
     assertThat(bad.exit()).isEqualTo(1);
     assertThat(bad.out()).contains("\nalerts: the last message could not be sent: the server ans");
-    assertThat(bad.err()).contains("test it: /etc/periodic/15min/etcd-alert try\n");
+    assertThat(bad.err()).contains("then: /etc/periodic/15min/etcd-alert try\n");
     Ran json = sessions.run("verify", "--json");
     assertThat(json(json).getAsJsonObject("alerts").keySet())
         .containsExactly("on", "trouble", "verdict");

@@ -6,6 +6,7 @@ import io.github.etcdbootstrap.core.k3s.K3sNode;
 import io.github.etcdbootstrap.core.k3s.LocalVolume;
 import io.github.etcdbootstrap.core.k3s.VolumeReport;
 import io.github.etcdbootstrap.core.model.Content;
+import io.github.etcdbootstrap.core.port.OwnersCommands;
 import io.github.etcdbootstrap.core.port.SmallFiles;
 import io.github.etcdbootstrap.member.k3s.VolumeStatus.Listed;
 import io.github.etcdbootstrap.member.plan.ExampleCluster;
@@ -102,7 +103,7 @@ class VolumeStatusTest {
     VolumeStatus.Finding finding = status("{tried: @10}").findings().get(0);
 
     assertThat(finding.text()).contains("home/db was on gone, which was removed");
-    assertThat(finding.stranded().orElseThrow().remedy(line -> line))
+    assertThat(finding.stranded().orElseThrow().remedy(OwnersCommands.onLaptop("")))
         .endsWith("volume restore home/db");
   }
 

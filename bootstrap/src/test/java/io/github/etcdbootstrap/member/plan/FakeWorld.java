@@ -10,7 +10,6 @@ import io.github.etcdbootstrap.core.model.Sha256;
 import io.github.etcdbootstrap.core.port.Certificates;
 import io.github.etcdbootstrap.core.port.FileState;
 import io.github.etcdbootstrap.core.port.Layout;
-import io.github.etcdbootstrap.core.port.Releases;
 import io.github.etcdbootstrap.core.port.Report;
 import io.github.etcdbootstrap.core.port.RunOptions;
 import io.github.etcdbootstrap.core.port.Staging;
@@ -62,7 +61,7 @@ public final class FakeWorld {
   }
 
   public World world(Report to) {
-    Releases releases =
+    FakeReleases releases =
         (release, staging) -> {
           source.ifPresent(from -> to.downloading(from, OptionalLong.empty()).close());
           return unpack(release, staging);

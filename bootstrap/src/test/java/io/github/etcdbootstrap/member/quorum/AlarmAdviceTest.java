@@ -5,7 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.etcdbootstrap.core.model.EtcdId;
 import io.github.etcdbootstrap.core.port.Cluster.ListedMember;
 import io.github.etcdbootstrap.core.port.Cluster.MemberStatus;
+import io.github.etcdbootstrap.core.port.OwnersCommands;
 import io.github.etcdbootstrap.core.port.Refusal;
+import io.github.etcdbootstrap.core.release.PinnedReleases;
+import io.github.etcdbootstrap.core.text.Remedy;
+import io.github.etcdbootstrap.member.plan.ExampleCluster;
 import io.github.etcdbootstrap.member.plan.StatusBuilder;
 import java.util.Arrays;
 import java.util.List;
@@ -26,29 +30,19 @@ class AlarmAdviceTest {
   }
 
   @Test
-  void aFullDatabaseIsReportedWithTheCommandsThatHelp() {
+  void aFullDatabaseIsReportedAsFailingWrites() {
     Refusal refusal =
-        AlarmAdvice.refusal(
-                List.of(
-                    status(1, "3.5.35", SPACE),
-                    status(2, "3.5.35", SPACE),
-                    status(3, "", "no answer")))
+        AlarmAdvice.refusal(List.of(status(1, "3.5.35", SPACE), status(2, "3.5.35", SPACE)))
             .orElseThrow();
 
     assertThat(refusal.reason())
-        .startsWith("alarm NOSPACE: the database of x-k3s-m-2 has reached its quota")
+        .startsWith(
+            "writes fail because of alarm NOSPACE: the database of x-k3s-m-2 has reached its quota")
         .contains("no member is added, removed or promoted");
     assertThat(refusal.evidence())
         .containsExactly(
             "x-k3s-m-1 says memberID:922714903195180890 alarm:NOSPACE",
             "x-k3s-m-2 says memberID:922714903195180890 alarm:NOSPACE");
-    assertThat(refusal.commands().get(0))
-        .startsWith("etcdctl --command-timeout=10m compact --physical ");
-    assertThat(refusal.commands().subList(1, 4))
-        .containsExactly(
-            "ETCDCTL_ENDPOINTS=https://192.168.7.11:2379 etcdctl --command-timeout=10m defrag",
-            "ETCDCTL_ENDPOINTS=https://192.168.7.12:2379 etcdctl --command-timeout=10m defrag",
-            "etcdctl alarm disarm");
     assertThat(refusal.mayPass()).isFalse();
   }
 
@@ -56,49 +50,78 @@ class AlarmAdviceTest {
    * Clients that try the next member raise an alarm on each. `compact` fails if it is run twice.
    */
   @Test
-  void severalFullDatabasesNeedOnlyOneListOfCommands() {
+  void fullDatabasesAreCompactedOnceAndDefragmentedInTurn() {
     String other = SPACE.replaceAll("\\d+", "1");
-    Refusal refusal =
-        AlarmAdvice.refusal(
-                List.of(status(1, "3.5.35", other, SPACE), status(2, "3.5.35", other, SPACE)))
-            .orElseThrow();
 
-    assertThat(refusal.reason()).contains("database of x-k3s-m-1", "database of x-k3s-m-2");
-    assertThat(refusal.commands()).doesNotHaveDuplicates().hasSize(5);
+    assertThat(steps(status(1, "3.5.14", other, SPACE), status(2, "3.5.14", other, SPACE)))
+        .containsExactly(
+            AlarmSteps.COMPACT,
+            "on x-k3s-m-1: etcd-bootstrap defrag",
+            "on x-k3s-m-2: etcd-bootstrap defrag",
+            "if the alarm stays or comes back, delete keys that you do not need and repeat these steps; or set `quota-backend-bytes: 4096M` under `tuning:` in cluster.yml, then: etcd-bootstrap up");
+  }
+
+  @Test
+  void onceThereIsRoomOnlyTheAlarmIsCleared() {
+    MemberStatus small =
+        StatusBuilder.like(status(1, "3.5.5", SPACE)).database(1 << 20, 1 << 20).build();
+
+    assertThat(steps(small)).singleElement().asString().endsWith(": etcdctl alarm disarm");
+  }
+
+  @Test
+  void whileAMemberIsDownEtcdctlDefragmentsButOnlyWithASafeVersion() {
+    MemberStatus down =
+        StatusBuilder.like(status(3, ""))
+            .silent(MemberStatus.Contact.NO_ANSWER, "no answer")
+            .build();
+
+    assertThat(steps(status(1, "3.5.23", SPACE), down))
+        .startsWith(
+            AlarmSteps.COMPACT,
+            "ETCDCTL_ENDPOINTS=https://192.168.7.11:2379 etcdctl --command-timeout=10m defrag",
+            "etcdctl alarm disarm");
+    assertThat(steps(status(1, "3.5.22", SPACE), down).get(0)).endsWith("up --etcd 3.5.33");
+    assertThat(steps(status(1, "3.6.4", SPACE), down).get(0)).endsWith("up --etcd 3.6.15");
   }
 
   @Test
   void damagedDataOfAnUnknownMemberIsFoundByItsHash() {
-    Refusal refusal = AlarmAdvice.refusal(List.of(status(1, "3.5.35", CORRUPT))).orElseThrow();
+    List<String> steps = steps(status(1, "3.5.35", CORRUPT));
 
-    assertThat(refusal.reason()).startsWith("alarm CORRUPT: the data of a member differs from");
-    assertThat(refusal.commands()).hasSize(5);
-    assertThat(refusal.commands().get(0)).startsWith("etcdctl endpoint hashkv --cluster");
-    assertThat(refusal.commands().get(1))
-        .startsWith("on the host whose hash differs from the majority's");
+    assertThat(steps).hasSize(5);
+    assertThat(steps.get(0)).startsWith("etcdctl endpoint hashkv --cluster");
+    assertThat(steps.get(1)).startsWith("on the host whose hash differs from the majority's");
   }
 
   @Test
   void theMemberWithDamagedDataIsNamedIfEtcdKnowsIt() {
     String named = SPACE.replace("NOSPACE", "CORRUPT");
-    assertThat(
-            AlarmAdvice.refusal(List.of(status(2, "3.5.35", named)))
-                .orElseThrow()
-                .commands()
-                .get(4))
+    assertThat(steps(status(2, "3.5.35", named)).get(4))
         .startsWith("on x-k3s-m-2: run etcd-bootstrap");
     assertThat(AlarmAdvice.refusal(List.of(status(1, "3.5.35", named))).orElseThrow().reason())
         .contains("of member cce2450d1e85f5a");
   }
 
   @Test
-  void anOldEtcdIsUpgradedBeforeItsAlarmIsCleared() {
-    assertThat(
-            AlarmAdvice.refusal(List.of(status(1, "3.5.4", SPACE))).orElseThrow().commands().get(0))
-        .startsWith("first set at least version 3.5.5 in cluster.yml");
-    assertThat(
-            AlarmAdvice.refusal(List.of(status(1, "3.5.5", SPACE))).orElseThrow().commands().get(0))
-        .startsWith("etcdctl --command-timeout=10m compact");
+  void anOldEtcdIsFirstUpgradedWithinItsMinorVersion() {
+    assertThat(steps(status(1, "3.5.13", SPACE)).get(0)).endsWith("up --etcd 3.5.33");
+    assertThat(steps(status(1, "3.5.4", CORRUPT)).get(0)).endsWith("up --etcd 3.5.33");
+    assertThat(steps(status(1, "3.5.5", CORRUPT)).get(0)).startsWith("etcdctl");
+  }
+
+  @Test
+  void anotherMinorVersionInClusterYmlIsTakenBackFirst() {
+    assertThat(steps(status(1, "3.6.14", SPACE)).get(0)).endsWith("up --etcd 3.6.14");
+  }
+
+  private static List<String> steps(MemberStatus... statuses) {
+    return new AlarmSteps(
+            List.of(statuses),
+            ExampleCluster.config(),
+            OwnersCommands.onLaptop(""),
+            PinnedReleases.load()::newestOf)
+        .all().stream().map(Remedy::text).toList();
   }
 
   @Test
@@ -117,6 +140,7 @@ class AlarmAdviceTest {
     String endpoint = "https://192.168.7.1" + number + ":2379";
     return StatusBuilder.of(new EtcdId(7), member)
         .endpoint(endpoint)
+        .database(ExampleCluster.config().quota(), 0)
         .version(version)
         .errors(Arrays.asList(errors))
         .build();

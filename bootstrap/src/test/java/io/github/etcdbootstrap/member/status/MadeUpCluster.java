@@ -1,5 +1,6 @@
 package io.github.etcdbootstrap.member.status;
 
+import io.github.etcdbootstrap.cli.PrintedAdvice;
 import io.github.etcdbootstrap.core.command.Console;
 import io.github.etcdbootstrap.core.k3s.K3sNode;
 import io.github.etcdbootstrap.core.k3s.K3sVersion;
@@ -11,10 +12,11 @@ import io.github.etcdbootstrap.core.port.Cluster.ListedMember;
 import io.github.etcdbootstrap.core.port.Cluster.MemberStatus;
 import io.github.etcdbootstrap.core.port.Cluster.MemberStatus.Contact;
 import io.github.etcdbootstrap.core.port.Layout;
+import io.github.etcdbootstrap.core.port.OwnersCommands;
+import io.github.etcdbootstrap.core.port.Reader;
 import io.github.etcdbootstrap.core.port.RunOptions;
 import io.github.etcdbootstrap.core.status.Finding;
 import io.github.etcdbootstrap.core.status.Overview;
-import io.github.etcdbootstrap.core.status.OwnersCommands;
 import io.github.etcdbootstrap.core.status.PiReading;
 import io.github.etcdbootstrap.core.status.PiShell;
 import io.github.etcdbootstrap.core.status.Vitals;
@@ -176,8 +178,18 @@ final class MadeUpCluster {
     return new AlertLines(answers(), overview()).all();
   }
 
+  /** Returns the overview, after checking the advice that each kind of reader would get. */
   Overview overview() {
-    return new Verdict(session(), answers(), new OwnersCommands("", isOnPi))
+    for (Reader reader : Reader.values()) {
+      overview(reader)
+          .findings()
+          .forEach(finding -> PrintedAdvice.check(finding.toString(), reader));
+    }
+    return overview(isOnPi ? Reader.MANAGED_PI : Reader.LAPTOP);
+  }
+
+  Overview overview(Reader reader) {
+    return new Verdict(session(), answers(), new OwnersCommands("", reader))
         .overview(List.of("spare-1"), new NoDifferences());
   }
 

@@ -191,7 +191,7 @@ class VerdictTest {
 
   @ParameterizedTest
   @CsvSource({
-    "94, 89, raise `quota-backend-bytes`",
+    "94, 89, set `quota-backend-bytes: 4096M`",
     "90, 60, x-k3s-m-2 /usr/local/bin/etcd-bootstrap defrag"
   })
   void aDatabaseNearItsQuotaIsAWarning(int file, int inUse, String cure) {
@@ -212,9 +212,10 @@ class VerdictTest {
         status ->
             StatusBuilder.like(status)
                 .version("3.5.33")
+                .database(2L << 30, 1L << 30)
                 .build()
                 .withError("memberID:1 alarm:NOSPACE "));
-    assertThat(verdict()).startsWith("Outage: alarm NOSPACE");
+    assertThat(verdict()).startsWith("Outage: writes fail because of alarm NOSPACE");
     assertThat(remedy().lines().limit(4)).allMatch(line -> line.startsWith("ssh root@x-k3s-m-"));
     assertThat(remedy()).contains("compact", "x-k3s-m-3 /usr/local/bin/etcd-bootstrap defrag");
   }

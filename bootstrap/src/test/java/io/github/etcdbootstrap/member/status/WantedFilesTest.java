@@ -9,9 +9,9 @@ import io.github.etcdbootstrap.core.model.NodeFile;
 import io.github.etcdbootstrap.core.model.Ownership;
 import io.github.etcdbootstrap.core.model.SharedAddress;
 import io.github.etcdbootstrap.core.port.Layout;
+import io.github.etcdbootstrap.core.port.OwnersCommands;
 import io.github.etcdbootstrap.core.program.Program;
 import io.github.etcdbootstrap.core.status.Finding;
-import io.github.etcdbootstrap.core.status.OwnersCommands;
 import io.github.etcdbootstrap.core.status.PiReading;
 import io.github.etcdbootstrap.core.status.PiShell;
 import io.github.etcdbootstrap.core.status.Vitals;
@@ -94,7 +94,7 @@ class WantedFilesTest {
             KnownPi.K3s.NONE,
             PiReading.of(new Vitals("pi", PiShell.HERE, lines)));
     return new WantedFiles(
-            cluster.session(), (spec, vitals, node, nodes) -> sent, new OwnersCommands("", false))
+            cluster.session(), (spec, vitals, node, nodes) -> sent, OwnersCommands.onLaptop(""))
         .files(pi, List.of(pi)).stream().map(Finding::toString).collect(Collectors.joining());
   }
 

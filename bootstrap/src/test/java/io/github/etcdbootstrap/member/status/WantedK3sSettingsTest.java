@@ -7,9 +7,9 @@ import io.github.etcdbootstrap.core.k3s.ServerSettings;
 import io.github.etcdbootstrap.core.k3s.Token;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.NodeConfig;
+import io.github.etcdbootstrap.core.port.OwnersCommands;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.status.Finding;
-import io.github.etcdbootstrap.core.status.OwnersCommands;
 import io.github.etcdbootstrap.core.status.PiShell;
 import io.github.etcdbootstrap.core.status.Vitals;
 import io.github.etcdbootstrap.member.k3s.ServerSetup;
@@ -37,7 +37,7 @@ class WantedK3sSettingsTest {
         text.lines()
             .map(line -> "text %s %s".formatted(ServerSettings.MORE.child(file), line))
             .toList();
-    return new WantedK3sSettings(cluster.world.seed, List.of(server), new OwnersCommands("", false))
+    return new WantedK3sSettings(cluster.world.seed, List.of(server), OwnersCommands.onLaptop(""))
         .of(new Vitals("pi", PiShell.HERE, lines), config);
   }
 

@@ -4,9 +4,9 @@ import io.github.etcdbootstrap.core.message.SilentMembers;
 import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.MessageText;
+import io.github.etcdbootstrap.core.port.OwnersCommands;
 import io.github.etcdbootstrap.core.port.UnlistedMember;
 import io.github.etcdbootstrap.core.status.Finding;
-import io.github.etcdbootstrap.core.status.OwnersCommands;
 import io.github.etcdbootstrap.owner.up.host.HostResult;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
@@ -70,7 +70,7 @@ public record FindLeader(UpContext context) implements FleetStep {
   }
 
   private void showUnlistedMembers(List<UnlistedMember> members) {
-    OwnersCommands commands = new OwnersCommands(context.next().seed(), false);
+    OwnersCommands commands = context.next().remedies();
     members.forEach(
         member -> context.view().say(Finding.of(member, commands, /* isCopy= */ false).toString()));
   }

@@ -7,12 +7,12 @@ import io.github.etcdbootstrap.core.model.EtcdVersion;
 import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.model.Quorum;
 import io.github.etcdbootstrap.core.port.HostFailure;
+import io.github.etcdbootstrap.core.port.OwnersCommands;
 import io.github.etcdbootstrap.core.port.UnlistedMember;
 import io.github.etcdbootstrap.core.release.PinnedReleases;
 import io.github.etcdbootstrap.core.seed.MemberIdentity;
 import io.github.etcdbootstrap.core.status.EtcdMetrics;
 import io.github.etcdbootstrap.core.status.Finding;
-import io.github.etcdbootstrap.core.status.OwnersCommands;
 import io.github.etcdbootstrap.core.status.PiShell;
 import io.github.etcdbootstrap.core.status.VersionsInUse;
 import io.github.etcdbootstrap.core.status.Vitals;
@@ -128,8 +128,10 @@ public record FinalMemberStates(
 
   /**
    * Returns the warnings and notes that `status` has about these members too. None fails the run.
+   *
+   * @param mayUpgrade false if no member is healthy, as during an alarm
    */
-  public List<String> findings(OwnersCommands commands, Instant now) {
+  public List<String> findings(OwnersCommands commands, Instant now, boolean mayUpgrade) {
     List<EtcdVersion> versions =
         spec.members().stream()
             .flatMap(member -> report(member).flatMap(EtcdMetrics::version).stream())
@@ -148,6 +150,6 @@ public record FinalMemberStates(
             .filter(answers::containsKey)
             .flatMap(member -> new VitalsFindings(answers.get(member), commands).all().stream())
             .map(one -> one.withSeverity(Finding.Severity.WARNING).toString());
-    return Stream.concat(warnings, note).toList();
+    return (mayUpgrade ? Stream.concat(warnings, note) : warnings).toList();
   }
 }

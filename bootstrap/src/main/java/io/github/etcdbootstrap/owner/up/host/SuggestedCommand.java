@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.owner.up.host;
 
 import io.github.etcdbootstrap.core.message.CardAdvice;
 import io.github.etcdbootstrap.core.message.SilentMembers;
+import io.github.etcdbootstrap.core.port.OwnersCommands;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import java.util.List;
 import java.util.Optional;
@@ -47,6 +48,11 @@ public record SuggestedCommand(String seed, Optional<Job> job, List<String> unfi
   /** Returns `up` with further options or hosts. */
   public String with(String options) {
     return this + " " + options;
+  }
+
+  /** Returns the spelling of remedies that `status` and the program on a Pi have too. */
+  public OwnersCommands remedies() {
+    return OwnersCommands.onLaptop(seed);
   }
 
   /** Returns the command for a job. */

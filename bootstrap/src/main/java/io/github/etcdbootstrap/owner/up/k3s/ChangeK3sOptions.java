@@ -144,8 +144,8 @@ public record ChangeK3sOptions(UpContext context, K3sRequest request) implements
             found ->
                 "note: %s\n%s"
                     .formatted(
-                        found.difference(),
-                        MessageText.toDo(found.remedy(context.next().toString()))))
+                        found.difference(context.next().remedies()),
+                        MessageText.toDo(context.next().remedies().of(found.remedy()))))
         .ifPresent(context.view()::say);
   }
 }

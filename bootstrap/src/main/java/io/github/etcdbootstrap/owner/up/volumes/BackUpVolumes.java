@@ -61,7 +61,7 @@ public record BackUpVolumes(UpContext context, Optional<String> claim) implement
       Optional<StrandedVolume> stranded = StrandedVolume.of(volume, nodes.all());
       if (stranded.isPresent()) {
         view.say(
-            new Problem(stranded.get().cause(), stranded.get().remedy(context.next()::command)));
+            new Problem(stranded.get().cause(), stranded.get().remedy(context.next().remedies())));
       } else if (failed.containsKey(volume)) {
         view.say(
             new Problem(

@@ -50,7 +50,8 @@ public record RestoreVolume(UpContext context, Optional<VolumeRestoreJob> wanted
     LocalVolume volume = find(fleet.stored().volumes(), wanted.get().claim());
     Optional<StrandedVolume> stranded = StrandedVolume.of(volume, nodes.all());
     if (stranded.isPresent()) {
-      throw new HostFailure(stranded.get().cause(), stranded.get().remedy(context.next()::command));
+      throw new HostFailure(
+          stranded.get().cause(), stranded.get().remedy(context.next().remedies()));
     }
     K3sNode node = nodeOf(volume, nodes);
     EarlierVolume earlier =

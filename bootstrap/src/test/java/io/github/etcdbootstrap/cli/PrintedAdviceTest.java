@@ -1,0 +1,68 @@
+package io.github.etcdbootstrap.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.etcdbootstrap.core.model.EtcdUpgrade;
+import io.github.etcdbootstrap.core.model.EtcdVersion;
+import io.github.etcdbootstrap.core.port.MessageText;
+import io.github.etcdbootstrap.core.port.OwnersCommands;
+import io.github.etcdbootstrap.core.port.Reader;
+import io.github.etcdbootstrap.core.port.ReaderRemedy;
+import io.github.etcdbootstrap.core.release.PinnedReleases;
+import java.lang.reflect.Field;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class PrintedAdviceTest {
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "STICK | run etcd-bootstrap on each Pi --k3s --k3s-extra-args x | an option follows",
+        "STICK | on your own machine: etcd-bootstrap up | it needs ssh",
+        "MANAGED_PI | etcd-bootstrap host reboot pi | it does not work on a Pi",
+        "LAPTOP | etcd-bootstrap defrag | it only works on a Pi",
+        "LAPTOP | ssh root@pi /usr/local/bin/etcd-bootstrap up | it would run on a Pi",
+        "LAPTOP | etcd-bootstrap repair | is rejected",
+        "LAPTOP | java -jar etcd-bootstrap.jar up --k3s-version v1.34 | is rejected",
+        "LAPTOP | see java.security.cert.CertPathValidatorException | a Java exception"
+      })
+  void findsWrongAdvice(Reader reader, String remedy, String mistake) {
+    assertThat(PrintedAdvice.mistakes(MessageText.toDo(remedy), () -> Optional.of(reader)))
+        .singleElement()
+        .asString()
+        .contains(mistake);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void eachRemedyWorksForEachReader(Reader reader) throws IllegalAccessException {
+    List<ReaderRemedy> remedies =
+        new ArrayList<>(
+            List.of(
+                ReaderRemedy.repair(List.of("pi")),
+                ReaderRemedy.remove("pi"),
+                ReaderRemedy.reboot("pi"),
+                ReaderRemedy.shutDown("pi"),
+                ReaderRemedy.replaceCard("pi"),
+                ReaderRemedy.finishK3sUpgrade("v1.34.3+k3s1"),
+                ReaderRemedy.raiseQuota(1 << 30),
+                ReaderRemedy.upgradeEtcd(
+                    EtcdUpgrade.from(EtcdVersion.DEFAULT, PinnedReleases.load()::newestOf))));
+    for (Field constant : ReaderRemedy.class.getFields()) {
+      remedies.add((ReaderRemedy) constant.get(null));
+    }
+    OwnersCommands commands = new OwnersCommands(" --seed 'my seed'", reader);
+
+    assertThat(remedies)
+        .flatMap(
+            remedy ->
+                PrintedAdvice.mistakes(
+                    MessageText.toDo(commands.of(remedy)), () -> Optional.of(reader)))
+        .isEmpty();
+  }
+}
