@@ -1,11 +1,19 @@
 package io.github.etcdbootstrap.hosts.support;
 
+import io.github.etcdbootstrap.cli.PrintedAdvice;
+import io.github.etcdbootstrap.core.port.Reader;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 /** The exit status and output of a command. */
 public record Result(List<String> command, int exit, String out, String err, Duration took) {
   private static final String DO = "  do: ";
+
+  private static final Pattern RUNS_PROGRAM =
+      Pattern.compile("-jar |(\\s|/bin/)etcd-bootstrap( |$)");
 
   /**
    * Returns this result if it has the expected exit status, and fails with all details otherwise.
@@ -13,6 +21,14 @@ public record Result(List<String> command, int exit, String out, String err, Dur
   public Result expect(int wanted) {
     if (exit != wanted) {
       throw new AssertionError("exit status %d, not %d, of %s".formatted(exit, wanted, this));
+    }
+    return this;
+  }
+
+  /** Checks the advice in the output, if the command has run this program. */
+  Result withAdviceChecked(Supplier<Optional<Reader>> reader) {
+    if (RUNS_PROGRAM.matcher(String.join(" ", command)).find()) {
+      PrintedAdvice.check(out + err, reader);
     }
     return this;
   }

@@ -58,6 +58,7 @@ public final class RunInHost {
     Duration took = Wait.until("the run on " + host + " has ended", UNTIL_ENDED, this::hasEnded);
     int exit = Integer.parseInt(cluster.hosts.exec(host, "cat", NOTES + "/exit").out().strip());
     String out = cluster.hosts.exec(host, "cat", NOTES + "/out").out();
-    return new Result(List.of("run on " + host), exit, out, said(), took);
+    return new Result(List.of("run etcd-bootstrap on " + host), exit, out, said(), took)
+        .withAdviceChecked(() -> cluster.hosts.readerOn(host));
   }
 }

@@ -1,5 +1,7 @@
 package io.github.etcdbootstrap.hosts.support;
 
+import io.github.etcdbootstrap.cli.PrintedAdvice;
+import io.github.etcdbootstrap.core.port.Reader;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -78,12 +80,14 @@ final class RunningUp {
   }
 
   Result end() {
+    Result ended;
     try {
-      Result ended = run.end();
-      return new Result(command, ended.exit(), output(), ended.err(), ended.took());
+      ended = run.end();
     } catch (AssertionError timeout) {
       kill();
       throw new AssertionError("`%s` does not end:%n%s".formatted(command, output()), timeout);
     }
+    PrintedAdvice.check(output(), Reader.LAPTOP);
+    return new Result(command, ended.exit(), output(), ended.err(), ended.took());
   }
 }

@@ -1,5 +1,8 @@
 package io.github.etcdbootstrap.hosts.support;
 
+import io.github.etcdbootstrap.core.port.Layout;
+import io.github.etcdbootstrap.core.port.Reader;
+import io.github.etcdbootstrap.core.text.Parse;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -111,7 +114,19 @@ public final class TestHosts implements AutoCloseable {
   public Result exec(int host, Duration timeout, String... command) {
     List<String> arguments = new ArrayList<>(List.of("exec", "" + host));
     arguments.addAll(List.of(command));
-    return script(timeout, arguments);
+    return checked(host, script(timeout, arguments));
+  }
+
+  private Result checked(int host, Result result) {
+    return result.withAdviceChecked(() -> readerOn(host));
+  }
+
+  /** Returns empty if the host has gone off meanwhile. */
+  Optional<Reader> readerOn(int host) {
+    String kind =
+        "if [ -e %1$s/revision.yml ]; then echo MANAGED_PI; elif [ -e %1$s ]; then echo BAKED_CARD; else echo STICK; fi";
+    Result said = script(TIMEOUT, List.of("sh", "" + host, kind.formatted(Layout.PRIVATE_SEED)));
+    return Parse.of(Reader::valueOf, said.out().strip());
   }
 
   /** Runs a command, and writes its system calls for files to {@code trace}. */
@@ -126,7 +141,7 @@ public final class TestHosts implements AutoCloseable {
 
   /** Runs lines in the host's shell, and flushes what they have written to the card. */
   public Result shell(int host, String lines) {
-    return script(TIMEOUT, List.of("sh", "" + host, lines));
+    return checked(host, script(TIMEOUT, List.of("sh", "" + host, lines)));
   }
 
   /** Runs a command on this machine, as on another computer in the hosts' network. */
@@ -137,7 +152,10 @@ public final class TestHosts implements AutoCloseable {
   public Result fromOutside(Duration timeout, String... command) {
     List<String> arguments = new ArrayList<>(inTheirNetwork());
     arguments.addAll(List.of(command));
-    return LocalCommand.run(Map.of(), timeout, arguments);
+    // What ssh prints is meant for a reader on the Pi.
+    boolean isOverSsh = String.join(" ", command).matches("(?s).*\\bssh \\S+@.*");
+    return LocalCommand.run(Map.of(), timeout, arguments)
+        .withAdviceChecked(() -> isOverSsh ? Optional.empty() : Optional.of(Reader.LAPTOP));
   }
 
   /** Returns the words that let a command run in the network of the hosts. */

@@ -1,11 +1,13 @@
 package io.github.etcdbootstrap.member.command;
 
 import io.github.etcdbootstrap.cli.Main;
+import io.github.etcdbootstrap.cli.PrintedAdvice;
 import io.github.etcdbootstrap.core.host.HostRoot;
 import io.github.etcdbootstrap.core.host.RunLock;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.VersionNotes;
 import io.github.etcdbootstrap.core.port.Host;
+import io.github.etcdbootstrap.core.port.Reader;
 import io.github.etcdbootstrap.core.port.Report;
 import io.github.etcdbootstrap.core.port.RunOptions;
 import io.github.etcdbootstrap.core.port.Seed;
@@ -135,11 +137,19 @@ public final class FakeSessions implements Sessions {
       System.setOut(new PrintStream(toOut, true, StandardCharsets.UTF_8));
       System.setErr(new PrintStream(toErr, true, StandardCharsets.UTF_8));
       int exit = Main.run(this, args);
-      return new Ran(
-          exit, toOut.toString(StandardCharsets.UTF_8), toErr.toString(StandardCharsets.UTF_8));
+      Ran ran =
+          new Ran(
+              exit, toOut.toString(StandardCharsets.UTF_8), toErr.toString(StandardCharsets.UTF_8));
+      PrintedAdvice.check(ran.out() + ran.err(), this::reader);
+      return ran;
     } finally {
       System.setOut(out);
       System.setErr(err);
     }
+  }
+
+  /** A command that has opened no session may have been typed anywhere. */
+  private Optional<Reader> reader() {
+    return opened.isEmpty() ? Optional.empty() : Optional.of(Reader.onPi(world.host, world.seed));
   }
 }

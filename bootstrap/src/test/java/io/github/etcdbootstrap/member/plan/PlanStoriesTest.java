@@ -2,8 +2,10 @@ package io.github.etcdbootstrap.member.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.cli.PrintedAdvice;
 import io.github.etcdbootstrap.core.message.Message;
 import io.github.etcdbootstrap.core.port.MessageText;
+import io.github.etcdbootstrap.core.port.Reader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,7 +44,9 @@ class PlanStoriesTest {
   @ParameterizedTest
   @MethodSource("stories")
   void theFactsLeadToThePlan(Story story) {
-    Golden.check("plans/" + story.file() + ".txt", story.text());
+    String text = story.text();
+    Golden.check("plans/" + story.file() + ".txt", text);
+    PrintedAdvice.check(text, Reader.STICK);
   }
 
   @ParameterizedTest

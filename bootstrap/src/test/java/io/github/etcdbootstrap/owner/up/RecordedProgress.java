@@ -1,5 +1,7 @@
 package io.github.etcdbootstrap.owner.up;
 
+import io.github.etcdbootstrap.cli.PrintedAdvice;
+import io.github.etcdbootstrap.core.port.Reader;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.Summary;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
@@ -78,6 +80,7 @@ public class RecordedProgress implements Progress {
 
   @Override
   public synchronized void say(String line) {
+    PrintedAdvice.check(line, Reader.LAPTOP);
     said.add(line);
   }
 
