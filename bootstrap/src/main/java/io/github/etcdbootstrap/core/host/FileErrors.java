@@ -125,7 +125,7 @@ public final class FileErrors {
       return "it is on another file system";
     }
     String reason = e instanceof FileSystemException f ? f.getReason() : e.getMessage();
-    return reason == null ? e.toString() : reason;
+    return reason == null ? "input/output error" : reason;
   }
 
   /**

@@ -90,8 +90,8 @@ public interface Cluster extends LocalMember, ChangeLock, MembershipChanges, Fou
   Optional<Member> locate(ListedMember member);
 
   /**
-   * Returns the same statuses, but also asks the members that cluster.yml lacks, where etcd lists
-   * them.
+   * Returns the same statuses, but also asks where etcd lists them the members that cluster.yml
+   * lacks, and those that are silent at the address in their line.
    */
   List<MemberStatus> statusesOfAll();
 

@@ -1,6 +1,7 @@
 package io.github.etcdbootstrap.core.port;
 
 import io.github.etcdbootstrap.core.model.EtcdUpgrade;
+import io.github.etcdbootstrap.core.model.IpAddress;
 import io.github.etcdbootstrap.core.model.NodeConfig;
 import io.github.etcdbootstrap.core.text.Shell;
 import java.util.List;
@@ -55,6 +56,13 @@ public record ReaderRemedy(String laptop, String managedPi, String stick, String
       of("up --alert", ROLL_OUT.stick, ROLL_OUT.bakedCard)
           .after("enter it again: ", "correct the seed's file `alert`, then ");
 
+  public static final ReaderRemedy USE_FIRST_SEED =
+      new ReaderRemedy(
+          "use the cluster's own seed: cd to the folder that contains it, or add --seed FOLDER",
+          "use the cluster's own seed, " + ELSEWHERE + "up",
+          "put the cluster's own seed onto the stick, then run again",
+          "use the cluster's own seed, on the stick or for a new bake");
+
   public static final ReaderRemedy ADD_THIRD_PI =
       of("up root@ADDRESS", " to cluster.yml").after("add a third Pi: ", "add a third Pi");
 
@@ -81,6 +89,27 @@ public record ReaderRemedy(String laptop, String managedPi, String stick, String
 
   public static ReaderRemedy repair(List<String> names) {
     return onAnyPi("up", "run etcd-bootstrap on " + String.join(", ", names));
+  }
+
+  /** Brings a changed seed to one Pi before the others. */
+  public static ReaderRemedy rollOutTo(String name) {
+    return of(
+        "up",
+        "run the JAR from the stick on %s first".formatted(name),
+        "on %s first, with the stick mounted: %s".formatted(name, APPLY_STICK));
+  }
+
+  /** Replaces a wrong seed with the one that the Pis have. */
+  public static ReaderRemedy recoverSeed(String place, IpAddress member) {
+    String lost = "if that seed is lost, ";
+    String fetch = "up root@" + member;
+    String aside = "mv %s %s && ".formatted(Shell.quote(place), Shell.quote(place + "-unused"));
+    String fromCards = lost + "copy it from the Pis: see \"The stick is lost\" in docs/stick.md";
+    return new ReaderRemedy(
+        lost + "fetch it from the Pis: " + aside + NAME + fetch + SEED,
+        lost + "fetch it into an empty folder " + ELSEWHERE + fetch,
+        fromCards,
+        fromCards);
   }
 
   public static ReaderRemedy remove(String name) {

@@ -82,6 +82,17 @@ public record Refusal(
     return stands(problem.cause(), problem.fix());
   }
 
+  /** Returns the same as wrong input, with a line for each remedy. */
+  public Problem asProblem() {
+    return new Problem(reason, joinedRemedies("\n" + MessageText.TO_DO));
+  }
+
+  public Remedy joinedRemedies(String separator) {
+    return remedies.stream()
+        .reduce((first, next) -> first.and(separator, next))
+        .orElse(Remedy.of(""));
+  }
+
   public Refusal withRemedies(List<Remedy> others) {
     return new Refusal(reason, evidence, others, footer, mayPass, dependsOnClock);
   }

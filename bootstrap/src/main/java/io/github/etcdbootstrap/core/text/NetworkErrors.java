@@ -7,13 +7,37 @@ import java.net.NoRouteToHostException;
 import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.net.UnknownHostException;
+import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
 
 /** Explains network errors in words that do not need knowledge of Java. */
 public final class NetworkErrors {
   private static final int LONGEST = 300;
 
+  private static final String OTHER_CA = "its certificate is from a CA that is not trusted here";
+  private static final Pattern UNKNOWN_ISSUER =
+      Pattern.compile(
+          "does not chain|unable to find valid certification path|signature check failed|Signature does not match");
+  private static final Pattern CLASS_NAME =
+      Pattern.compile("\\b(?:[a-z]\\w*\\.)+[\\w$]*(?:Exception|Error)\\b(?:: )?");
+
   private NetworkErrors() {}
+
+  /**
+   * Returns whether the other side's certificate is why a connection has failed, since its CA is
+   * unknown.
+   */
+  public static boolean isOtherCa(String described) {
+    return described.contains(OTHER_CA);
+  }
+
+  /** Returns the message of a library without the names of its classes. */
+  public static String inPlainWords(String message) {
+    if (UNKNOWN_ISSUER.matcher(message).find()) {
+      return OTHER_CA;
+    }
+    return CLASS_NAME.matcher(message).replaceAll("");
+  }
 
   /** Returns the URI without its user name and password. */
   public static URI withoutLogin(URI uri) {
@@ -22,7 +46,10 @@ public final class NetworkErrors {
 
   /** Explains why a connection failed. */
   public static String describe(IOException failure) {
-    String said = failure.getMessage() == null ? failure.toString() : failure.getMessage();
+    String said =
+        failure.getMessage() == null
+            ? "the transfer broke off"
+            : inPlainWords(failure.getMessage());
     String message = SafeText.text(said, LONGEST);
     if (failure instanceof UnknownHostException) {
       return "the name " + message.replaceAll(":.*", "") + " does not resolve";

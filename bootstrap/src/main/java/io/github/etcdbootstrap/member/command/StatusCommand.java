@@ -222,7 +222,8 @@ public final class StatusCommand extends MemberCommand implements Callable<Integ
     members.forbidden().map(MessageText::of).map(String::stripTrailing).ifPresent(console::tell);
     if (members.conflict().isPresent()) {
       console.tell("error:", members.conflict().get());
-    } else if (outage.isPresent() || isOnPi && members.isDown(session.config().self())) {
+    } else if (outage.isPresent()
+        || isOnPi && members.isDown(session.config().self()) && !members.haveOtherCa()) {
       console.down(session, outage);
     }
     return members.conflict().isEmpty()

@@ -175,7 +175,7 @@ final class GrpcChannels implements AutoCloseable {
    * Asks a member something that does no harm if it is asked twice. The open channel may be broken,
    * for example because etcd was restarted; then a new one is tried.
    *
-   * @throws StatusRuntimeException the last failure
+   * @throws StatusRuntimeException the last failure at an address of the member itself
    */
   <T> T ask(Member member, Function<Channel, T> call) {
     StatusRuntimeException failure = null;
@@ -191,7 +191,11 @@ final class GrpcChannels implements AutoCloseable {
         if (OUT_OF_TIME.contains(e.getStatus().getCode())) {
           throw e;
         }
-        failure = e;
+        boolean isFallback =
+            failure != null && !address.getAddress().equals(member.address().inet());
+        if (!isFallback) {
+          failure = e;
+        }
       }
     }
     throw failure;

@@ -63,7 +63,7 @@ record MemberAnswers(NodeConfig config, List<Answer> answers, Optional<EtcdId> c
         .toList();
   }
 
-  /** Adds the answers of members that cluster.yml lacks. */
+  /** Adds the answers of members that cluster.yml lacks, or has at another address. */
   MemberAnswers and(List<Answer> more) {
     return new MemberAnswers(
         config, Stream.concat(answers.stream(), more.stream()).toList(), cluster);

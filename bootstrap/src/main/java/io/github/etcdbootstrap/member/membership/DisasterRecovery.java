@@ -68,7 +68,7 @@ public record DisasterRecovery(Facts facts, NodeConfig config) implements Eviden
    * Returns the command that moves this host's data aside. For a copied card it also forgets the
    * original's disk, so that this host does not wait for that disk.
    */
-  String giveUpData() {
+  public String giveUpData() {
     return moveAside() + (data().namesOtherDisk() ? " && rm -f " + Layout.DATA_DISK : "");
   }
 

@@ -69,8 +69,7 @@ public final class Preflight {
   static void checkBeside(Refusal clock, Facts facts) {
     List<Problem> others = facts.certificates().problemsAtAnyTime();
     if (!others.isEmpty()) {
-      Remedy remedy =
-          clock.remedies().stream().reduce((first, next) -> first.and("; ", next)).orElseThrow();
+      Remedy remedy = clock.joinedRemedies("; ");
       List<Problem> all = new ArrayList<>();
       all.add(new Problem(clock.reason(), remedy));
       all.addAll(others);

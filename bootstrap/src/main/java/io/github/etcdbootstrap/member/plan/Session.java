@@ -47,6 +47,7 @@ public final class Session {
   private final Observer observer;
   private final ServiceFiles serviceFiles;
   private Facts facts;
+  private boolean hasSeedPassed;
 
   /**
    * @param versionNotes known problems of the etcd version that the seed names
@@ -189,6 +190,10 @@ public final class Session {
    */
   public Plan plan() {
     Plan plan = withAlarmSteps(observeAndPlan(Planner::plan));
+    if (!hasSeedPassed) {
+      plan = new SeedCheck(world, config, facts).judge(plan);
+      hasSeedPassed = plan.refusal().isEmpty();
+    }
     boolean foundsCluster =
         facts.quorum().isEmpty()
             && plan.changes().stream()

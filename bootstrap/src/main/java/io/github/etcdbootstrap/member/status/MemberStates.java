@@ -10,6 +10,7 @@ import io.github.etcdbootstrap.core.port.Host;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.status.PiReading;
+import io.github.etcdbootstrap.core.text.NetworkErrors;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.member.facts.PeerFault;
 import io.github.etcdbootstrap.member.plan.Session;
@@ -131,6 +132,17 @@ public record MemberStates(
 
   public boolean isAnyAnswering() {
     return all.stream().anyMatch(status -> !status.version().isEmpty());
+  }
+
+  /**
+   * Returns true if no member answers, and some show a certificate of another CA than the seed's.
+   */
+  public boolean haveOtherCa() {
+    return !isAnyAnswering() && all.stream().anyMatch(MemberStates::hasOtherCa);
+  }
+
+  static boolean hasOtherCa(MemberStatus status) {
+    return status.errors().stream().anyMatch(NetworkErrors::isOtherCa);
   }
 
   /** Returns whether a member does not answer, or is cut off from the others. */

@@ -69,8 +69,11 @@ final class Verdict {
     List<Overview.Fact> facts = new ArrayList<>(List.of(backups.fact()));
     facts.addAll(others.facts());
     facts.add(certificates.fact());
-    if (isCutOff()) {
-      return new Overview("", Optional.empty(), unknownRows(), facts, List.of(cutOff()));
+    SeedFindings seed = new SeedFindings(session, answers.members(), pis, commands);
+    Optional<Finding> otherCa = seed.otherAuthority();
+    if (otherCa.isPresent() || isCutOff()) {
+      return new Overview(
+          "", Optional.empty(), unknownRows(), facts, List.of(otherCa.orElseGet(this::cutOff)));
     }
     Impact impact = new Impact(pis, answers.members());
     // Of findings that are equally grave the first is the verdict, so causes come before their
@@ -90,7 +93,11 @@ final class Verdict {
             .map(this::withoutSecondUp)
             .toList();
     return new Overview(
-        summary(), blindSpot(), pis.stream().map(KnownPi::row).toList(), facts, findings);
+        summary(),
+        blindSpot(),
+        pis.stream().map(KnownPi::row).toList(),
+        facts,
+        seed.withWrongAddress(findings));
   }
 
   private List<Finding> failedDisks(Impact impact) {

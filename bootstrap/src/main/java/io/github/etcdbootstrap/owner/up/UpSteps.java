@@ -27,6 +27,7 @@ import io.github.etcdbootstrap.owner.up.etcd.CopyNewestSnapshot;
 import io.github.etcdbootstrap.owner.up.etcd.FindLeader;
 import io.github.etcdbootstrap.owner.up.etcd.ShrinkDatabases;
 import io.github.etcdbootstrap.owner.up.fleet.CheckHosts;
+import io.github.etcdbootstrap.owner.up.fleet.CompareSeed;
 import io.github.etcdbootstrap.owner.up.fleet.LockHosts;
 import io.github.etcdbootstrap.owner.up.fleet.LookAtHosts;
 import io.github.etcdbootstrap.owner.up.fleet.NameFailingDisks;
@@ -75,6 +76,7 @@ import io.github.etcdbootstrap.owner.up.settings.FetchSettings;
 import io.github.etcdbootstrap.owner.up.settings.RestoreSettings;
 import io.github.etcdbootstrap.owner.up.spare.AdoptSpareCards;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
+import io.github.etcdbootstrap.owner.up.step.Changes;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.FleetStep;
 import io.github.etcdbootstrap.owner.up.step.HostRole;
@@ -150,6 +152,7 @@ record UpSteps(
         Stage.essential(
             new CheckFilesForK3s(k3s().files()),
             takeNewerSeed(),
+            new CompareSeed(context, hostShutdown()),
             new CheckK3sInput(seed().folder(), k3s().line(), !options.jobs().isEmpty(), view()),
             new ReadOwnStore(seed().intake(), view()),
             new RemoveHost(context, removed, options.yes()),
@@ -167,6 +170,15 @@ record UpSteps(
                 new ChangeEtcdVersion(context))
             .when(fleet -> !restore.isWanted(fleet.hosts())),
         Stage.essential(new ReplaceAuthority(context, restore, options.yes())));
+  }
+
+  private List<FleetStep> hostShutdown() {
+    if (system().work() != SystemRequest.Work.OFF) {
+      return List.of();
+    }
+    return List.of(
+        new FindAgents(context, List.of()),
+        new UpdateSystems(context, system(), options.yes(), any -> Changes.NONE));
   }
 
   private FleetStep takeNewerSeed() {
@@ -393,6 +405,7 @@ record UpSteps(
               look,
               new LockHosts(context, MEMBER),
               takeNewerSeed(),
+              new CompareSeed(context, List.of()),
               agents,
               new RemoveCluster(context)));
     }

@@ -8,6 +8,7 @@ import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.port.Clock;
 import io.github.etcdbootstrap.core.port.HostFailure;
+import io.github.etcdbootstrap.core.port.SeedComparison;
 import io.github.etcdbootstrap.core.seed.SpareCards;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.owner.up.host.EtcdDownloads;
@@ -88,6 +89,10 @@ public record UpContext(
     } catch (HostFailure e) {
       throw StepFailure.of(e).cancelling();
     }
+  }
+
+  public SeedComparison comparison() {
+    return new SeedComparison(seed.spec().orElseThrow(), seed.place(), next().remedies());
   }
 
   public HostSearch search() {

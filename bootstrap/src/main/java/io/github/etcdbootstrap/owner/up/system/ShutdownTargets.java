@@ -4,6 +4,7 @@ import io.github.etcdbootstrap.core.k3s.K3sNode;
 import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.port.Cluster.ListedMember;
 import io.github.etcdbootstrap.core.port.HostFailure;
+import io.github.etcdbootstrap.core.port.MessageText;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
@@ -15,11 +16,14 @@ import io.github.etcdbootstrap.owner.up.seed.PreflightResult;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import io.github.etcdbootstrap.owner.up.ssh.HostTasks;
+import io.github.etcdbootstrap.owner.up.step.MisplacedMember;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -42,10 +46,11 @@ record ShutdownTargets(List<Machine> machines, List<Problem> leftOut) {
     List<Listed> listed = listed(context);
     HostSurvey survey = survey(context, listed.stream().map(Listed::login).toList());
     survey.requireAnyAnswer();
+    Map<String, HostSurvey> misplaced = misplaced(context, survey.hosts());
     List<Machine> machines = new ArrayList<>();
     List<Problem> leftOut = new ArrayList<>();
     for (Listed pi : listed) {
-      HostSurvey own = survey.only(pi.login()::equals);
+      HostSurvey own = misplaced.getOrDefault(pi.name(), survey.only(pi.login()::equals));
       own.missing().forEach(host -> leftOut.add(unreached(pi, host.problem())));
       for (ReachedHost host : own.hosts()) {
         Machine machine = new Machine(host, pi.isMember(), Optional.empty());
@@ -56,6 +61,26 @@ record ShutdownTargets(List<Machine> machines, List<Problem> leftOut) {
     ShutdownTargets found = new ShutdownTargets(machines, leftOut);
     found.healthy().ifPresent(member -> leftOut.addAll(found.unlisted(context, listed, member)));
     return found;
+  }
+
+  /** Returns the members whose line has a wrong address, so that a typo leaves no Pi on. */
+  private static Map<String, HostSurvey> misplaced(UpContext context, List<ReachedHost> reached) {
+    Map<String, HostSurvey> byName = new HashMap<>();
+    try {
+      List<MisplacedMember> members =
+          HostTasks.within(LIST_TIMEOUT, () -> MisplacedMember.find(context, reached))
+              .orElse(List.of());
+      MisplacedMember.difference(members, context)
+          .ifPresent(found -> context.view().warning(MessageText.body(found).stripTrailing()));
+      members.forEach(
+          member ->
+              byName.put(
+                  member.written().name().value(),
+                  new HostSurvey(List.of(member.host()), List.of())));
+    } catch (HostFailure e) {
+      context.view().warning(e.problem().cause());
+    }
+    return byName;
   }
 
   private static List<Listed> listed(UpContext context) {

@@ -1,0 +1,98 @@
+package io.github.etcdbootstrap.member.plan;
+
+import io.github.etcdbootstrap.core.model.ClusterSpec;
+import io.github.etcdbootstrap.core.model.Content;
+import io.github.etcdbootstrap.core.model.Member;
+import io.github.etcdbootstrap.core.model.NodeConfig;
+import io.github.etcdbootstrap.core.port.Cluster.MemberStatus;
+import io.github.etcdbootstrap.core.port.Cluster.PeerPage;
+import io.github.etcdbootstrap.core.port.Layout;
+import io.github.etcdbootstrap.core.port.OwnersCommands;
+import io.github.etcdbootstrap.core.port.Refusal;
+import io.github.etcdbootstrap.core.port.SeedComparison;
+import io.github.etcdbootstrap.core.port.World;
+import io.github.etcdbootstrap.core.text.NetworkErrors;
+import io.github.etcdbootstrap.core.text.Remedy;
+import io.github.etcdbootstrap.member.facts.Facts;
+import io.github.etcdbootstrap.member.facts.Observer;
+import io.github.etcdbootstrap.member.membership.DisasterRecovery;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Gives {@link SeedComparison} what a run on a Pi sees of the cluster. It can only refuse. */
+record SeedCheck(World world, NodeConfig config, Facts facts) {
+  /** Returns the plan, or the refusal of a seed that does not fit the running cluster. */
+  Plan judge(Plan plan) {
+    // The card's own copy is no file of the owner, and must always repair this host.
+    if (plan.isEmpty()
+        || world.seed().isOnCard() && plan.refusal().isEmpty()
+        || facts.options().leave()) {
+      return plan;
+    }
+    Optional<Refusal> refusal =
+        plan.refusal().isPresent() ? otherAuthority(plan) : mistypedAddress();
+    return refusal.map(plan::refusedInstead).orElse(plan);
+  }
+
+  private SeedComparison comparison() {
+    return new SeedComparison(config.spec(), world.seed().place(), OwnersCommands.onPi("", world));
+  }
+
+  /** Only a cluster.yml that this card does not have yet is worth asking the members. */
+  private Optional<Refusal> mistypedAddress() {
+    Optional<Content> kept = facts.file(Layout.KEPT_SEED.child(ClusterSpec.FILE)).content();
+    boolean isKnown = kept.equals(Optional.ofNullable(facts.seed().texts().get(ClusterSpec.FILE)));
+    boolean hasSilentMember =
+        facts
+            .statuses()
+            .anyMatch(status -> status.member().published() && status.version().isEmpty());
+    boolean wasNobodyAsked = facts.peers().isEmpty();
+    if (isKnown || config.others().isEmpty()) {
+      return Optional.empty();
+    }
+    List<MemberStatus> statuses =
+        wasNobodyAsked || hasSilentMember
+            ? world.cluster().statusesOfAll()
+            : facts.statuses().toList();
+    // This host has the address in its own line, so its member is really moving.
+    return comparison()
+        .ofAddresses(
+            SeedComparison.healthyAmong(statuses).stream()
+                .filter(member -> !member.name().equals(config.self().name()))
+                .toList());
+  }
+
+  /**
+   * The rules of membership refuse such a seed too, but take it for a fault of the data or the
+   * peers.
+   */
+  private Optional<Refusal> otherAuthority(Plan refused) {
+    List<PeerPage> pages = facts.peers().stream().flatMap(Facts.Peers::pages).toList();
+    List<Member> foreign =
+        new ArrayList<>(
+            pages.stream()
+                .filter(page -> NetworkErrors.isOtherCa(page.reason()))
+                .map(PeerPage::peer)
+                .toList());
+    if (hasDataOfOtherAuthority() && !foreign.contains(config.self())) {
+      foreign.add(0, config.self());
+    }
+    boolean isTrustedByAny = pages.stream().anyMatch(PeerPage::readable);
+    if (refused.row().isEmpty() || foreign.isEmpty() || isTrustedByAny) {
+      return Optional.empty();
+    }
+    Refusal refusal = comparison().ofAuthority(foreign);
+    List<Remedy> ways = new ArrayList<>(refusal.remedies());
+    ways.add(
+        Remedy.of(
+            "only to give up that cluster with its data, type this on each of its Pis, then run again: rc-service etcd stop; "
+                + new DisasterRecovery(facts, config).giveUpData()));
+    return Optional.of(refusal.withRemedies(ways));
+  }
+
+  private boolean hasDataOfOtherAuthority() {
+    return facts.data().hasWal()
+        && Observer.isOfAnotherAuthority(world, config, facts.files(), facts.seed());
+  }
+}

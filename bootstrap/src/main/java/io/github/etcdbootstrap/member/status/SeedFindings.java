@@ -1,0 +1,84 @@
+package io.github.etcdbootstrap.member.status;
+
+import io.github.etcdbootstrap.core.model.Member;
+import io.github.etcdbootstrap.core.port.OwnersCommands;
+import io.github.etcdbootstrap.core.port.ReaderRemedy;
+import io.github.etcdbootstrap.core.port.Refusal;
+import io.github.etcdbootstrap.core.port.Seed;
+import io.github.etcdbootstrap.core.port.SeedComparison;
+import io.github.etcdbootstrap.core.status.Finding;
+import io.github.etcdbootstrap.core.status.Finding.Severity;
+import io.github.etcdbootstrap.core.status.FindingKind;
+import io.github.etcdbootstrap.core.text.Remedy;
+import io.github.etcdbootstrap.member.plan.Session;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Gives {@link SeedComparison} the answers of `status`, and hides what only follows from a wrong
+ * seed.
+ */
+record SeedFindings(
+    Session session, MemberStates members, List<KnownPi> pis, OwnersCommands commands) {
+  /** A Pi is asked at the address in the seed, and its files are compared with the seed. */
+  private static final Set<FindingKind> EFFECTS =
+      Set.of(
+          FindingKind.FROM_OUTSIDE,
+          FindingKind.FILES,
+          FindingKind.K3S_SETTINGS,
+          FindingKind.LINK,
+          FindingKind.UNREAD,
+          FindingKind.ADDRESS);
+
+  private SeedComparison comparison() {
+    return new SeedComparison(session.config().spec(), session.world().seed().place(), commands);
+  }
+
+  /** Returns the only finding if no member accepts this seed, since they have another CA. */
+  Optional<Finding> otherAuthority() {
+    List<Member> foreign =
+        pis.stream()
+            .filter(pi -> pi.status().filter(MemberStates::hasOtherCa).isPresent())
+            .flatMap(pi -> pi.member().stream())
+            .toList();
+    if (foreign.isEmpty() || !members.haveOtherCa()) {
+      return Optional.empty();
+    }
+    Refusal difference = comparison().ofAuthority(foreign);
+    Remedy ways = difference.joinedRemedies("\n");
+    boolean mayBeOutdated = session.world().seed().read(Seed.REVISION).isPresent();
+    if (mayBeOutdated) {
+      ways =
+          ways.between(
+              "if the CA was rotated since this seed was last used: "
+                  + commands.of(ReaderRemedy.UP)
+                  + "\notherwise ",
+              "");
+    }
+    return Optional.of(
+        new Finding(FindingKind.UNREAD, Severity.UNKNOWN, difference.reason(), ways));
+  }
+
+  /** Puts a wrong address in the place of its effects. */
+  List<Finding> withWrongAddress(List<Finding> findings) {
+    Optional<Refusal> difference =
+        comparison().ofAddresses(SeedComparison.healthyAmong(members.all()));
+    if (difference.isEmpty()) {
+      return findings;
+    }
+    Remedy ways = difference.get().joinedRemedies("\n");
+    if (session.world().seed().isOnCard()) {
+      ways =
+          Remedy.of(
+              "check that line in your own cluster.yml, of which this Pi has only a copy; then: "
+                  + commands.of(ReaderRemedy.ROLL_OUT));
+    }
+    Finding cause =
+        new Finding(FindingKind.MEMBER, Severity.WARNING, difference.get().reason(), ways);
+    return Stream.concat(
+            Stream.of(cause), findings.stream().filter(other -> !EFFECTS.contains(other.kind())))
+        .toList();
+  }
+}
