@@ -10,6 +10,7 @@ import io.github.etcdbootstrap.core.port.Certificates;
 import io.github.etcdbootstrap.core.port.Clock;
 import io.github.etcdbootstrap.core.port.Folder;
 import io.github.etcdbootstrap.core.port.RefusedChange;
+import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.port.SmallFiles;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Problem;
@@ -169,9 +170,7 @@ public record Issuance(
     Optional<PemFile> ca = caCertificate();
     if (ca.isEmpty()) {
       BadInput.throwIfAny(new CertificateSearch(seed).authority().stream().toList());
-      throw new BadInput(
-          seed.nameOf(CA) + " is missing",
-          "create what is missing first: etcd-bootstrap seed init");
+      throw new BadInput(seed.nameOf(CA) + " is missing", Seed.FETCH_CERTIFICATES);
     }
     StagedPair.finishAll(seed, profiles);
     List<SeedPair> existing = pairs(ca, spec, profiles);

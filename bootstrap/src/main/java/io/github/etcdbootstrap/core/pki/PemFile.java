@@ -1,6 +1,8 @@
 package io.github.etcdbootstrap.core.pki;
 
+import io.github.etcdbootstrap.core.model.CertificateFiles;
 import io.github.etcdbootstrap.core.model.Content;
+import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.port.SmallFiles;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Parse;
@@ -25,6 +27,9 @@ import org.bouncycastle.util.io.pem.PemObject;
  * @param name its full name, for messages
  */
 public record PemFile(String name, Content content) {
+  private static final String ISSUE =
+      "copy it into the seed, or create it: etcd-bootstrap seed init on the machine with the CA key";
+
   private static final String CERTIFICATE = "CERTIFICATE";
   private static final String ORIGINAL = ".orig";
   private static final byte DER_SEQUENCE = 0x30;
@@ -61,8 +66,7 @@ public record PemFile(String name, Content content) {
             () ->
                 new BadInput(
                     seed.nameOf(name) + " is missing",
-                    "copy it into the seed, or create it: etcd-bootstrap seed init on the machine"
-                        + " with the CA key"));
+                    seed.read(CertificateFiles.CA).isEmpty() ? Seed.FETCH_CERTIFICATES : ISSUE));
   }
 
   /** Returns the text of a PEM file (RFC 7468). */

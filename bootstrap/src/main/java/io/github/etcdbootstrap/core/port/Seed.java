@@ -132,6 +132,13 @@ public interface Seed extends SmallFiles {
   boolean writable();
 
   /**
+   * The remedy for a seed without a CA. `seed init` would create a second one beside a cluster that
+   * runs.
+   */
+  String FETCH_CERTIFICATES =
+      "copy the certificates from your cluster's seed. If you have ssh, this fetches them from the Pis, or starts a new cluster, on your own machine: etcd-bootstrap up. Without ssh, see docs/stick.md for a lost stick, and docs/each-pi.md for a new cluster";
+
+  /**
    * Returns which seed is missing, if this is only the copy that is kept on the host's card; empty
    * if this is the seed itself.
    */

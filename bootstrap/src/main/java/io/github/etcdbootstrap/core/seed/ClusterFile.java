@@ -15,6 +15,7 @@ import io.github.etcdbootstrap.core.model.Retention;
 import io.github.etcdbootstrap.core.model.Setting;
 import io.github.etcdbootstrap.core.model.Sha256;
 import io.github.etcdbootstrap.core.model.SnapshotSchedule;
+import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.release.PinnedReleases;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.NearestWord;
@@ -64,8 +65,8 @@ public record ClusterFile(YamlFields fields) {
   private static final Duration MAX_INTERVAL = Duration.ofDays(31);
 
   private static final String REMEDY_FOR_EMPTY =
-      "write `cluster: NAME` and `members: {NAME: ADDRESS}`, or delete it and run etcd-bootstrap"
-          + " seed init, which creates one";
+      "write `cluster: NAME` and `members: {NAME: ADDRESS}`, or copy it from a Pi of the cluster: "
+          + Layout.KEPT_SEED.child(ClusterSpec.FILE);
 
   /**
    * Reads the inventory.

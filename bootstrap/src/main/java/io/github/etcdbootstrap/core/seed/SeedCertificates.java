@@ -121,7 +121,7 @@ public record SeedCertificates(
                   peers(names).get(0),
                   servers(names).get(0),
                   SHARED_SERVER),
-          remedy("them"));
+          remedy());
     }
     String peer = require(peers(names), "peer certificate");
     String server = require(servers(names), "server certificate");
@@ -184,20 +184,16 @@ public record SeedCertificates(
   }
 
   private void missing(String file, String what) {
-    problems.add(
-        new Problem(file + " is missing (the " + what + ")", similarFiles() + remedy("it")));
+    problems.add(new Problem(file + " is missing (the " + what + ")", similarFiles() + remedy()));
   }
 
-  /**
-   * @param files the word for what is missing: "it" or "them"
-   */
-  private String remedy(String files) {
-    return seed.missingSeed().isPresent()
-        ? "the copy of the seed on this card is incomplete, or is for another member: plug in the"
-            + " seed, then run again"
-        : "copy %s into the seed, or create %s: etcd-bootstrap seed init on the machine with the CA"
-                .formatted(files, files)
-            + " key (with cfssl, `cfssljson -bare NAME` sets the name)";
+  private String remedy() {
+    if (seed.missingSeed().isPresent()) {
+      return "the copy of the seed on this card is incomplete, or is for another member: plug in the seed, then run again";
+    } else if (!existing.contains(CA)) {
+      return Seed.FETCH_CERTIFICATES;
+    }
+    return "copy it into the seed, or create it: etcd-bootstrap seed init on the machine with the CA key (with cfssl, `cfssljson -bare NAME` sets the name)";
   }
 
   private String similarFiles() {

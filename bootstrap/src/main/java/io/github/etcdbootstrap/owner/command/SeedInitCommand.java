@@ -5,6 +5,7 @@ import io.github.etcdbootstrap.core.command.Console;
 import io.github.etcdbootstrap.core.command.Subcommand;
 import io.github.etcdbootstrap.core.conf.TemplateLint;
 import io.github.etcdbootstrap.core.host.LiveHost;
+import io.github.etcdbootstrap.core.model.CertificateFiles;
 import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.pki.Issuance;
@@ -133,6 +134,7 @@ public final class SeedInitCommand extends Subcommand implements Callable<Intege
     }
     // Checks the alert address now, because every host would refuse a wrong one.
     Seed.alert(folder);
+    warnOfSecondAuthority(folder, keys, console);
     ClusterSpec spec = maker.make(clusterYml);
     if (from != null) {
       console.result("the members are " + names(spec) + "\n");
@@ -149,6 +151,19 @@ public final class SeedInitCommand extends Subcommand implements Callable<Intege
     if (!made.isEmpty() || started != NextSteps.Started.YES) {
       boolean key = keys.read(AuthorityOptions.KEY).isPresent();
       console.result(new NextSteps(spec, folder, keys, key, Program.jarPath(), started).text());
+    }
+  }
+
+  private static void warnOfSecondAuthority(
+      OwnersFolder folder, OwnersFolder keys, Console console) {
+    boolean isFromGit =
+        folder.read(".gitignore").isPresent() && folder.read(ClusterSpec.FILE).isPresent();
+    boolean hasAuthority =
+        folder.read(CertificateFiles.CA).isPresent() || keys.read(AuthorityOptions.KEY).isPresent();
+    if (isFromGit && !hasAuthority) {
+      console.warning(
+          "%s has only settings, as after a clone from Git, and gets a new CA. A cluster that runs already will not accept it"
+              .formatted(folder.place()));
     }
   }
 

@@ -357,11 +357,7 @@ public record SeedMaker(
         folder
             .read(ClusterSpec.FILE)
             .map(this::read)
-            .orElseThrow(
-                () ->
-                    new SeedNotHere(
-                        missingInventory(),
-                        SeedNotHere.remedy() + "; or create a seed: etcd-bootstrap seed init"));
+            .orElseThrow(() -> new SeedNotHere(missingInventory(), SeedNotHere.remedy()));
     importedFiles().requireGood(spec);
     return spec;
   }

@@ -1,8 +1,11 @@
 package io.github.etcdbootstrap.owner.up.fleet;
 
+import io.github.etcdbootstrap.core.port.MessageText;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.owner.up.host.Progress;
+import io.github.etcdbootstrap.owner.up.host.Summary;
 import io.github.etcdbootstrap.owner.up.seed.NewerSeed;
+import io.github.etcdbootstrap.owner.up.seed.ReplacedFiles;
 import io.github.etcdbootstrap.owner.up.step.Changes;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.FleetStep;
@@ -24,10 +27,20 @@ public record TakeNewerSeed(UpContext context, Runnable beforeOtherAuthority) im
     if (newer.isEmpty()) {
       return Changes.NONE;
     }
+    warnOfUnapplied(newer.unappliedSettings());
     return Changes.of(
             List.of("copy the newer seed from the hosts to this machine"),
             now -> Changes.found(take(newer, now)))
         .reaching(Changes.Reach.EVERYTHING);
+  }
+
+  private void warnOfUnapplied(List<String> differences) {
+    String title = "these settings may be older than the cluster, so none is applied:";
+    String remedy =
+        "to apply one, copy it from %s into the fetched seed, then run: %s"
+            .formatted(new ReplacedFiles(context.seed().folder()).place(), context.next());
+    Summary.list(title, differences)
+        .ifPresent(list -> context.view().warning(list + "\n" + MessageText.toDo(remedy)));
   }
 
   private Fleet take(NewerSeed newer, Fleet fleet) {

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.owner.up.seed;
 
 import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.model.Content;
+import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.core.text.Yaml;
 import io.github.etcdbootstrap.core.text.YamlReader;
 import io.github.etcdbootstrap.core.text.YamlWriter;
@@ -23,6 +24,20 @@ final class ChangedKeys {
         .distinct()
         .filter(key -> !Objects.equals(old.get(key), now.get(key)))
         .toList();
+  }
+
+  /** Returns a line for each of those keys, with its value here and on the Pis. */
+  static List<String> described(Content here, Content onPis) {
+    return between(here, onPis).stream()
+        .map(
+            key ->
+                "%s is %s here, and %s on the Pis"
+                    .formatted(key, shown(here, key), shown(onPis, key)))
+        .toList();
+  }
+
+  private static String shown(Content file, String key) {
+    return SafeText.text(values(file).getOrDefault(key, "not set").replaceFirst("^[^:]*: ", ""));
   }
 
   private static Map<String, String> values(Content file) {

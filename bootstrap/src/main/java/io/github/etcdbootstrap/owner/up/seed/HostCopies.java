@@ -132,7 +132,7 @@ final class HostCopies {
 
   /** Returns the best damaged copy without its unreadable files, if it is needed. */
   private Optional<SeedCopy> salvaged() {
-    boolean isNeeded = !here.isWhole() && (sound.isEmpty() || isLatestRevisionDamaged());
+    boolean isNeeded = here.isToBeFetched() && (sound.isEmpty() || isLatestRevisionDamaged());
     if (!isNeeded) {
       return Optional.empty();
     }
@@ -149,7 +149,7 @@ final class HostCopies {
 
   /** Returns whether most hosts have a later revision than that of any usable copy. */
   private boolean isLatestRevisionDamaged() {
-    SeedRevision best = here.isWhole() ? here.revision() : SeedRevision.NONE;
+    SeedRevision best = here.isToBeFetched() ? SeedRevision.NONE : here.revision();
     if (!sound.isEmpty() && sound.get(0).revision().number() > best.number()) {
       best = sound.get(0).revision();
     }
@@ -165,7 +165,7 @@ final class HostCopies {
 
   /** Returns why the run cannot go on. With an older seed, it would undo the changes since. */
   Optional<Problem> problem() {
-    if (here.isWhole() && isLatestRevisionDamaged()) {
+    if (!here.isToBeFetched() && isLatestRevisionDamaged()) {
       return Optional.of(
           new Problem(
               "%s has a newer seed than %s, but its copy is damaged"
@@ -173,7 +173,7 @@ final class HostCopies {
               "switch on the other members, or run `up` on the machine that has changed the seed. Otherwise "
                   + SeedMerge.fetchAgain(here)));
     }
-    if (!here.isWhole() && !damaged.isEmpty() && usable().isEmpty()) {
+    if (here.isToBeFetched() && !damaged.isEmpty() && usable().isEmpty()) {
       SeedCopy copy = damaged.get(0);
       return Optional.of(
           new Problem(

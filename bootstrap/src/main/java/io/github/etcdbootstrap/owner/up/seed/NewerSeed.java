@@ -6,6 +6,7 @@ import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.host.SeedRevision;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -48,7 +49,7 @@ public final class NewerSeed {
 
   /** Returns whether another machine has changed the CA, as a lockout does. */
   public boolean hasOtherAuthority() {
-    return here.isWhole()
+    return !here.isToBeFetched()
         && !here.file(CertificateFiles.CA).equals(merged.file(CertificateFiles.CA));
   }
 
@@ -64,6 +65,9 @@ public final class NewerSeed {
 
   /** Returns the members and agents that only this machine's seed still lists. */
   public List<String> removedHosts() {
+    if (here.hasOnlySettings()) {
+      return List.of();
+    }
     List<String> removed = new ArrayList<>(namesIn(here));
     removed.removeAll(namesIn(merged));
     return removed;
@@ -77,8 +81,30 @@ public final class NewerSeed {
         .toList();
   }
 
+  /** Names the settings from Git that differ from the cluster's, and so are not applied. */
+  public List<String> unappliedSettings() {
+    if (!here.hasOnlySettings()) {
+      return List.of();
+    }
+    List<String> differences =
+        new ArrayList<>(
+            ChangedKeys.described(
+                here.files().get(ClusterSpec.FILE), merged.files().get(ClusterSpec.FILE)));
+    for (String name : SeedRevision.TEXTS) {
+      boolean differs = here.file(name).isPresent() && !here.file(name).equals(merged.file(name));
+      if (differs && !name.equals(ClusterSpec.FILE)) {
+        differences.add(name + " differs");
+      }
+    }
+    return differences;
+  }
+
   /** Says where the changes come from. */
   public String description() {
+    if (here.hasOnlySettings()) {
+      return "%s has only settings, as after a clone from Git. Copying the cluster's seed from the Pis"
+          .formatted(here.place());
+    }
     for (SeedCopy copy : copies) {
       if (copy.revision().number() > here.revision().number()
           && copy.revision().checksum().equals(merged.revision().checksum())) {

@@ -8,13 +8,13 @@ import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.pki.CertificateWithKey;
 import io.github.etcdbootstrap.core.port.SeedFile;
 import io.github.etcdbootstrap.core.seed.ClusterFile;
+import io.github.etcdbootstrap.core.text.Parse;
 import io.github.etcdbootstrap.owner.up.host.SeedRevision;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * The copy of a seed on this machine or on a host.
@@ -106,8 +106,28 @@ record SeedCopy(String place, SeedRevision revision, Map<String, Content> files,
     return files.containsKey(ClusterSpec.FILE);
   }
 
+  /** Returns true for a cluster.yml that no run has used here: a new one, or one from Git. */
+  boolean hasOnlySettings() {
+    return isWhole()
+        && revision.equals(SeedRevision.NONE)
+        && !files.containsKey(CertificateFiles.CA);
+  }
+
+  /**
+   * Returns true if this copy takes that of the hosts as it is. Mere settings may be older than the
+   * cluster.
+   */
+  boolean isToBeFetched() {
+    return !isWhole() || hasOnlySettings();
+  }
+
   ClusterSpec spec() {
     return ClusterFile.read(place + ": " + ClusterSpec.FILE, files.get(ClusterSpec.FILE));
+  }
+
+  boolean namesOtherCluster(SeedCopy other) {
+    Optional<ClusterSpec> own = isWhole() ? Parse.unlessBad(this::spec) : Optional.empty();
+    return own.isPresent() && !own.get().cluster().equals(other.spec().cluster());
   }
 
   /** Returns true if a file that all hosts have in common has changed since its revision. */
@@ -128,7 +148,11 @@ record SeedCopy(String place, SeedRevision revision, Map<String, Content> files,
             .allMatch(
                 member ->
                     theirs.members().stream().filter(member::clashesWith).allMatch(member::equals))
-        && Stream.of(SeedFile.values()).noneMatch(file -> conflictsIn(file, other));
+        && conflictsWith(other).isEmpty();
+  }
+
+  List<String> conflictsWith(SeedCopy other) {
+    return SeedFile.names(file -> conflictsIn(file, other));
   }
 
   private boolean conflictsIn(SeedFile file, SeedCopy other) {

@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.owner.up.seed;
 import io.github.etcdbootstrap.core.k3s.Token;
 import io.github.etcdbootstrap.core.k3s.VolumePassword;
 import io.github.etcdbootstrap.core.model.Birth;
+import io.github.etcdbootstrap.core.model.CertificateFiles;
 import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.Member;
@@ -18,6 +19,7 @@ import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,13 +38,18 @@ public record SeedIntake(OwnersFolder seed, Consumer<String> log) {
   /** Takes the merged seed, with the births and marks of the hosts' copies. */
   public void takeSeed(NewerSeed newer) {
     seed.make(Folder.Access.ALL);
-    if (!newer.here.isWhole()) {
+    if (newer.here.isToBeFetched()) {
       new SpareCards(seed).noteSeedFromPis();
     }
     history().add(newer.copies.stream().map(SeedCopy::files).toList());
     history().restoredBirth(newer.hosts).ifPresent(this::takeBirth);
 
-    Map<String, Optional<Content>> files = new TreeMap<>();
+    // Until it has ca.pem, a seed from Git is fetched again after an interruption.
+    Comparator<String> caLast =
+        Comparator.comparing(
+            name -> newer.here.hasOnlySettings() && name.equals(CertificateFiles.CA));
+    Map<String, Optional<Content>> files =
+        new TreeMap<>(caLast.thenComparing(Comparator.naturalOrder()));
     newer.here.files().keySet().forEach(name -> files.put(name, Optional.empty()));
     newer.merged.files().forEach((name, content) -> files.put(name, Optional.of(content)));
     write(files, Seed::isSecret);

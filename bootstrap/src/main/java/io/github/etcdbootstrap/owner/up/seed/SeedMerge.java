@@ -7,6 +7,7 @@ import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.seed.CardSettings;
 import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.core.text.Enumeration;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.owner.seed.EditedClusterFile;
@@ -99,7 +100,7 @@ record SeedMerge(
     }
     SeedCopy latest = usable.get(0);
     long ahead = latest.revision().number() - here.revision().number();
-    if (!here.isWhole()) {
+    if (here.isToBeFetched()) {
       return basedOn(latest);
     } else if (latest.revision().checksum().equals(here.revision().checksum())) {
       // Only certificates can have changed elsewhere.
@@ -141,7 +142,7 @@ record SeedMerge(
 
   private Content inventory(SeedCopy base) {
     Map<String, Member> more = new TreeMap<>();
-    if (here.isWhole()) {
+    if (!here.isToBeFetched()) {
       boolean isOutdated = isOlder(here, base) && !here.isChanged();
       addLacking(base, here, isOutdated, more);
     }
@@ -231,7 +232,7 @@ record SeedMerge(
     String theirs = other.files().get(ClusterSpec.FILE).text();
     String difference =
         theirs.equals(here.files().get(ClusterSpec.FILE).text())
-            ? "the template, the CA or the address for messages differs"
+            ? "they differ in " + Enumeration.and(here.conflictsWith(other))
             : "its cluster.yml says:\n" + SafeText.printable(theirs.stripTrailing());
     return new BadInput(
         "%s was changed, and another machine has changed the seed on %s as well; %s"

@@ -40,8 +40,10 @@ public record SeedSync(OwnersFolder folder) {
    * @throws BadInput if the seed was changed here too, or the hosts belong to two clusters
    */
   public NewerSeed newer(List<ReachedHost> hosts) {
-    requireOneCluster(hosts);
     SeedCopy here = here();
+    if (here.isToBeFetched()) {
+      requireOneCluster(hosts);
+    }
     List<ReachedHost> withCopy =
         hosts.stream().filter(this::isOfThisCluster).filter(host -> !sums(host).isEmpty()).toList();
     // The copies that do not differ count too where the majority decides.
@@ -49,6 +51,10 @@ public record SeedSync(OwnersFolder folder) {
         withCopy.stream().anyMatch(host -> hasOther(here, host)) ? withCopy : List.of();
     List<SeedCopy> copies =
         HostTasks.map(asked, host -> SeedCopy.onHost(host.label(), host.seedFiles()));
+    if (here.hasOnlySettings() && copies.stream().allMatch(copy -> copy.namesOtherCluster(here))) {
+      asked = List.of();
+      copies = List.of();
+    }
     boolean lacksBirth =
         !isBorn() && asked.stream().anyMatch(host -> host.report().birth().isPresent());
     SeedMerge.Merged merged =
@@ -153,7 +159,7 @@ public record SeedSync(OwnersFolder folder) {
   /** Without a seed on this machine, the hosts must all belong to the same cluster. */
   private void requireOneCluster(List<ReachedHost> hosts) {
     List<ReachedHost> born = hosts.stream().filter(host -> !births(host).isEmpty()).toList();
-    for (ReachedHost host : isThere() ? List.<ReachedHost>of() : born) {
+    for (ReachedHost host : born) {
       if (Collections.disjoint(births(host), births(born.get(0)))) {
         throw new BadInput(
             "%s and %s belong to different clusters".formatted(born.get(0).login(), host.login()),
