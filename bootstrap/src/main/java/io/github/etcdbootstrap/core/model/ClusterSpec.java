@@ -71,4 +71,12 @@ public record ClusterSpec(
     String host = domain.isPresent() ? fullName(member.name()) : member.address().inUrl();
     return "https://" + host + ":2380";
   }
+
+  /**
+   * Returns true if the members find each other by names that this program does not put into
+   * /etc/hosts.
+   */
+  public boolean needsNameServer() {
+    return domain.isPresent() && !manageHosts;
+  }
 }

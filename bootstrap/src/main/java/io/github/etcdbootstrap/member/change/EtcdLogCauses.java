@@ -119,7 +119,7 @@ public final class EtcdLogCauses {
               "another etcd uses this data",
               "stop it: `fuser` on member/snap/db in the data folder shows its PID"),
           rule(
-              "no such host",
+              "no such host|lookup \\S+( on \\S+)?: ",
               "this host cannot resolve a member's name",
               "add the name to the DNS, or set `manage-hosts: true` in cluster.yml, then run"
                   + " again"),

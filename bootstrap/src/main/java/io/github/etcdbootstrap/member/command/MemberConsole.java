@@ -24,6 +24,7 @@ import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.member.change.EtcdLogCauses;
 import io.github.etcdbootstrap.member.facts.EtcdLog;
 import io.github.etcdbootstrap.member.facts.PeerFault;
+import io.github.etcdbootstrap.member.facts.UnresolvedNames;
 import io.github.etcdbootstrap.member.plan.DiskTrouble;
 import io.github.etcdbootstrap.member.plan.HealthCheck;
 import io.github.etcdbootstrap.member.plan.Outage;
@@ -114,6 +115,9 @@ public class MemberConsole extends Console {
             .filter(fault -> !fault.peer().equals(session.config().self()))
             .toList();
     others.forEach(fault -> tell(MessageText.evidence(fault.words())));
+    if (outage.unresolved().areAny()) {
+      toDo(UnresolvedNames.remedy(session.commands()));
+    }
     if (!outage.unlisted().isEmpty()) {
       toDo(UnlistedMember.switchOn(outage.unlisted().stream().map(UnlistedMember::name).toList()));
     }

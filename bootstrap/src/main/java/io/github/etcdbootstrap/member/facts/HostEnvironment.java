@@ -42,8 +42,8 @@ public record HostEnvironment(
   }
 
   /** Resolves the members' names, unless there is no domain or the hosts file will have them. */
-  private static Map<String, List<IpAddress>> names(Host host, NodeConfig config) {
-    return config.spec().domain().isPresent() && !config.spec().manageHosts()
+  static Map<String, List<IpAddress>> names(Host host, NodeConfig config) {
+    return config.spec().needsNameServer()
         ? host.resolve(
             config.members().stream()
                 .map(m -> config.spec().fullName(m.name()))

@@ -12,6 +12,7 @@ import io.github.etcdbootstrap.core.port.Renumbering;
 import io.github.etcdbootstrap.core.port.World;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.member.facts.EtcdLog;
+import io.github.etcdbootstrap.member.facts.UnresolvedNames;
 import io.github.etcdbootstrap.member.facts.Voters;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -70,7 +71,7 @@ public record HealthCheck(World world, NodeConfig config, boolean voter) {
     Duration logRead = start;
     Optional<Voters> voters = Optional.empty();
     List<Member> expected = config.members();
-    boolean haveAllMoved = false;
+    boolean isCutOff = false;
     while (true) {
       Cluster.OwnHealth health = world.cluster().ownHealth(config.endpoints().metrics());
       if (health.healthy() && voter) {
@@ -80,7 +81,7 @@ public record HealthCheck(World world, NodeConfig config, boolean voter) {
       Duration now = world.clock().sinceStart();
       int up = expected.size() - silent.size();
       Quorum quorum = voters.map(Voters::quorum).orElse(Quorum.ofInventory(config.members()));
-      boolean enough = !haveAllMoved && quorum.isReachedBy(up);
+      boolean enough = !isCutOff && quorum.isReachedBy(up);
       if (enough || !health.answers()) {
         lastMajority = now;
       }
@@ -104,14 +105,26 @@ public record HealthCheck(World world, NodeConfig config, boolean voter) {
         List<PeerPage> own = world.cluster().pages(List.of(config.self()));
         voters = votersOn(own);
         expected = voters.map(this::withAddresses).orElse(config.members());
-        haveAllMoved =
-            Renumbering.of(config, world.host().identity(), own)
-                .filter(Renumbering::haveAllMoved)
-                .isPresent();
+        isCutOff = findsNobody(own);
       }
       world.report().waiting(progress(up, silent), new Deadline(world.clock(), start, longest));
       world.clock().sleep(STEP);
     }
+  }
+
+  /**
+   * Returns true if etcd looks for all others at old addresses, or by names that do not resolve.
+   */
+  private boolean findsNobody(List<PeerPage> own) {
+    boolean haveAllMoved =
+        Renumbering.of(config, world.host().identity(), own)
+            .filter(Renumbering::haveAllMoved)
+            .isPresent();
+    List<String> others =
+        config.others().stream().map(member -> config.spec().fullName(member.name())).toList();
+    return haveAllMoved
+        || !others.isEmpty()
+            && UnresolvedNames.look(world.host(), config).names().containsAll(others);
   }
 
   private Duration longest() {

@@ -2,12 +2,14 @@ package io.github.etcdbootstrap.member.plan;
 
 import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.model.NodeConfig;
+import io.github.etcdbootstrap.core.port.Cluster;
 import io.github.etcdbootstrap.core.port.Cluster.ListedMember;
 import io.github.etcdbootstrap.core.port.Cluster.PeerPage;
 import io.github.etcdbootstrap.core.port.Renumbering;
 import io.github.etcdbootstrap.core.port.UnlistedMember;
 import io.github.etcdbootstrap.core.port.World;
 import io.github.etcdbootstrap.member.facts.PeerFault;
+import io.github.etcdbootstrap.member.facts.UnresolvedNames;
 import io.github.etcdbootstrap.member.facts.Voters;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,6 +35,7 @@ public record Outage(
     List<UnlistedMember> unlisted,
     List<ListedMember> neverStarted,
     Optional<Renumbering> renumbering,
+    UnresolvedNames unresolved,
     boolean mayBeLost) {
 
   /**
@@ -60,15 +63,26 @@ public record Outage(
             || pages.stream().anyMatch(PeerPage::readable)
                 && faults.stream().map(PeerFault::peer).allMatch(started::contains);
     Optional<Renumbering> moved = Renumbering.of(config, world.host().identity(), pages);
-    if (moved.isEmpty()
-        && (!shouldWork || voters.quorum().isReachedBy(possiblyUp - faults.size()))) {
+    UnresolvedNames unresolved = shouldWork ? unresolvedNames(world, config) : UnresolvedNames.NONE;
+    boolean areTooFew = shouldWork && !voters.quorum().isReachedBy(possiblyUp - faults.size());
+    if (moved.isEmpty() && !areTooFew && !unresolved.areAny()) {
       return Optional.empty();
     }
     long absent = faults.stream().filter(fault -> fault.kind() == PeerFault.Kind.ABSENT).count();
     boolean mayBeLost =
         moved.isEmpty() && !formed.isEmpty() && !voters.quorum().isReachedBy(possiblyUp - absent);
     return Optional.of(
-        new Outage(members, faults, missing, voters.neverStarted(), moved, mayBeLost));
+        new Outage(members, faults, missing, voters.neverStarted(), moved, unresolved, mayBeLost));
+  }
+
+  /** The names only explain an etcd that runs, and finds no leader. */
+  private static UnresolvedNames unresolvedNames(World world, NodeConfig config) {
+    if (!config.spec().needsNameServer()) {
+      return UnresolvedNames.NONE;
+    }
+    Cluster.OwnHealth own = world.cluster().ownHealth(config.endpoints().metrics());
+    boolean lacksLeader = own.answers() && !own.healthy() && !own.alarm();
+    return lacksLeader ? UnresolvedNames.look(world.host(), config) : UnresolvedNames.NONE;
   }
 
   /** One that could not be asked is only missed if this host's member has no quorum. */
@@ -97,6 +111,9 @@ public record Outage(
   }
 
   public String words() {
+    if (renumbering.isEmpty() && unresolved.areAny()) {
+      return "the cluster cannot be written to: " + unresolved.cause();
+    }
     return "the cluster cannot be written to: "
         + (renumbering.isPresent() ? Renumbering.CAUSE : count());
   }

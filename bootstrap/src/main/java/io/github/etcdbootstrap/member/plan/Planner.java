@@ -282,7 +282,7 @@ public final class Planner {
               + DisasterRecovery.RENUMBERED);
     }
     if (facts.data().hasWal()) {
-      Preflight.names(facts, config).forEach(p -> warnings.add(p.cause()));
+      Preflight.names(facts, config).forEach(p -> warnings.add(p.cause() + "; " + p.remedy()));
     }
     warnings.addAll(Preflight.alsoElsewhere(facts, config));
     DesiredState.chrony(facts).warning().ifPresent(warnings::add);

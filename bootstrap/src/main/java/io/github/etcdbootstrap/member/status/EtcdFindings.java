@@ -17,6 +17,7 @@ import io.github.etcdbootstrap.core.text.Enumeration;
 import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.member.facts.PeerFault;
+import io.github.etcdbootstrap.member.facts.UnresolvedNames;
 import io.github.etcdbootstrap.member.plan.Session;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,7 +48,9 @@ record EtcdFindings(
     if (!silent.isEmpty()) {
       findings.add(asCause(silence(silent, count), silent));
     }
-    if (!members.hasMajority() && count.hasMajority()) {
+    if (members.isAnyWithoutLeader() && members.unresolved().areAny()) {
+      findings.add(unresolvedNames());
+    } else if (!members.hasMajority() && count.hasMajority()) {
       findings.add(
           new Finding(
               FindingKind.ETCD_DOWN,
@@ -88,13 +91,40 @@ record EtcdFindings(
         .toList();
   }
 
+  private Finding unresolvedNames() {
+    String remedy = UnresolvedNames.remedy(commands);
+    if (!commands.isOnPi()) {
+      remedy +=
+          "\nif the Pis can resolve them, this prints the cause: " + commands.of(ReaderRemedy.UP);
+    }
+    if (members.hasMajority()) {
+      return new Finding(
+          FindingKind.ETCD_DOWN,
+          Severity.FAILURE,
+          "a member has no leader: " + members.unresolved().cause(),
+          remedy);
+    }
+    return new Finding(
+        FindingKind.ETCD_DOWN,
+        Severity.OUTAGE,
+        "etcd has no leader: " + members.unresolved().cause(),
+        remedy);
+  }
+
   private String withoutLeader() {
-    String network = "check the network between the Pis, and " + PeerFault.OPEN_PORTS;
-    return commands.isOnPi()
-        ? network
-        : network
-            + "\nif their addresses have changed, or cluster.yml lacks a member, this prints the way back: "
-            + commands.of(ReaderRemedy.REPAIR_ALL);
+    List<String> steps = new ArrayList<>();
+    if (!commands.isOnPi() && spec().needsNameServer()) {
+      steps.add(
+          "if the Pis cannot resolve the names in %s: %s"
+              .formatted(spec().domain().orElseThrow(), UnresolvedNames.remedy(commands)));
+    }
+    steps.add("check the network between the Pis, and " + PeerFault.OPEN_PORTS);
+    if (!commands.isOnPi()) {
+      steps.add(
+          "if their addresses have changed, or cluster.yml lacks a member, this prints the way back: "
+              + commands.of(ReaderRemedy.UP));
+    }
+    return String.join("\n", steps);
   }
 
   private List<KnownPi> where(Predicate<KnownPi> which) {

@@ -13,6 +13,7 @@ import io.github.etcdbootstrap.core.status.PiReading;
 import io.github.etcdbootstrap.core.text.NetworkErrors;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.member.facts.PeerFault;
+import io.github.etcdbootstrap.member.facts.UnresolvedNames;
 import io.github.etcdbootstrap.member.plan.Session;
 import java.net.URI;
 import java.util.ArrayList;
@@ -27,9 +28,13 @@ import java.util.function.Predicate;
  *
  * @param forbidden why etcd refuses its clients, if it does
  * @param conflict what to do about two clusters, if there are two
+ * @param unresolved only looked up if a member has no leader
  */
 public record MemberStates(
-    List<MemberStatus> all, Optional<Problem> forbidden, Optional<Refusal> conflict) {
+    List<MemberStatus> all,
+    Optional<Problem> forbidden,
+    Optional<Refusal> conflict,
+    UnresolvedNames unresolved) {
   public static MemberStates read(Session session) {
     MemberStates answers =
         of(session.statuses(session.world().display()::statuses)).withPeerPorts(session);
@@ -40,12 +45,23 @@ public record MemberStates(
         forbidden.isEmpty()
             ? answers.all
             : answers.all.stream().map(status -> status.withError("refuses client.pem")).toList();
-    return new MemberStates(all, forbidden, session.twoClusters(all));
+    return new MemberStates(all, forbidden, session.twoClusters(all), answers.lookUpNames(session));
+  }
+
+  UnresolvedNames lookUpNames(Session session) {
+    if (hasMajority() && !isAnyWithoutLeader()) {
+      return UnresolvedNames.NONE;
+    }
+    return UnresolvedNames.look(session.world().host(), session.config());
+  }
+
+  boolean isAnyWithoutLeader() {
+    return all.stream().anyMatch(status -> status.contact() == Contact.NO_LEADER);
   }
 
   /** Returns the members' answers without further checks, which take seconds if one is silent. */
   static MemberStates of(List<MemberStatus> all) {
-    return new MemberStates(all, Optional.empty(), Optional.empty());
+    return new MemberStates(all, Optional.empty(), Optional.empty(), UnresolvedNames.NONE);
   }
 
   /**
@@ -107,7 +123,7 @@ public record MemberStates(
                 ? status.with(
                     found, found == Contact.NO_LEADER ? List.of("has no leader") : status.errors())
                 : status);
-    return new MemberStates(corrected, forbidden, conflict);
+    return new MemberStates(corrected, forbidden, conflict, unresolved);
   }
 
   List<MemberStatus> voters() {

@@ -10,6 +10,7 @@ import io.github.etcdbootstrap.core.status.Overview;
 import io.github.etcdbootstrap.core.status.PiReading;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.member.facts.UnresolvedNames;
 import io.github.etcdbootstrap.member.plan.Session;
 import java.time.Duration;
 import java.time.Instant;
@@ -48,6 +49,7 @@ public final class StatusWatch {
   private volatile Timed<MemberStates> members;
   private volatile Timed<Optional<ClusterRecords>> records;
   private volatile NetworkAnswers network = NetworkAnswers.NONE;
+  private volatile UnresolvedNames unresolved = UnresolvedNames.NONE;
   private volatile Optional<Refusal> conflict = Optional.empty();
   private volatile Optional<Problem> forbidden = Optional.empty();
 
@@ -111,6 +113,7 @@ public final class StatusWatch {
     Session session = readers.get().session();
     forbidden = members.value.hasMajority() ? session.accessProblem() : Optional.empty();
     conflict = session.twoClusters(members.value.all());
+    unresolved = members.value.lookUpNames(session);
   }
 
   private void followNewPis() {
@@ -151,7 +154,7 @@ public final class StatusWatch {
           boolean isOld = last.value.vitals().isPresent() && isOlder(last, OLDEST_VITALS);
           present.put(name, isOld ? PiReading.SILENT : last.value);
         });
-    MemberStates states = new MemberStates(members.value.all(), forbidden, conflict);
+    MemberStates states = new MemberStates(members.value.all(), forbidden, conflict, unresolved);
     try {
       StatusReader reader = readers.get();
       Optional<ClusterRecords> fresh =

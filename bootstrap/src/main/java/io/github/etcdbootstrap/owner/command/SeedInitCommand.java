@@ -143,6 +143,11 @@ public final class SeedInitCommand extends Subcommand implements Callable<Intege
     if (counted > 0) {
       console.result("certificates issued for members and clients: %d\n".formatted(counted));
     }
+    if (spec.needsNameServer() && started == NextSteps.Started.NO) {
+      console.note(
+          "the members need your name server to find each other. If it will run in this cluster, add `manage-hosts: true` to %s, or each waits for the other after a power cut"
+              .formatted(folder.nameOf(ClusterSpec.FILE)));
+    }
     authority.warnings(folder).forEach(console::warning);
     TemplateLint.unread(folder).ifPresent(console::warning);
     ExposedSecrets.warning(LiveHost.readOnly(), folder.asSeed(), keys.asSeed())

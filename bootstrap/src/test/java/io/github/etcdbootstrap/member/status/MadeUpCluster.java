@@ -21,6 +21,7 @@ import io.github.etcdbootstrap.core.status.PiReading;
 import io.github.etcdbootstrap.core.status.PiShell;
 import io.github.etcdbootstrap.core.status.Vitals;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.member.facts.UnresolvedNames;
 import io.github.etcdbootstrap.member.k3s.VolumeStatus;
 import io.github.etcdbootstrap.member.plan.ExampleCluster;
 import io.github.etcdbootstrap.member.plan.FakeWorld;
@@ -52,6 +53,7 @@ final class MadeUpCluster {
   final List<VolumeStatus.Finding> ofVolumes = new ArrayList<>();
   final FakeWorld world;
   Optional<Problem> forbidden = Optional.empty();
+  UnresolvedNames unresolved = UnresolvedNames.NONE;
   private boolean isOnPi;
   boolean hasRecords = true;
 
@@ -166,7 +168,7 @@ final class MadeUpCluster {
             systems,
             new VolumeStatus(List.of(photos), ofVolumes, 0, now));
 
-    MemberStates states = new MemberStates(members, forbidden, Optional.empty());
+    MemberStates states = new MemberStates(members, forbidden, Optional.empty(), unresolved);
     return new Answers(
         states,
         Optional.of(records).filter(any -> hasRecords && states.hasMajority()),

@@ -106,7 +106,7 @@ public record SeedSync(OwnersFolder folder) {
    * explain. The checksums in its report show that without reading the files.
    */
   private boolean hasOther(SeedCopy here, ReachedHost host) {
-    if (!here.isWhole() || !isBorn()) {
+    if (here.isToBeFetched() || !isBorn()) {
       return true;
     }
     boolean isEditedHere = here.isChanged();
