@@ -29,7 +29,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -129,11 +128,12 @@ public final class SeedInitCommand extends Subcommand implements Callable<Intege
     imported.ifPresent(hosts -> hosts.notes().forEach(line -> console.result(line + "\n")));
     said.ifPresent(text -> ClusterFile.read(source, text));
     Optional<Content> clusterYml = said.map(text -> etcd.in(source, text));
-    if (clusterYml.isEmpty() && etcd.wanted().isPresent()) {
-      setVersion(folder, maker.log());
-    }
     // Checks the alert address now, because every host would refuse a wrong one.
     Seed.alert(folder);
+    if (clusterYml.isEmpty() && etcd.wanted().isPresent()) {
+      setVersion(folder, maker);
+    }
+
     warnOfSecondAuthority(folder, keys, console);
     ClusterSpec spec = maker.make(clusterYml);
     if (from != null) {
@@ -172,7 +172,7 @@ public final class SeedInitCommand extends Subcommand implements Callable<Intege
     }
   }
 
-  private void setVersion(OwnersFolder folder, Consumer<String> log) {
+  private void setVersion(OwnersFolder folder, SeedMaker maker) {
     Optional<Content> old = folder.read(ClusterSpec.FILE);
     if (old.isEmpty()) {
       return;
@@ -180,8 +180,10 @@ public final class SeedInitCommand extends Subcommand implements Callable<Intege
     String name = folder.nameOf(ClusterSpec.FILE);
     Content text = etcd.in(name, old.get());
     if (!text.equals(old.get())) {
+      // A newer etcd may refuse the certificates.
+      maker.plan(ClusterFile.read(name, text), (spec, member) -> true);
       folder.replace(ClusterSpec.FILE, text, Folder.Access.ALL);
-      log.accept(name + ": now names etcd " + etcd.wanted().orElseThrow());
+      maker.log().accept(name + ": now names etcd " + etcd.wanted().orElseThrow());
     }
   }
 

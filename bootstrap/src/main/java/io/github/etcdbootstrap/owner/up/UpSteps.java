@@ -24,6 +24,7 @@ import io.github.etcdbootstrap.owner.up.certs.TellOfOldAuthority;
 import io.github.etcdbootstrap.owner.up.etcd.ApplyOnHosts;
 import io.github.etcdbootstrap.owner.up.etcd.ChangeEtcdVersion;
 import io.github.etcdbootstrap.owner.up.etcd.CopyNewestSnapshot;
+import io.github.etcdbootstrap.owner.up.etcd.DownloadEtcd;
 import io.github.etcdbootstrap.owner.up.etcd.FindLeader;
 import io.github.etcdbootstrap.owner.up.etcd.ShrinkDatabases;
 import io.github.etcdbootstrap.owner.up.fleet.CheckHosts;
@@ -200,8 +201,9 @@ record UpSteps(
   private List<Stage> etcd() {
     return List.of(
         Stage.essential(
-            new SaveAlertAddress(seed(), options.edits().alert()),
+            new DownloadEtcd(context),
             new SaveK3sAddress(seed(), options.edits().k3sAddress()),
+            new SaveAlertAddress(seed(), options.edits().alert()),
             new SaveVolumeSettings(seed().folder(), options.edits().volumeCopies()),
             new UpdateSeed(context)),
         Stage.essential(new RestoreSettings(context, MEMBER)).when(Fleet::isFirstPass),

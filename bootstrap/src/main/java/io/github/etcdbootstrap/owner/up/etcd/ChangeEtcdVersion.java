@@ -47,15 +47,27 @@ public record ChangeEtcdVersion(UpContext context) implements FleetStep {
     StepFailure.refuseIfAny(refusal(path, survey).stream());
     Fleet after = after(path, fleet.with(survey));
     return Changes.found(after)
+        .thenRun(() -> download(path, after))
         .thenRun(cancel)
         .thenRun(() -> begin(path, after))
         .describedAs(List.of(path.description()));
   }
 
+  /** The upgrade begins only if it can end. */
+  private void download(UpgradePath path, Fleet fleet) {
+    context
+        .seed()
+        .etcd()
+        .inventoriesAlong(path, fleet.changes())
+        .forEach(spec -> context.downloads().require(fleet.hosts(), spec));
+  }
+
   private void begin(UpgradePath path, Fleet after) {
     Progress view = context.view();
     view.say(path.description() + ", one host at a time");
-    if (after.isLastPass()) {
+    boolean wasSetUpWithoutSsh =
+        after.hosts().stream().anyMatch(host -> host.report().revision().isEmpty());
+    if (wasSetUpWithoutSsh) {
       view.say(
           "USB sticks and baked cards still have the old etcd: copy the seed and this program to a"
               + " stick again, and bake such cards again");
@@ -90,16 +102,26 @@ public record ChangeEtcdVersion(UpContext context) implements FleetStep {
     members.all().stream()
         .filter(ListedMember::learner)
         .forEach(listed -> seen.add("a member that is still joining: " + listed.label()));
+    if (seen.isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        Refusal.stands(
+            path.description() + ": all members have to be healthy first. Nothing was changed",
+            seen,
+            repairFirst(path)));
+  }
+
+  /** A repair with the running version takes the new one out of cluster.yml, if it is there. */
+  private List<String> repairFirst(UpgradePath path) {
     SuggestedCommand next = context.next();
-    return seen.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            Refusal.stands(
-                path.description() + ": all members have to be healthy first. Nothing was changed",
-                seen,
-                "fix that first, with the current version: "
-                    + next.with("--etcd " + Collections.min(path.running())),
-                "then run the same command again"));
+    EtcdVersion running = Collections.min(path.running());
+    boolean isSaved =
+        context.seed().spec().filter(spec -> spec.version().equals(running)).isEmpty();
+    return List.of(
+        "fix that first, with the current version: "
+            + (isSaved ? next.with("--etcd " + running) : next.toString()),
+        "then: " + next.with("--etcd " + path.wanted()));
   }
 
   /** Leaves the first version to this pass, and the second one to the next. */

@@ -29,6 +29,11 @@ public record EtcdDownloads(Source source, Map<String, NodeFile> loaded) {
   /** The place from which the tarballs come. */
   public interface Source {
     Content tarball(String name, ClusterSpec spec, Architecture architecture);
+
+    /** Fails unless the tarball can be had, and is intact. It changes no setting. */
+    default void require(String name, ClusterSpec spec, Architecture architecture) {
+      tarball(name, spec, architecture);
+    }
   }
 
   public EtcdDownloads(Source source) {
@@ -71,6 +76,18 @@ public record EtcdDownloads(Source source, Map<String, NodeFile> loaded) {
         of(host, spec);
       }
     }
+  }
+
+  /** Fails unless each of these hosts has this version, or can get it. */
+  public void require(List<ReachedHost> hosts, ClusterSpec spec) {
+    hosts.stream()
+        .filter(host -> !host.report().hasRelease(spec.version()))
+        .flatMap(host -> host.identity().architecture().stream())
+        .distinct()
+        .forEach(
+            architecture ->
+                source.require(
+                    Release.nameOf(spec.version(), architecture) + ".tar.gz", spec, architecture));
   }
 
   /** Returns the release for a host; empty if the host has installed it. */

@@ -4,6 +4,8 @@ import io.github.etcdbootstrap.core.model.Architecture;
 import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.Release;
+import io.github.etcdbootstrap.core.port.Folder;
+import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.Report;
 import io.github.etcdbootstrap.core.release.PinnedReleases;
 import io.github.etcdbootstrap.core.release.ReleaseDownload;
@@ -23,9 +25,7 @@ public record SeedTarballs(OwnersFolder seed, Report view) implements EtcdDownlo
     ReleaseDownload download =
         new ReleaseDownload(view).onPublishedSum(new SeedChecksums(seed)::add);
     if (seed.asSeed().uriOf(name).isEmpty()) {
-      Release release = pinned.of(spec, architecture, Optional.empty());
-      String remedy = "check the network, or put " + name + " into " + seed.place();
-      FetchedTarball.into(seed.place(), name, staging -> download.fetch(release, staging, remedy));
+      fetch(download, pinned.of(spec, architecture, Optional.empty()));
       return read(name);
     }
     Content tarball = read(name);
@@ -33,6 +33,26 @@ public record SeedTarballs(OwnersFolder seed, Report view) implements EtcdDownlo
       download.lookUpSum(pinned.of(spec, architecture, Optional.empty()), tarball.sum());
     }
     return tarball;
+  }
+
+  @Override
+  public void require(String name, ClusterSpec spec, Architecture architecture) {
+    Release release = PinnedReleases.load().of(spec, architecture, Optional.empty());
+    if (seed.asSeed().uriOf(name).isEmpty()) {
+      seed.make(Folder.Access.ALL);
+      fetch(new ReleaseDownload(view), release);
+    } else if (!release.isSumInferred() && !read(name).sum().equals(release.sum())) {
+      throw new HostFailure(
+          "%s does not have the checksum %s".formatted(seed.nameOf(name), release.sum()),
+          "delete that file, so that it is downloaded again; if you built it yourself, check `etcd.sha256` in "
+              + ClusterSpec.FILE);
+    }
+  }
+
+  private void fetch(ReleaseDownload download, Release release) {
+    String remedy = "check the network, or put " + release.tarball() + " into " + seed.place();
+    FetchedTarball.into(
+        seed.place(), release.tarball(), staging -> download.fetch(release, staging, remedy));
   }
 
   private Content read(String name) {

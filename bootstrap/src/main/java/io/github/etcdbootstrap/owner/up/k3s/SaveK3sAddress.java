@@ -2,10 +2,13 @@ package io.github.etcdbootstrap.owner.up.k3s;
 
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.SharedAddress;
+import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
+import io.github.etcdbootstrap.owner.up.ssh.HostTasks;
 import io.github.etcdbootstrap.owner.up.step.Changes;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.FleetStep;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -22,8 +25,24 @@ public record SaveK3sAddress(UpSeed seed, Optional<Content> typed) implements Fl
         wanted
             .map("save %s as K3s' address"::formatted)
             .orElse("delete K3s' address from the seed");
-    return wanted.equals(seed.k3sAddress())
-        ? Changes.NONE
-        : Changes.here(words, () -> seed.saveK3sAddress(typed.orElseThrow()));
+    if (wanted.equals(seed.k3sAddress())) {
+      return Changes.NONE;
+    }
+    return Changes.here(words, () -> wanted.ifPresent(any -> requireKeepalived(fleet)))
+        .thenRun(() -> seed.saveK3sAddress(typed.orElseThrow()));
+  }
+
+  /** Without the package, each later run would fail at the saved address. */
+  private static void requireKeepalived(Fleet fleet) {
+    List<ReachedHost> servers =
+        fleet.hosts().stream().filter(host -> host.report().k3s().runsServer()).toList();
+    if (!servers.isEmpty()) {
+      HostTasks.firstSuccess(
+          servers,
+          host -> {
+            ShareK3sAddress.installKeepalived(host);
+            return host;
+          });
+    }
   }
 }

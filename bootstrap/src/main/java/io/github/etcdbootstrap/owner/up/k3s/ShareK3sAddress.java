@@ -112,12 +112,7 @@ public record ShareK3sAddress(UpContext context, Optional<Content> typed) implem
 
   private void share(K3sGate gate, AddressFiles files, ReachedHost host, boolean isTaken) {
     requireNoOther(host, isTaken, files.address());
-    script(
-        host,
-        "install",
-        "keepalived cannot be installed",
-        "check that it can reach its package repositories: ssh %s apk update"
-            .formatted(host.login()));
+    installKeepalived(host);
     NodeFile settings = AddressFiles.settings(files.address());
     String earlierCheck = host.read(SharedAddress.CHECK);
     host.receive(
@@ -173,6 +168,15 @@ public record ShareK3sAddress(UpContext context, Optional<Content> typed) implem
           "look for a `tls-san` in /etc/rancher/k3s/config.yaml.d there that replaces the one in "
               + settings.path().name());
     }
+  }
+
+  static void installKeepalived(ReachedHost host) {
+    script(
+        host,
+        "install",
+        "keepalived cannot be installed",
+        "check that it can reach its package repositories: ssh %s apk update"
+            .formatted(host.login()));
   }
 
   private static int check(ReachedHost host) {

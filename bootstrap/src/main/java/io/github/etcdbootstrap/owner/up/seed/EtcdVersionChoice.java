@@ -5,6 +5,7 @@ import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.EtcdVersion;
 import io.github.etcdbootstrap.core.release.PinnedReleases;
+import io.github.etcdbootstrap.core.seed.ClusterFile;
 import io.github.etcdbootstrap.owner.seed.VersionChoice;
 import io.github.etcdbootstrap.owner.up.host.EtcdDownloads;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
@@ -33,10 +34,26 @@ public record EtcdVersionChoice(UpSeed seed, Optional<EtcdVersion> typed) {
   public SeedChanges changesFor(UpgradePath path, SeedChanges before) {
     Optional<VersionChoice> wanted = wanted(before);
     Optional<VersionChoice> step =
-        path.steps().stream()
-            .findFirst()
-            .map(v -> v.equals(path.wanted()) ? wanted.orElseThrow() : new VersionChoice(v));
+        path.steps().stream().findFirst().map(version -> choice(version, before));
     return before.withVersions(wanted, step.or(() -> before.version().flatMap(any -> wanted)));
+  }
+
+  private VersionChoice choice(EtcdVersion step, SeedChanges changes) {
+    return wanted(changes)
+        .filter(goal -> goal.version().equals(step))
+        .orElse(new VersionChoice(step));
+  }
+
+  /** Returns the inventory as it will be at each step; none without a seed. */
+  public List<ClusterSpec> inventoriesAlong(UpgradePath path, SeedChanges changes) {
+    Optional<Content> text = seed.folder().read(ClusterSpec.FILE);
+    if (text.isEmpty()) {
+      return List.of();
+    }
+    String file = seed.inventoryFile();
+    return path.steps().stream()
+        .map(step -> ClusterFile.read(file, choice(step, changes).applyTo(file, text.get())))
+        .toList();
   }
 
   /** Returns the version in the inventory, unless the owner has typed another one. */

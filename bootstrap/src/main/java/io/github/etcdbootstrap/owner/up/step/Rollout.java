@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.owner.up.step;
 
 import io.github.etcdbootstrap.core.host.OutputListener;
 import io.github.etcdbootstrap.core.model.ClusterSpec;
+import io.github.etcdbootstrap.core.model.EtcdVersion;
 import io.github.etcdbootstrap.core.model.NodeFile;
 import io.github.etcdbootstrap.core.port.Clock;
 import io.github.etcdbootstrap.core.port.ExitCode;
@@ -48,6 +49,7 @@ public final class Rollout {
   private final Clock clock;
   private final Progress progress;
   private volatile boolean hasApplied;
+  private Optional<EtcdVersion> version = Optional.empty();
   private List<String> applyCommand = List.of("apply");
 
   /** Returns etcd's tarball if a host has failed because it could not download it again. */
@@ -98,6 +100,7 @@ public final class Rollout {
             context.view());
     rollout.missingRelease = failed -> context.downloads().forRepair(failed, spec);
     rollout.missingFiles = host -> context.files(host, spec).missing();
+    rollout.version = Optional.of(spec.version());
     return rollout;
   }
 
@@ -268,8 +271,12 @@ public final class Rollout {
     return result;
   }
 
-  private static String work(HostReport before) {
-    if (before.isHealthy()) {
+  private String work(HostReport before) {
+    Optional<EtcdVersion> ran = before.etcd().version();
+    if (version.isPresent() && ran.isPresent() && !ran.equals(version)) {
+      return (ran.get().compareTo(version.get()) < 0 ? "upgraded etcd to " : "downgraded etcd to ")
+          + version.get();
+    } else if (before.isHealthy()) {
       return "updated etcd's files";
     }
     return before.tokens().isEmpty() ? "set up etcd" : "repaired etcd";

@@ -69,6 +69,9 @@ public final class ModelFleet implements Clock {
   /** The host keys that the owner's ssh knows, by address. */
   public final Map<String, Set<String>> knownHosts = new HashMap<>();
 
+  /** The versions of etcd that the owner's machine cannot download. */
+  public List<String> missingReleases = List.of();
+
   /** The build of this program that the owner runs. */
   public BootFiles program = PROGRAM;
 

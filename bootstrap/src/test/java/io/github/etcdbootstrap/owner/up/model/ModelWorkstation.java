@@ -145,7 +145,12 @@ final class ModelWorkstation implements Workstation, RemoteHosts, ModelFleet.Obs
 
   @Override
   public EtcdDownloads.Source releases(OwnersFolder seed) {
-    return (name, spec, architecture) -> Content.of(name);
+    return (name, spec, architecture) -> {
+      if (fleet.missingReleases.contains(spec.version().toString())) {
+        throw new HostFailure("cannot download " + name, "check the network");
+      }
+      return Content.of(name);
+    };
   }
 
   /** The judge looks at the Pis themselves, so nothing depends on this verdict. */
