@@ -75,6 +75,7 @@ public enum SeedFile {
   SSH_IDENTITIES("ssh-identities", Reach.OWNER, Access.ALL, OnConflict.NONE),
   KNOWN_HOSTS("known_hosts", Reach.OWNER, Access.ALL, OnConflict.NONE),
   ETCDCTL_ENV("etcdctl.env", Reach.OWNER, Access.ALL, OnConflict.NONE),
+  UNFINISHED_SETUP("unfinished-setup", Reach.OWNER, Access.ALL, OnConflict.NONE),
   FIRST_MESSAGE("first-message", Reach.OWNER, Access.ALL, OnConflict.NONE);
 
   /** The machines that get a file. */

@@ -10,6 +10,7 @@ import io.github.etcdbootstrap.core.status.Finding;
 import io.github.etcdbootstrap.core.status.Finding.Severity;
 import io.github.etcdbootstrap.core.status.FindingKind;
 import io.github.etcdbootstrap.core.status.Overview;
+import io.github.etcdbootstrap.core.status.UnfinishedSetup;
 import io.github.etcdbootstrap.core.status.Vitals;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Enumeration;
@@ -30,11 +31,13 @@ final class Verdict {
   /** A file that is in the seed from the start of a job until its end. */
   private record Job(String file, String text) {}
 
+  private static final Job RESTORE =
+      new Job(Seed.SNAPSHOTS + "/restore.yml", "a restore is not finished");
   private static final List<Job> JOBS =
       List.of(
           new Job(
               "stolen/stolen.yml", "a lockout is not finished, so the stolen keys may still work"),
-          new Job(Seed.SNAPSHOTS + "/restore.yml", "a restore is not finished"),
+          RESTORE,
           new Job(Seed.NEXT + "/" + CertificateFiles.CA, "the change to a new CA is not finished"));
 
   private final Session session;
@@ -81,8 +84,8 @@ final class Verdict {
     List<Finding> findings =
         Stream.of(
                 failedDisks(impact),
-                new EtcdFindings(session, answers.members(), pis, spares, commands).all(),
                 unfinishedJobs(),
+                new EtcdFindings(session, answers.members(), pis, spares, commands).all(),
                 k3s(impact, files),
                 certificates.findings(),
                 new PiFindings(pis, files, now, commands).all(),
@@ -108,16 +111,28 @@ final class Verdict {
     return disks;
   }
 
-  /** Names the jobs that the seed lists as begun. The next `up` continues each of them. */
+  /** Names the jobs that the seed lists as begun. */
   private List<Finding> unfinishedJobs() {
-    return JOBS.stream()
-        .filter(job -> session.world().seed().read(job.file).isPresent())
-        .map(
-            job ->
-                new Finding(
-                        FindingKind.JOB, Severity.WARNING, job.text, commands.of(ReaderRemedy.UP))
-                    .about(job.file))
-        .toList();
+    Seed seed = session.world().seed();
+    List<Finding> findings = new ArrayList<>();
+    for (Job job : JOBS) {
+      if (seed.read(job.file).isPresent()) {
+        // A restore stops all members on purpose.
+        boolean explainsOutage = job.equals(RESTORE) && !answers.members().hasMajority();
+        findings.add(
+            new Finding(
+                    FindingKind.JOB,
+                    explainsOutage ? Severity.OUTAGE : Severity.WARNING,
+                    job.text,
+                    commands.of(ReaderRemedy.UP))
+                .about(job.file));
+      }
+    }
+    UnfinishedSetup setup = UnfinishedSetup.in(seed);
+    if (!setup.isEmpty()) {
+      findings.add(setup.finding(seed, commands));
+    }
+    return findings;
   }
 
   private List<Finding> k3s(Impact impact, FileCheck files) {

@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.owner.up;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.status.Finding;
 import io.github.etcdbootstrap.core.status.OverviewScreen;
+import io.github.etcdbootstrap.core.status.UnfinishedSetup;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Enumeration;
 import io.github.etcdbootstrap.owner.up.host.FinalMemberStates;
@@ -159,6 +160,9 @@ record ShowSummary(UpContext context, List<Job> jobs, Supplier<OverviewScreen> s
 
   private List<String> suggestionsForK3s(Fleet fleet) {
     SuggestedCommand next = context.next();
+    if (!UnfinishedSetup.in(context.seed().folder().asSeed()).isEmpty()) {
+      return List.of();
+    }
     K3sNodes nodes = fleet.nodes();
     if (fleet.hosts().stream().allMatch(host -> nodes.server(host).isEmpty())) {
       return List.of("install K3s:                 " + next.with("--k3s"));

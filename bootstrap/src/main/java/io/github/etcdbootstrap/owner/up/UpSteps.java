@@ -58,6 +58,7 @@ import io.github.etcdbootstrap.owner.up.k3s.RepairAgentToken;
 import io.github.etcdbootstrap.owner.up.k3s.ReportK3sNeeds;
 import io.github.etcdbootstrap.owner.up.k3s.ReserveMemory;
 import io.github.etcdbootstrap.owner.up.k3s.SaveK3sAddress;
+import io.github.etcdbootstrap.owner.up.k3s.SetupRecord;
 import io.github.etcdbootstrap.owner.up.k3s.ShareK3sAddress;
 import io.github.etcdbootstrap.owner.up.k3s.ShareRegistries;
 import io.github.etcdbootstrap.owner.up.k3s.UndoK3sTrials;
@@ -162,6 +163,7 @@ record UpSteps(
             new AdoptSpareCards(
                 context, options.edits().spare(), lockout.flatMap(Job.LockoutJob::stolen)),
             new AskAboutK3s(context, k3s(), options.agents(), /* isBeforeAlpine= */ true),
+            setup()::beforeAlpine,
             new InstallAlpine(alpine, MEMBER),
             new DropOutdatedRestore(restore)),
         Stage.essential(
@@ -205,7 +207,8 @@ record UpSteps(
             new SaveK3sAddress(seed(), options.edits().k3sAddress()),
             new SaveAlertAddress(seed(), options.edits().alert()),
             new SaveVolumeSettings(seed().folder(), options.edits().volumeCopies()),
-            new UpdateSeed(context)),
+            new UpdateSeed(context),
+            setup()::begin),
         Stage.essential(new RestoreSettings(context, MEMBER)).when(Fleet::isFirstPass),
         Stage.essential(
             new RestoreOnFirstHost(context),
@@ -394,6 +397,7 @@ record UpSteps(
             Subject.OTHER,
             "checking the seed's files for K3s",
             new NameWrongK3sFiles(seed().folder(), !options.jobs().isEmpty(), view())),
+        Stage.of(Subject.OTHER, "checking the installation of K3s", setup()::end),
         Stage.essential(new ShowSummary(context, options.jobs(), status)));
   }
 
@@ -424,6 +428,10 @@ record UpSteps(
     return options
         .job(Job.ShutdownJob.class)
         .map(job -> new ShutDownCluster(context, job.grace(), options.yes()));
+  }
+
+  private SetupRecord setup() {
+    return new SetupRecord(context, k3s());
   }
 
   private UpSeed seed() {

@@ -4,6 +4,7 @@ import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.MessageText;
 import io.github.etcdbootstrap.core.port.Refusal;
+import io.github.etcdbootstrap.core.status.UnfinishedSetup;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.owner.up.gate.ErasePermit;
 import io.github.etcdbootstrap.owner.up.gate.MemberGate;
@@ -52,6 +53,7 @@ public record RemoveCluster(UpContext hosts) implements FleetStep {
         .hosts()
         .forEach(agent -> new AgentList(hosts.seed().folder()).remove(agent.destination()));
     String cluster = spec().cluster();
+    hosts.seed().folder().remove(UnfinishedSetup.FILE);
     hosts.seed().giveUpCluster();
     hosts
         .view()

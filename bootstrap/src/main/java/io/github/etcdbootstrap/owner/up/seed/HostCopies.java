@@ -111,6 +111,7 @@ final class HostCopies {
           SSH_IDENTITIES,
           KNOWN_HOSTS,
           ETCDCTL_ENV,
+          UNFINISHED_SETUP,
           FIRST_MESSAGE ->
           NOT_PARSED;
     };
