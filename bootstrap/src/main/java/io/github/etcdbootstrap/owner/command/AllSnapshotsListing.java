@@ -33,7 +33,7 @@ public record AllSnapshotsListing(AllSnapshots all) implements SnapshotCommand.L
         TimeFormat.date(snapshot.taken()),
         MembersTable.size(snapshot.bytes()),
         snapshot.hasToken() ? "yes" : "",
-        String.join(", ", kept.places()) + (kept.givenUp() ? " (given-up cluster)" : ""));
+        String.join(", ", kept.places()) + (kept.givenUp() ? " (before a restore or reset)" : ""));
   }
 
   @Override

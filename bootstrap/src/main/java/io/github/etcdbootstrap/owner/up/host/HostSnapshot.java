@@ -117,9 +117,25 @@ public record HostSnapshot(
         .sorted(
             Comparator.comparing(ofCluster)
                 .thenComparing(HostSnapshot::birth)
-                .thenComparing(oldestDataFirst(now))
+                .thenComparingLong(one -> one.likelyRevision(all, now))
+                .thenComparing(one -> one.plausibleTime(now))
                 .reversed())
         .toList();
+  }
+
+  /**
+   * Cron notes the revision of some snapshots only later. Their data is as new as any that was
+   * saved before.
+   */
+  private long likelyRevision(List<HostSnapshot> all, Instant now) {
+    if (!revision.isEmpty()) {
+      return revisionNumber();
+    }
+    return all.stream()
+        .filter(other -> other.birth.equals(birth) && other.taken().isBefore(plausibleTime(now)))
+        .mapToLong(HostSnapshot::revisionNumber)
+        .max()
+        .orElse(-1);
   }
 
   /** Returns true if its data is of this cluster, and newer than a member with this revision. */

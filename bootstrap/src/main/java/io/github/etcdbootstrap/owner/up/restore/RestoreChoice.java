@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.owner.up.restore;
 
 import io.github.etcdbootstrap.core.model.FileNameTime;
 import io.github.etcdbootstrap.core.port.Folder;
+import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.text.Age;
@@ -23,7 +24,7 @@ import java.util.stream.Stream;
 
 /**
  * Chooses the data to restore. If the owner names no file, that is the data of a remaining host, or
- * the newest local snapshot if that is newer: a host may have been off for a long time.
+ * the newest snapshot if that is newer: a host may have been off for a long time.
  *
  * @param work the folder on this machine into which a file is unpacked
  */
@@ -75,9 +76,11 @@ public record RestoreChoice(
         .orElseThrow();
   }
 
-  /** Returns true if there is a snapshot here or data on a host. */
+  /** Returns true if there is a snapshot, or data on a host. */
   boolean hasAny(List<ReachedHost> hosts) {
-    return newest().isPresent() || hosts.stream().anyMatch(RestoreChoice::hasData);
+    return newest().isPresent()
+        || !here.newerOn(hosts, now).isEmpty()
+        || hosts.stream().anyMatch(RestoreChoice::hasData);
   }
 
   Optional<HostSnapshot> newest() {
@@ -90,10 +93,32 @@ public record RestoreChoice(
    * @throws BadInput if there is no such data, or no cluster can start from it
    */
   Source of(Optional<String> file, List<ReachedHost> hosts) {
-    if (file.isEmpty() && !runs(hosts) && hasNewestData(furthest(hosts))) {
+    return file.isPresent() ? named(file.get(), hosts) : newestData(hosts);
+  }
+
+  /**
+   * A run has usually copied the newest backup here by now. A plan has not, and must choose the
+   * same.
+   */
+  private Source newestData(List<ReachedHost> hosts) {
+    for (SeedSnapshots.RemoteSnapshot remote : here.newerOn(hosts, now)) {
+      if (isOwnDataNewer(hosts, Optional.of(remote.snapshot()))) {
+        break;
+      }
+      try {
+        return fetched(remote.host(), remote.snapshot().file());
+      } catch (HostFailure | BadInput e) {
+        // It is damaged or cannot be read, so the next one counts.
+        work.remove(PendingRestore.FETCHED);
+      }
+    }
+    if (isOwnDataNewer(hosts, newest())) {
       return new Source(furthest(hosts).name(), true, Optional.empty(), Optional.empty());
     }
-    String chosen = file.orElseGet(this::newestFile);
+    return named(newestFile(), hosts);
+  }
+
+  private Source named(String chosen, List<ReachedHost> hosts) {
     Optional<Source> local = onThisMachine(chosen);
     if (local.isPresent()) {
       return local.get();
@@ -106,7 +131,8 @@ public record RestoreChoice(
     throw new BadInput(
         SafeText.text(chosen) + ": there is no such file here or on a host",
         (chosen.contains("://") ? "this is a URL: download the file first; or " : "")
-            + "list the snapshots: etcd-bootstrap snapshot list");
+            + "list the snapshots: "
+            + next.command("snapshot list"));
   }
 
   /**
@@ -122,14 +148,16 @@ public record RestoreChoice(
         .map(read -> new Source(file, false, read.date(), Optional.of(read)));
   }
 
-  private static String nameOf(String path) {
+  static String nameOf(String path) {
     return path.replaceFirst(".*/(?=.)", "");
   }
 
-  private boolean hasNewestData(ReachedHost host) {
+  private boolean isOwnDataNewer(List<ReachedHost> hosts, Optional<HostSnapshot> snapshot) {
+    ReachedHost host = furthest(hosts);
     long revision = host.report().etcd().revision();
-    return hasData(host)
-        && newest().filter(s -> s.isNewerThan(here.clusterToken(), revision)).isEmpty();
+    return !runs(hosts)
+        && hasData(host)
+        && snapshot.filter(s -> s.isNewerThan(here.clusterToken(), revision)).isEmpty();
   }
 
   /** Copies a snapshot from a host, which keeps more of them than this machine does. */

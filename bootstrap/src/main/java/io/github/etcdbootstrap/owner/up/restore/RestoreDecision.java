@@ -22,6 +22,7 @@ import io.github.etcdbootstrap.owner.up.seed.UpSeed;
 import io.github.etcdbootstrap.owner.up.step.Changes;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -195,7 +196,23 @@ public final class RestoreDecision {
     SeedChanges confirmed = data.changes().withRestored(Optional.of(restored));
     return Changes.found(fleet.with(confirmed))
         .thenRun(() -> confirm(question, yes))
-        .describedAs(List.of(question.description()));
+        .describedAs(plan(question, source, hosts));
+  }
+
+  /** Names the snapshot in the command, since cron may save a newer one before that is typed. */
+  private List<String> plan(
+      RestorePrompt question, RestoreChoice.Source source, List<ReachedHost> hosts) {
+    List<String> lines = new ArrayList<>(List.of(question.description()));
+    if (file().isEmpty() && !source.own()) {
+      lines.add(
+          "To restore exactly this snapshot: "
+              + next.of(new RestoreJob(Optional.of(RestoreChoice.nameOf(source.from())), gone())));
+    }
+    if (!isFirst(hosts)) {
+      lines.add(
+          "stop K3s and etcd on all members, restore the data on one, and let the others join it");
+    }
+    return lines;
   }
 
   /** Names the voters that do not answer, and refuses if one runs that this run cannot stop. */

@@ -143,7 +143,8 @@ public record SeedSnapshots(OwnersFolder seed) {
     return token(encrypted).map(here -> here.text().strip()).orElse(own);
   }
 
-  private record RemoteSnapshot(ReachedHost host, HostSnapshot snapshot) {
+  /** A snapshot on a host. */
+  public record RemoteSnapshot(ReachedHost host, HostSnapshot snapshot) {
     String read(String end) {
       return host.read(Layout.SNAPSHOTS.child(snapshot.stem() + end));
     }
@@ -177,6 +178,20 @@ public record SeedSnapshots(OwnersFolder seed) {
       }
       progress.idle(remote.host.destination(), "reached");
     }
+  }
+
+  /** Returns the backups on the hosts that come before all sound ones here, the newest first. */
+  public List<RemoteSnapshot> newerOn(List<ReachedHost> hosts, Instant now) {
+    Optional<HostSnapshot> local = newest(now).filter(HostSnapshot::isBackup);
+    List<RemoteSnapshot> remote = backupsOn(hosts);
+    List<HostSnapshot> all =
+        Stream.concat(local.stream(), remote.stream().map(RemoteSnapshot::snapshot))
+            .distinct()
+            .toList();
+    return HostSnapshot.newestFirst(all, clusterToken(), now).stream()
+        .takeWhile(one -> local.isEmpty() || !one.stem().equals(local.get().stem()))
+        .flatMap(one -> remote.stream().filter(copy -> copy.snapshot.equals(one)))
+        .toList();
   }
 
   /** Names the backups that {@link #fetchNewest} would copy. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.owner.up.host.HostSnapshot;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.model.ModelFleets;
 import io.github.etcdbootstrap.owner.up.model.ModelPi;
@@ -66,5 +67,16 @@ class AllSnapshotsTest {
             "scheduled-20270131T040000Z 2000 true false [x-k3s-m-1, here]",
             "saved-20270131T090000Z 3000 true false [x-k3s-m-2]",
             "scheduled-20360131T040000Z 1000 true true [x-k3s-m-1]");
+  }
+
+  @Test
+  void oneWithoutARevisionIsListedByItsTime() {
+    List<HostSnapshot> newestFirst =
+        List.of(
+            new HostSnapshot("scheduled-20261231T141700Z", "90", "k3s-1", 1, false),
+            new HostSnapshot("snapshot-20261231T141000Z", "", "k3s-1", 1, false),
+            new HostSnapshot("scheduled-20261231T140600Z", "50", "k3s-1", 1, false));
+
+    assertThat(HostSnapshot.newestFirst(newestFirst, "k3s-1", NOW)).isEqualTo(newestFirst);
   }
 }
