@@ -15,7 +15,6 @@ import io.github.etcdbootstrap.owner.up.host.HostResult;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.host.StepFailure;
-import io.github.etcdbootstrap.owner.up.seed.PreflightResult;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
 import io.github.etcdbootstrap.owner.up.step.Changes;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
@@ -23,8 +22,10 @@ import io.github.etcdbootstrap.owner.up.step.FleetStep;
 import io.github.etcdbootstrap.owner.up.step.MisplacedMember;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Ends the run before its first change if the seed does not fit the running cluster.
@@ -56,7 +57,11 @@ public record CompareSeed(UpContext context, List<FleetStep> shutdown) implement
         hosts.stream().filter(host -> !host.report().tokens().isEmpty()).toList();
     boolean knowsAny =
         born.stream()
-            .anyMatch(host -> PreflightResult.otherClusters(List.of(host), seed).isEmpty());
+            .flatMap(
+                host ->
+                    Stream.concat(
+                        host.report().tokens().stream(), host.report().givenUpTokens().stream()))
+            .anyMatch(seed::knows);
     Optional<Content> client = seed.folder().read(CertificateFiles.CLIENT);
     if (knowsAny || client.isEmpty()) {
       return;
@@ -70,6 +75,7 @@ public record CompareSeed(UpContext context, List<FleetStep> shutdown) implement
             .ifPresent(foreign::add);
       }
     }
+    foreign.sort(Comparator.comparing(context.members()::indexOf));
     if (!foreign.isEmpty()) {
       throw new BadInput(List.of(context.comparison().ofAuthority(foreign).asProblem()));
     }

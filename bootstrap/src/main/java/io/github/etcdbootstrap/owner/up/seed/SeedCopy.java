@@ -8,7 +8,6 @@ import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.pki.CertificateWithKey;
 import io.github.etcdbootstrap.core.port.SeedFile;
 import io.github.etcdbootstrap.core.seed.ClusterFile;
-import io.github.etcdbootstrap.core.text.Parse;
 import io.github.etcdbootstrap.owner.up.host.SeedRevision;
 import java.util.ArrayList;
 import java.util.List;
@@ -123,11 +122,6 @@ record SeedCopy(String place, SeedRevision revision, Map<String, Content> files,
 
   ClusterSpec spec() {
     return ClusterFile.read(place + ": " + ClusterSpec.FILE, files.get(ClusterSpec.FILE));
-  }
-
-  boolean namesOtherCluster(SeedCopy other) {
-    Optional<ClusterSpec> own = isWhole() ? Parse.unlessBad(this::spec) : Optional.empty();
-    return own.isPresent() && !own.get().cluster().equals(other.spec().cluster());
   }
 
   /** Returns true if a file that all hosts have in common has changed since its revision. */

@@ -13,6 +13,7 @@ import io.github.etcdbootstrap.core.port.SeedFile;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.seed.SeedKeys;
 import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.core.text.Parse;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.host.SeedRevision;
 import io.github.etcdbootstrap.owner.up.ssh.HostTasks;
@@ -51,15 +52,25 @@ public record SeedSync(OwnersFolder folder) {
         withCopy.stream().anyMatch(host -> hasOther(here, host)) ? withCopy : List.of();
     List<SeedCopy> copies =
         HostTasks.map(asked, host -> SeedCopy.onHost(host.label(), host.seedFiles()));
-    if (here.hasOnlySettings() && copies.stream().allMatch(copy -> copy.namesOtherCluster(here))) {
-      asked = List.of();
-      copies = List.of();
+    if (here.hasOnlySettings()) {
+      copies.forEach(copy -> requireSameName(here, copy));
     }
     boolean lacksBirth =
         !isBorn() && asked.stream().anyMatch(host -> host.report().birth().isPresent());
     SeedMerge.Merged merged =
         SeedMerge.of(here, copies, ClusterAnswers.of(hosts), new ReplacedFiles(folder)::versionsOf);
     return new NewerSeed(here, merged, asked, copies, lacksBirth);
+  }
+
+  /** A new cluster.yml with a wrong address must not take the seed of another cluster. */
+  private static void requireSameName(SeedCopy here, SeedCopy copy) {
+    Optional<ClusterSpec> theirs = copy.isWhole() ? Parse.unlessBad(copy::spec) : Optional.empty();
+    if (theirs.isPresent() && !theirs.get().cluster().equals(here.spec().cluster())) {
+      throw new BadInput(
+          "%s belongs to another cluster (%s) than the cluster.yml in %s"
+              .formatted(copy.place(), theirs.get().cluster(), here.place()),
+          "correct `cluster` or the addresses in that file");
+    }
   }
 
   private boolean isThere() {

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.owner.up.fleet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.core.model.Birth;
 import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.port.Folder;
@@ -106,5 +107,14 @@ class CompareSeedTest {
         .says("this seed has another CA than the cluster", "up root@192.168.7.11");
 
     assertThat(pis()).isEqualTo(before);
+  }
+
+  @Test
+  void aSecondSeedWithoutABirthDoesNotAdoptTheCluster() {
+    Optional<Content> inventory = fleet.seed().read(ClusterSpec.FILE);
+    fleet.onMachine(2).maker(fleet).make(inventory);
+    fleet.seed().remove(Birth.FILE);
+
+    fleet.type("up").expect(2).says("this seed has another CA than the cluster");
   }
 }

@@ -45,7 +45,7 @@ class SeedFromGitTest {
     cloneWith(older);
     fleet.seed().replace(Seed.TEMPLATE, Content.of("snapshot-count: 5\n"), Folder.Access.ALL);
     String[] differences = {
-      "etcd.version is 3.5.2 here, and 3.5.33 on the Pis",
+      "etcd.version is \"3.5.2\" here, and \"3.5.33\" on the Pis",
       "members.x-k3s-m-5",
       "conf.yml.in differs"
     };
