@@ -109,7 +109,8 @@ record DiskSpace(Facts facts, Map<HostPath, RequiredSpace> needs) {
         facts.data().mount().point().equals(mount.point())
             ? facts.data().movedAside().stream().map(aside -> Shell.quote(aside.value())).toList()
             : List.of();
-    String remedy = "make room there, or mount a larger disk, then run again";
+    String remedy =
+        "make room there, grow it to the size of its card, or mount a larger disk, then run again";
     return asides.isEmpty()
         ? remedy
         : Remedy.here(remedy + "; if it is not needed: ", "rm -r " + String.join(" ", asides));

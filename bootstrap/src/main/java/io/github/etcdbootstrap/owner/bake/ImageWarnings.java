@@ -3,12 +3,18 @@ package io.github.etcdbootstrap.owner.bake;
 import io.github.etcdbootstrap.core.model.ChronySettings;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.port.Host;
+import io.github.etcdbootstrap.core.port.Layout;
+import io.github.etcdbootstrap.core.port.MessageText;
 import io.github.etcdbootstrap.core.text.SafeText;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
-/** Finds the owner's settings on a card that `bake` leaves alone, although they may do harm. */
+/** Finds what `bake` leaves alone on a card, although it may do harm. */
 public final class ImageWarnings {
+  /** etcd's log, and the small files that the first run writes. */
+  private static final long ROOM_FOR_FIRST_BOOT = Layout.ROOM_FOR_WAL + (1 << 20);
+
   private ImageWarnings() {}
 
   public static List<String> of(ImageSession session) {
@@ -17,6 +23,7 @@ public final class ImageWarnings {
     ChronySettings.read(file -> image.look(file).content().map(Content::text))
         .warning()
         .ifPresent(warnings::add);
+    tooSmall(image.mount(session.config().dataDir())).ifPresent(warnings::add);
     if (!session.request().isNamed()) {
       ImageAddresses addresses = new ImageAddresses(image);
       session.config().members().stream()
@@ -26,6 +33,20 @@ public final class ImageWarnings {
           .ifPresent(warnings::add);
     }
     return warnings;
+  }
+
+  /** An image is often built only a little larger than its files. */
+  static Optional<String> tooSmall(Host.Mount disk) {
+    if (disk.freeBytes() >= ROOM_FOR_FIRST_BOOT) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "the file system at %s of this card is too small for the first boot: %s\n%s"
+            .formatted(
+                disk.point(),
+                disk.describeShortage(ROOM_FOR_FIRST_BOOT),
+                MessageText.toDo(
+                    "grow it to the size of the card, unless the first boot does that, or mounts another disk for etcd; see docs/bake.md")));
   }
 
   private static String ofFixedAddress(ImageAddresses.Fixed fixed) {
