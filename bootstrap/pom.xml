@@ -208,6 +208,23 @@
               </target>
             </configuration>
           </execution>
+          <!-- For the logs. Without Git, the commit is unknown. -->
+          <execution>
+            <id>commit</id>
+            <phase>process-resources</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <exec executable="git" dir="${project.basedir}/.." outputproperty="commit" errorproperty="no.commit"
+                      failifexecutionfails="false">
+                  <arg line="--git-dir=.git rev-parse --short=12 HEAD"/>
+                </exec>
+                <echo file="${project.build.outputDirectory}/commit" message="${commit}"/>
+              </target>
+            </configuration>
+          </execution>
           <!-- For test-fixtures/simulate. The JAR will not do: it lacks what only the tests use. -->
           <execution>
             <id>test-classpath</id>

@@ -68,6 +68,7 @@ class ContentJarTest {
             "META-INF/MANIFEST.MF",
             "META-INF/NOTICE",
             "built",
+            "commit",
             "conf/conf.yml.in",
             "conf/etcd-checksums.csv",
             "conf/cluster.example.yml",

@@ -7,6 +7,7 @@ import io.github.etcdbootstrap.core.text.Shell;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
@@ -52,6 +53,9 @@ public final class CommonOptions {
   public List<String> typed = List.of();
 
   private final List<IntConsumer> atExit = new CopyOnWriteArrayList<>();
+
+  /** Takes the message of an exception that ends the command. */
+  public Consumer<String> failureLog = message -> {};
 
   /** Adds an action that gets the exit code, after the command has printed all. */
   public void atExit(IntConsumer action) {

@@ -92,7 +92,7 @@ public class Console extends StatusLine implements Report, AutoCloseable {
   }
 
   /** Prints a message of another kind on standard error. */
-  public final void tell(Message.Kind kind, CharSequence text) {
+  public void tell(Message.Kind kind, CharSequence text) {
     clear();
     err.print(kind, Remedy.of(text).then("\n"));
   }
@@ -111,12 +111,6 @@ public class Console extends StatusLine implements Report, AutoCloseable {
   public void tell(String kind, Refusal refusal) {
     clear();
     print(err, painted("red,bold", kind), refusal);
-  }
-
-  /** Prints a refusal that does not end the command. */
-  public void warn(Refusal refusal) {
-    clear();
-    print(err, painted("yellow", "warning:"), refusal);
   }
 
   private static void print(MessageStream to, String kind, Refusal refusal) {

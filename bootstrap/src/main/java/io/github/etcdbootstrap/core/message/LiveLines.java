@@ -5,6 +5,7 @@ import io.github.etcdbootstrap.core.text.Terminal;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -21,6 +22,7 @@ public class LiveLines {
   private final PrintStream out;
   private final boolean terminal;
   private List<String> lines = List.of();
+  private Consumer<String> log = line -> {};
   private int drawn;
   private int questions;
   private boolean closed;
@@ -51,9 +53,20 @@ public class LiveLines {
     return terminal;
   }
 
+  /** Passes each further line that stays to a log. */
+  public final synchronized void logTo(Consumer<String> receiver) {
+    log = receiver;
+  }
+
+  /** Logs something that a terminal shows only for a while. */
+  protected final synchronized void logOnly(String line) {
+    log.accept(line);
+  }
+
   /** Prints a line that stays, above the lines that change. */
   public final synchronized void say(String line) {
     if (!closed) {
+      log.accept(line);
       erase();
       out.println(line);
       draw();

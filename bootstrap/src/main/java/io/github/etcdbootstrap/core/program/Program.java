@@ -269,6 +269,13 @@ public final class Program {
     return "etcd-bootstrap " + (version == null ? "(unpacked)" : version);
   }
 
+  /** Returns the version with the commit that it was built from. */
+  public static String build() {
+    String commit = resource("/commit").text().strip();
+    return "%s (commit %s)"
+        .formatted(version(), commit.matches("\\p{XDigit}+") ? commit : "unknown");
+  }
+
   /** Returns the absolute path of a file that was named on the command line. */
   public static String absolute(String file) {
     return Path.of(file).toAbsolutePath().normalize().toString();

@@ -158,7 +158,9 @@ public final class ApplyCommand extends MemberCommand implements Callable<Intege
     }
 
     private void name(List<UnlistedMember> unlisted) {
-      unlisted.forEach(member -> console.log.note(member.cause()));
+      if (console.isForUp()) {
+        unlisted.forEach(member -> console.log.note(member.cause()));
+      }
       console.unlisted(session, unlisted, seedArgument);
     }
 
@@ -302,7 +304,7 @@ public final class ApplyCommand extends MemberCommand implements Callable<Intege
         console.tell(Message.Kind.ADVICE, MessageText.footer(recovery).stripTrailing());
       }
       if (unattended) {
-        console.log.note(outage.words());
+
         return ExitCode.OK;
       }
       console.log.failed(outage.words());

@@ -33,6 +33,7 @@ import io.github.etcdbootstrap.member.quorum.AlarmAdvice;
 import io.github.etcdbootstrap.member.wiring.RunLog;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Prints what a command finds and does on a member's host. */
@@ -40,11 +41,23 @@ public class MemberConsole extends Console {
   /** The place of the seed in docs/each-pi.md. */
   private static final String USUAL_SEED = "/media/usb/seed";
 
+  private static final Set<Message.Kind> LOGGED =
+      Set.of(Message.Kind.PROBLEM, Message.Kind.WARNING, Message.Kind.ADVICE);
+
   /** The host's log of runs; null if this run does not change the host. */
   RunLog log;
 
   public MemberConsole(boolean colors) {
     super(colors);
+  }
+
+  /** The host's log gets each problem and warning with its remedy. */
+  @Override
+  public void tell(Message.Kind kind, CharSequence text) {
+    super.tell(kind, text);
+    if (log != null && LOGGED.contains(kind)) {
+      log.noteOnce(text.toString().replaceAll("\\e\\[[0-9;]*m", ""));
+    }
   }
 
   /** Prints the result of a run, and writes it to the host's log. */
@@ -185,7 +198,10 @@ public class MemberConsole extends Console {
   /** Prints the alarms with their steps, and returns false if there are none. */
   boolean alarms(Session session, List<MemberStatus> statuses) {
     Optional<Refusal> alarms = AlarmAdvice.refusal(statuses);
-    alarms.ifPresent(cause -> warn(cause.withRemedies(List.of())));
+    if (alarms.isPresent()) {
+      tell(painted("yellow", "warning:") + " " + alarms.get().reason());
+      alarms.get().evidence().forEach(seen -> tell(MessageText.evidence(seen)));
+    }
     for (Remedy step : session.alarmSteps(statuses, session.commands())) {
       tell(Message.Kind.ADVICE, step.between(MessageText.TO_DO, ""));
     }

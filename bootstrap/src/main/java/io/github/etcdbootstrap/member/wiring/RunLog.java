@@ -14,8 +14,10 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.URI;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -33,6 +35,7 @@ public final class RunLog implements Report {
   private final Clock clock;
   private final BiConsumer<List<String>, Boolean> log;
   private final List<String> unwritten = new ArrayList<>();
+  private final Set<String> noted = new HashSet<>();
   private boolean isWorthLogging;
   private boolean hasChanges;
   private boolean hasFailed;
@@ -47,7 +50,7 @@ public final class RunLog implements Report {
     this.shown = shown;
     this.clock = clock;
     this.log = log;
-    note(Program.version() + ": " + command);
+    note(Program.build() + ": " + command);
   }
 
   /** Runs a command, and logs the exception if there is one. */
@@ -56,7 +59,7 @@ public final class RunLog implements Report {
       return run.get();
     } catch (RuntimeException e) {
       isWorthLogging |= !(e instanceof BadInput);
-      note(message(e));
+      note(fullMessage(e));
       throw e;
     }
   }
@@ -133,12 +136,18 @@ public final class RunLog implements Report {
 
   public void failed(String why) {
     isWorthLogging = true;
-    note("error: " + why);
+    noteOnce("error: " + why);
+  }
+
+  /** Notes a message that may have reached the log in another way. */
+  public void noteOnce(String text) {
+    note(noted.contains(text) ? "" : text);
   }
 
   public void note(String text) {
+    noted.add(text);
     text.lines().forEach(line -> unwritten.add(clock.now() + " " + line));
-    if (!isWorthLogging || hasFailed) {
+    if (!isWorthLogging || hasFailed || unwritten.isEmpty()) {
       return;
     }
     try {

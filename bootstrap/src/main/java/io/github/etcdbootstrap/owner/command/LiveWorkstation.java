@@ -13,6 +13,8 @@ import io.github.etcdbootstrap.owner.up.seed.SshProbe;
 import io.github.etcdbootstrap.owner.up.ssh.CallLog;
 import io.github.etcdbootstrap.owner.up.ssh.RemoteHosts;
 import io.github.etcdbootstrap.owner.up.ssh.Ssh;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -21,6 +23,7 @@ final class LiveWorkstation implements Workstation, AutoCloseable {
   private final CommonOptions options;
   private final Clock clock;
   private final Function<PiProbe, Overview> status;
+  private final List<String> saidBeforeLog = new ArrayList<>();
   private Optional<UpView> view = Optional.empty();
   private Optional<SignalHandler> onSignal = Optional.empty();
   private Optional<Ssh> ssh = Optional.empty();
@@ -39,14 +42,17 @@ final class LiveWorkstation implements Workstation, AutoCloseable {
   /** Takes over the screen at the first call, since an option may ask a question before that. */
   @Override
   public UpView view() {
-    view = view.or(() -> Optional.of(UpView.on(System.out, clock)));
+    if (view.isEmpty()) {
+      view = Optional.of(UpView.on(System.out, clock));
+      view.get().logTo(saidBeforeLog::add);
+    }
     return view.orElseThrow();
   }
 
   @Override
   public RemoteHosts hosts(OwnersFolder seed) {
     onSignal = Optional.of(new SignalHandler(view()::stopped));
-    CallLog log = CommandLog.ofRun(options, seed, clock, view());
+    CallLog log = CommandLog.ofRun(options, seed, clock, view(), saidBeforeLog);
     ssh = Optional.of(Ssh.forSeed(seed, log).reportingTo(view()::commandStarted));
     return ssh.orElseThrow();
   }

@@ -50,7 +50,7 @@ record OwnersCluster(CommonOptions options, UpSeed seed, ClusterSpec spec, Clock
     List<Destination> members =
         spec.members().stream().map(new SshLogins(seed.folder())::destinationOf).toList();
     UpView view = UpView.on(System.err, clock);
-    CallLog log = CommandLog.ofRun(options, seed.folder(), clock, view);
+    CallLog log = CommandLog.ofRun(options, seed.folder(), clock, view, List.of());
     try (Ssh ssh = Ssh.forSeed(seed.folder(), log).reportingTo(view::commandStarted)) {
       view.begin(members);
       return work.apply(HostSurvey.of(ssh, members, view.isTerminal(), view), view);

@@ -76,16 +76,24 @@ public final class ReportCommand extends Subcommand implements Callable<Integer>
             : overSsh(report, wanted, seed);
     String file = "etcd-bootstrap-report-%s.txt".formatted(now.toString().replaceAll("[-:]", ""));
     OwnersFolder.at(".")
-        .add(file, Content.of(text + lastFailedRun(seed)), Folder.Access.OWNER_ALONE);
+        .add(
+            file,
+            Content.of(
+                text
+                    + lastRun(seed, LogFolder.Kind.FAILED, "failed")
+                    + lastRun(seed, LogFolder.Kind.REJECTED, "rejected its input")),
+            Folder.Access.OWNER_ALONE);
     try (Console console = new Console(options.colors())) {
       console.result("written: " + file + "\n  Read it, then attach it to your question.\n");
     }
     return ExitCode.OK;
   }
 
-  private static String lastFailedRun(Folder seed) {
-    Optional<String> log = LogFolder.of(System.getenv(), seed).flatMap(LogFolder::lastFailed);
-    return log.isPresent() ? "\n\n# The last run that failed on this machine\n\n" + log.get() : "";
+  private static String lastRun(Folder seed, LogFolder.Kind kind, String ending) {
+    Optional<String> log = LogFolder.of(System.getenv(), seed).flatMap(logs -> logs.last(kind));
+    return log.isPresent()
+        ? "\n\n# The last run that %s on this machine\n\n%s".formatted(ending, log.get())
+        : "";
   }
 
   private String verdict() {
@@ -99,7 +107,7 @@ public final class ReportCommand extends Subcommand implements Callable<Integer>
   private static String heading(Instant now) {
     return HEADING.formatted(
         TimeFormat.utc(now),
-        Program.version(),
+        Program.build(),
         System.getProperty("java.version"),
         System.getProperty("os.name"),
         System.getProperty("os.arch"));

@@ -33,6 +33,7 @@ public final class UpView extends StatusLine implements Progress {
   private final Prompt prompt;
   private boolean isDownloading;
   private boolean isOver;
+  private volatile boolean wasAnsweredNo;
 
   /** Returns the view on a standard stream of this program. */
   static UpView on(PrintStream stream, Clock clock) {
@@ -125,6 +126,9 @@ public final class UpView extends StatusLine implements Progress {
   @Override
   public synchronized Download downloading(URI source, OptionalLong total) {
     isDownloading = true;
+    if (isTerminal()) {
+      logOnly("fetching " + source);
+    }
     Download bar = super.downloading(source, total);
     return new Download() {
       @Override
@@ -165,7 +169,14 @@ public final class UpView extends StatusLine implements Progress {
 
   @Override
   public boolean confirm(String question) {
-    return isTerminal() && awaitAnswer(() -> prompt.confirm(question));
+    boolean isConfirmed = isTerminal() && awaitAnswer(() -> prompt.confirm(question));
+    wasAnsweredNo = isTerminal() && !isConfirmed;
+    return isConfirmed;
+  }
+
+  /** Returns whether the owner has declined the last question. */
+  boolean wasAnsweredNo() {
+    return wasAnsweredNo;
   }
 
   private <T> T awaitAnswer(Supplier<T> question) {

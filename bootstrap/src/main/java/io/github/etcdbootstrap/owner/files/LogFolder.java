@@ -37,6 +37,8 @@ public record LogFolder(Path folder, String seedId) {
   public enum Kind {
     RUN,
     FAILED,
+    /** A run that has ended because of its input, which may be a mere typo. */
+    REJECTED,
     STATUS;
 
     private String prefix() {
@@ -61,11 +63,11 @@ public record LogFolder(Path folder, String seedId) {
     return new LogFile(kind, "%s-%s-%s.log".formatted(time, RandomBytes.hex(2), seedId), heading);
   }
 
-  /** Returns the log of the last run with this seed that has failed. */
-  public Optional<String> lastFailed() {
+  /** Returns the last log of this kind with this seed. */
+  public Optional<String> last(Kind kind) {
     try {
       List<Path> files =
-          newestFirst(Kind.FAILED).stream()
+          newestFirst(kind).stream()
               .filter(file -> file.toString().endsWith(seedId + ".log"))
               .toList();
       if (files.isEmpty()) {
@@ -155,14 +157,14 @@ public record LogFolder(Path folder, String seedId) {
       isClosed = true;
     }
 
-    /** Keeps a closed log among those of failed runs, and returns its path if there is one. */
-    public synchronized Optional<String> keepAsFailed() {
+    /** Keeps a closed log among those of another kind, and returns its path if there is one. */
+    public synchronized Optional<String> keepAs(Kind other) {
       if (file.isEmpty()) {
         return Optional.empty();
       }
       try {
-        makeRoom(Kind.FAILED);
-        Path kept = Files.move(file.get(), folder.resolve(Kind.FAILED.prefix() + name));
+        makeRoom(other);
+        Path kept = Files.move(file.get(), folder.resolve(other.prefix() + name));
         return Optional.of(kept.toString());
       } catch (IOException e) {
         return Optional.empty();

@@ -2,10 +2,22 @@ package io.github.etcdbootstrap.owner.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.core.port.ExitCode;
+import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.program.Program;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
+import io.github.etcdbootstrap.member.plan.FakeClock;
+import io.github.etcdbootstrap.member.wiring.RunLog;
+import io.github.etcdbootstrap.owner.files.LogFolder;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -25,9 +37,57 @@ class CommandLogTest {
     String heading = CommandLog.heading(List.of(line.split(" ")), OwnersFolder.at(seed.toString()));
 
     assertThat(heading)
-        .startsWith(Program.version())
+        .startsWith(Program.version() + " (commit ")
         .contains("$ etcd-bootstrap up --")
         .endsWith(" --yes")
         .doesNotContain("swordfish");
+  }
+
+  private LogFolder logs() {
+    return new LogFolder(seed.resolve("logs"), "seed");
+  }
+
+  private void run(int minute, int exit, String message) {
+    LogFolder.LogFile file =
+        logs().create(LogFolder.Kind.RUN, Instant.EPOCH.plusSeconds(60L * minute), "heading");
+    CommandLog log = new CommandLog(OwnersFolder.at(seed.toString()), Optional.of(file));
+    UpView screen =
+        new UpView(new PrintStream(OutputStream.nullOutputStream()), false, new FakeClock(), null);
+    screen.logTo(log::message);
+    screen.say(message);
+    log.keepIfFailed(exit, false);
+  }
+
+  @Test
+  void theLogHasWhatTheOwnerSawWithoutItsSecrets() throws IOException {
+    Files.writeString(seed.resolve(Seed.ALERT), "https://ntfy.sh/swordfish\n");
+
+    run(
+        0,
+        ExitCode.FAILED,
+        "error: swordfish is refused by https://me:marlin@nas/etcd\n  do: check the network");
+
+    assertThat(logs().last(LogFolder.Kind.FAILED).orElseThrow())
+        .contains("error: … is refused by https://me:…@nas/etcd\n  do: check the network");
+  }
+
+  @Test
+  void anInternalErrorKeepsItsStack() {
+    run(0, ExitCode.FAILED, RunLog.fullMessage(new ArrayIndexOutOfBoundsException(3)));
+
+    assertThat(logs().last(LogFolder.Kind.FAILED).orElseThrow())
+        .contains("ArrayIndexOutOfBoundsException", "CommandLogTest.java:");
+  }
+
+  @Test
+  void typosAndDeclinedQuestionsDisplaceNoFailure() {
+    run(0, ExitCode.REFUSED, "pi-1: refused: the real cause");
+    for (int minute = 1; minute < 10; minute++) {
+      run(minute, ExitCode.WRONG_INPUT, "error: nope is no member");
+      run(minute, ExitCode.REFUSED, "Nothing was restored.");
+    }
+
+    assertThat(logs().last(LogFolder.Kind.FAILED).orElseThrow()).contains("the real cause");
+    assertThat(logs().last(LogFolder.Kind.REJECTED).orElseThrow()).contains("nope");
   }
 }

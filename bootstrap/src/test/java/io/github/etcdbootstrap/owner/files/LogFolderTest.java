@@ -34,7 +34,8 @@ class LogFolderTest {
 
   @Test
   void onlyItsOwnerCanReadALog() throws IOException {
-    Path file = Path.of(write(LogFolder.Kind.RUN, 0, "call").keepAsFailed().orElseThrow());
+    Path file =
+        Path.of(write(LogFolder.Kind.RUN, 0, "call").keepAs(LogFolder.Kind.FAILED).orElseThrow());
 
     assertThat(file).hasParent(home.resolve(".local/state/etcd-bootstrap/logs"));
     assertThat(file).hasContent("heading\ncall\n");
@@ -44,14 +45,14 @@ class LogFolderTest {
 
   @Test
   void otherRunsDoNotPushOutOneThatHasFailed() {
-    write(LogFolder.Kind.RUN, 0, "first").keepAsFailed();
-    write(LogFolder.Kind.RUN, 1, "second").keepAsFailed();
+    write(LogFolder.Kind.RUN, 0, "first").keepAs(LogFolder.Kind.FAILED);
+    write(LogFolder.Kind.RUN, 1, "second").keepAs(LogFolder.Kind.FAILED);
     for (int second = 2; second < 20; second++) {
       write(LogFolder.Kind.RUN, second, "good");
       write(LogFolder.Kind.STATUS, second, "looked");
     }
 
-    assertThat(logs().lastFailed()).contains("heading\nsecond\n");
+    assertThat(logs().last(LogFolder.Kind.FAILED)).contains("heading\nsecond\n");
     assertThat(logs().folder().toFile().list()).hasSize(2 + 2 * LogFolder.KEPT);
   }
 
@@ -62,9 +63,9 @@ class LogFolderTest {
       file.add("x".repeat(200));
     }
     file.close("exit 1");
-    file.keepAsFailed();
+    file.keepAs(LogFolder.Kind.FAILED);
 
-    assertThat(logs().lastFailed().orElseThrow())
+    assertThat(logs().last(LogFolder.Kind.FAILED).orElseThrow())
         .startsWith("heading\n")
         .endsWith("exit 1\n")
         .hasSizeLessThan(LogFolder.LARGEST + 100);
@@ -77,8 +78,8 @@ class LogFolderTest {
     LogFolder.LogFile file = write(LogFolder.Kind.RUN, 0, "call");
     file.close("exit 1");
 
-    assertThat(file.keepAsFailed()).isEmpty();
-    assertThat(logs().lastFailed()).isEmpty();
+    assertThat(file.keepAs(LogFolder.Kind.FAILED)).isEmpty();
+    assertThat(logs().last(LogFolder.Kind.FAILED)).isEmpty();
   }
 
   @Test
@@ -90,9 +91,9 @@ class LogFolderTest {
 
   @Test
   void theFailureOfAnotherClusterIsNotReturned() {
-    write(LogFolder.Kind.RUN, 0, "call").keepAsFailed();
+    write(LogFolder.Kind.RUN, 0, "call").keepAs(LogFolder.Kind.FAILED);
 
-    assertThat(logsOf("other/seed").lastFailed()).isEmpty();
-    assertThat(logsOf("./seed/").lastFailed()).isPresent();
+    assertThat(logsOf("other/seed").last(LogFolder.Kind.FAILED)).isEmpty();
+    assertThat(logsOf("./seed/").last(LogFolder.Kind.FAILED)).isPresent();
   }
 }

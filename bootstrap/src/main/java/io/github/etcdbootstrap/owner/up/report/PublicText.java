@@ -30,12 +30,13 @@ public record PublicText(List<String> chosen) {
 
   /**
    * A part of a word that may be shown: a word of some language, a number with its unit, an ID of
-   * etcd, a short mixture such as in the name of a pod, or words as in the name of a source file.
+   * etcd, a short mixture such as in the name of a pod, words as in the name of a source file, the
+   * time in that of a snapshot, or a Java exception.
    */
   private static final Pattern PUBLIC =
       Pattern.compile(
           "\\p{L}{1,24}\\d{0,3}|\\d{1,19}\\p{L}{0,3}|[0-9a-f]{1,16}|\\w{1,10}"
-              + "|[a-z]{1,12}\\d?(?:_[a-z]{1,12}){1,3}");
+              + "|[a-z]{1,12}\\d?(?:_[a-z]{1,12}){1,3}|\\d{8}T\\d{6}Z|[A-Z]\\p{L}{1,32}Exception");
 
   private static final Pattern PART =
       Pattern.compile("[\\p{L}\\p{N}_]+(?:[+/=]*[\\p{L}\\p{N}_]+)*");
