@@ -148,12 +148,28 @@ public final class EtcdLogCauses {
   private EtcdLogCauses() {}
 
   /** Returns why etcd does not run or is not healthy, if its log tells. */
-  public static Optional<Problem> of(EtcdLog log) {
-    return log.corrupt()
+  public static Optional<Problem> of(EtcdLog whole) {
+    EtcdLog log = whole.beforeStop();
+    return whole
+        .corrupt()
         .map(words -> new Problem("its data is corrupt: it says \"" + words + "\"", REPLACE))
         .or(() -> refusedStart(log.service()))
         .or(() -> knownCause(log.log(), log.service()))
         .or(() -> lastError(log.log(), log.service()));
+  }
+
+  /**
+   * Does the same for an etcd that somebody else may have stopped. Its earlier errors are no cause
+   * of that.
+   */
+  public static Optional<Problem> whyDown(EtcdLog log) {
+    boolean wasStopped = !log.beforeStop().equals(log) && log.corrupt().isEmpty();
+    return wasStopped
+        ? Optional.of(
+            new Problem(
+                "it was stopped, and has not been started since",
+                "run etcd-bootstrap on this host"))
+        : of(log);
   }
 
   private record Rule(Pattern line, String cause, CharSequence remedy) {}

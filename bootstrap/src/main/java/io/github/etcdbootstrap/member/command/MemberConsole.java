@@ -111,7 +111,7 @@ public class MemberConsole extends Console {
   }
 
   private Optional<Problem> causeInLog(Host host) {
-    Optional<Problem> cause = EtcdLogCauses.of(EtcdLog.of(host));
+    Optional<Problem> cause = EtcdLogCauses.whyDown(EtcdLog.of(host));
     cause.ifPresent(p -> tell(MessageText.evidence("etcd's log: " + p.cause())));
     return cause;
   }

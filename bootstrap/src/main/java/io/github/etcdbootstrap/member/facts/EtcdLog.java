@@ -73,6 +73,19 @@ public record EtcdLog(List<EtcdLogLine> log, List<EtcdLogLine> service) {
     return new EtcdLog(isOfAttempt(log, service) ? log : List.of(), service);
   }
 
+  /**
+   * Returns the lines before an orderly stop, during which etcd logs its closed ports as errors.
+   */
+  public EtcdLog beforeStop() {
+    return new EtcdLog(untilStop(log), untilStop(service));
+  }
+
+  private static List<EtcdLogLine> untilStop(List<EtcdLogLine> lines) {
+    return lines.stream()
+        .takeWhile(line -> !line.text().equals("received signal; shutting down"))
+        .toList();
+  }
+
   /** etcd's own words if it says that its data is corrupt. */
   public Optional<String> corrupt() {
     return Stream.of(log, service)

@@ -82,21 +82,25 @@ record PiFindings(List<KnownPi> pis, FileCheck check, Instant now, OwnersCommand
   }
 
   private void judgeInstallation(KnownPi pi, Vitals vitals, Findings findings) {
+    String repair = commands.of(ReaderRemedy.repair(List.of(pi.name())));
+    List<Finding> refusals =
+        vitals
+            .etcdRefusals()
+            .map(text -> new Finding(FindingKind.MACHINE, Severity.WARNING, text, repair))
+            .toList();
     // The repair of a member that is down or missing covers its files too.
-    if (pi.isForEtcd() && pi.status().isEmpty() || pi.hasSilentEtcd() && !vitals.hasEtcdLeader()) {
+    if (pi.isForEtcd() && pi.status().isEmpty()) {
+      return;
+    } else if (pi.hasSilentEtcd() && !vitals.hasEtcdLeader()) {
+      refusals.forEach(cause -> findings.add(cause.withRemedy("")));
       return;
     }
-    String repair = commands.of(ReaderRemedy.repair(List.of(pi.name())));
     try {
       List<Finding> files = check.files(pi, pis);
       files.forEach(
           found -> findings.add(found.kind(), found.severity(), found.text(), pi, found.remedy()));
       if (files.isEmpty()) {
-        vitals
-            .etcdRefusals()
-            .forEach(
-                text ->
-                    findings.add(new Finding(FindingKind.MACHINE, Severity.WARNING, text, repair)));
+        refusals.forEach(findings::add);
       }
     } catch (BadInput e) {
       Problem why = e.problems().get(0);

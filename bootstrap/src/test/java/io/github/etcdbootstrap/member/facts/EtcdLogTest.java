@@ -144,6 +144,7 @@ class EtcdLogTest {
           error unmarshaling JSON: cannot unmarshal number into Go struct field | its configuration
           error converting YAML to JSON: yaml: line 3: mapping values are not allowed | its configuration
           dial tcp: lookup x-k3s-m-2.edge.huatai.me: no such host | this host cannot resolve
+          dial tcp: lookup pi.home on 192.168.7.1:53: read: connection refused | this host cannot resolve
           write /var/lib/etcd/member/wal/0.tmp: no space left on device | the disk is full
           open /var/lib/etcd/member/snap/db: permission denied | may not read or write
           open /var/lib/etcd/member/snap/db: read-only file system | may not read or write
@@ -258,5 +259,17 @@ class EtcdLogTest {
     int from = lines.indexOf("== " + name) + 1;
     List<String> rest = lines.subList(from, lines.size());
     return rest.stream().takeWhile(l -> !l.startsWith("== ")).toList();
+  }
+
+  @Test
+  void whatEtcdLogsAtAnOrderlyStopIsNoCause() {
+    String signal = START.replace("Running: ", "received signal; shutting down");
+    String closed =
+        fatal("accept tcp 127.0.0.1:2379: use of closed network connection")
+            .replace("fatal", "error");
+    EtcdLog read = EtcdLog.read(List.of(START, signal, closed), List.of(RUN));
+
+    assertThat(EtcdLogCauses.of(read)).isEmpty();
+    assertThat(EtcdLogCauses.whyDown(read).orElseThrow().cause()).startsWith("it was stopped");
   }
 }
