@@ -46,7 +46,7 @@ unfit_hosts() {
     bad  'host: /etc/hosts is a link'      2 '/etc/hosts is a link to /srv/hosts, so the members. block cannot be written there' hosts_are_a_link
     bad  'host: links in a loop'           1 '/usr/local/lib/etcd.*loop'                              circle_at /usr/local/lib/etcd
     bad  'host: a FIFO in /etc'            2 '/etc/conf.d/etcd is neither file nor folder, expected a file'                fifo_at /etc/conf.d/etcd
-    bad  'release: no tarball, no network' 1 'cannot get an intact copy of etcd-v3.5.2-linux-.*: .*github.com does not resolve' release_damaged without 'etcd-v*'
+    bad  'release: no tarball, no network' 1 'cannot download etcd-v3.5.2-linux-.*: .*github.com does not resolve' release_damaged without 'etcd-v*'
     bad  'release: one byte is wrong'      1 "cannot get an intact copy of .*: file:///media/usb/etcd-v.*: "         release_damaged tarball_flipped
     bad  'release: for another processor'  1 "etcd-v.* has the expected checksum, but holds etcd for arm64" release_damaged tarball_for_another_processor
     old_java

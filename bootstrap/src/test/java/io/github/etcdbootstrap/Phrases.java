@@ -158,7 +158,7 @@ public final class Phrases {
   public static final String IT_IS_INTERRUPTED = "It is interrupted";
   public static final String IT_MAY_HAVE_BEEN_PULLED_OUT = "it may have been pulled out";
   public static final String IT_RUNS_AS_USER = "it runs as user";
-  public static final String IT_STAYS_ON = "it stays on, since";
+  public static final String IT_STAYS_ON = "not taken down, because";
   public static final String IT_WAS_LOCKED_OUT_AS_STOLEN = "it was locked out as stolen";
   public static final String IT_WAS_NOT_RESTARTED = "it was not restarted, since";
   public static final String JOINED_ITS_CLUSTER_LATER = "joined its cluster later";

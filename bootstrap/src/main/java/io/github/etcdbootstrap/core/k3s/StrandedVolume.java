@@ -1,7 +1,9 @@
 package io.github.etcdbootstrap.core.k3s;
 
+import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.port.OwnersCommands;
 import io.github.etcdbootstrap.core.port.ReaderRemedy;
+import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.core.text.Shell;
 import java.util.List;
@@ -25,8 +27,25 @@ public record StrandedVolume(LocalVolume volume) {
         .formatted(SafeText.text(volume.claim(), LONGEST_CLAIM), SafeText.text(volume.node()));
   }
 
-  /** Returns the way to its data. */
-  public String remedy(OwnersCommands commands) {
+  /**
+   * Returns the cause, and the way to its data.
+   *
+   * @param members those in cluster.yml, which may have that Pi again
+   */
+  public Problem problem(List<Member> members, OwnersCommands commands) {
+    boolean isBack =
+        members.stream().anyMatch(member -> member.name().matchesHostname(volume.node()));
+    if (isBack) {
+      return new Problem(
+          "the volume %s belongs on %s, where K3s is not installed"
+              .formatted(
+                  SafeText.text(volume.claim(), LONGEST_CLAIM), SafeText.text(volume.node())),
+          commands.of(ReaderRemedy.INSTALL_K3S));
+    }
+    return new Problem(cause(), remedy(commands));
+  }
+
+  private String remedy(OwnersCommands commands) {
     String[] claim = SafeText.text(volume.claim(), LONGEST_CLAIM).split("/", 2);
     String name = claim[claim.length - 1];
     return ("add a Pi under that name; or delete the volume's pods and claim (kubectl -n %s delete pvc"

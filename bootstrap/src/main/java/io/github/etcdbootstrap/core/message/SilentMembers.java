@@ -47,11 +47,12 @@ public record SilentMembers(List<String> names, Quorum quorum) {
    * Returns the two ways to bring them back, as commands for the owner's machine.
    *
    * @param up the command that repairs the cluster
+   * @param onNewCards the command that sets up new cards
    * @param restore the command that restores the newest data
    */
-  public String remedies(String up, String restore, CardAdvice cards) {
+  public String remedies(String up, String onNewCards, String restore, CardAdvice cards) {
     return hasMajority()
-        ? remedies(names, up, up, cards)
+        ? remedies(names, up, onNewCards, cards)
         : """
         If only power or network failed, or an address has changed, fix that, then run:
           %1$s

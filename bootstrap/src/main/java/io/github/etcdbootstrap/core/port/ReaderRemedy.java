@@ -32,6 +32,8 @@ public record ReaderRemedy(String laptop, String managedPi, String stick, String
   /** Repairs or finishes something that only `up` does. */
   public static final ReaderRemedy UP = needingUp("up");
 
+  public static final ReaderRemedy SET_UP_PIS =
+      of("up", "run the JAR from the stick there", "boot their baked cards");
   public static final ReaderRemedy INSTALL_K3S = of("up --k3s", "on that Pi: etcd-bootstrap k3s");
   public static final ReaderRemedy REPAIR_K3S = of("up", INSTALL_K3S.stick);
 

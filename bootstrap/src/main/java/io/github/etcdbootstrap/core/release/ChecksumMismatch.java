@@ -51,6 +51,10 @@ final class ChecksumMismatch {
     return true;
   }
 
+  boolean hasOccurred() {
+    return hasOccurred;
+  }
+
   private void lookUp() {
     try {
       published = Optional.of(places.of(release.version()).get(release.architecture()));

@@ -66,7 +66,7 @@ public final class ReleaseDownload implements Releases {
   @Override
   public Map<String, Sha256> unpack(Release release, Staging staging) {
     String remedy =
-        "put %s into the seed, or name a place in cluster.yml's `etcd.sources`"
+        "put %s into the seed, or add a mirror to `etcd.sources` in cluster.yml"
             .formatted(release.tarball());
     fetch(release, staging, remedy);
     return new Tarball(release, staging).unpack();
@@ -98,9 +98,13 @@ public final class ReleaseDownload implements Releases {
                   why.getKey(), new Problem(why.getValue(), "another source was used")));
       return;
     }
+    boolean hasBadCopy =
+        mismatch.hasOccurred()
+            || release.sources().stream().anyMatch(source -> "file".equals(source.getScheme()));
     String cause =
-        "cannot get an intact copy of %s: %s"
+        "cannot %s %s: %s"
             .formatted(
+                hasBadCopy ? "get an intact copy of" : "download",
                 release.name(),
                 String.join("; ", failures.stream().map(Map.Entry::getValue).toList()));
     throw new HostFailure(mismatch.explain(new Problem(cause, remedy)));

@@ -144,7 +144,7 @@ final class Transfer {
     String why = NetworkErrors.describe(failure);
     List<Duration> pauses = http.limits().pauses();
     if (failed == pauses.size()) {
-      throw new IOException(why + (failed == 0 ? "" : ", " + (failed + 1) + " times"), failure);
+      throw new IOException(why + (failed == 0 ? "" : " (" + (failed + 1) + " attempts)"), failure);
     }
     Duration pause = pauses.get(failed++);
     URI source = NetworkErrors.withoutLogin(uri);

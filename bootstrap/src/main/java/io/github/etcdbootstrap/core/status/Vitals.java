@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -263,6 +264,17 @@ public final class Vitals {
   /** Returns this report for the `up` that holds the lock itself. */
   public Vitals withoutLock() {
     return new Vitals(host, shell, lines.without(VitalsKey.UP), etcd);
+  }
+
+  /**
+   * Returns the time since the last start of a service that keeps exiting. K3s stands for its agent
+   * too.
+   */
+  public Optional<Duration> sinceLastStartOf(String service) {
+    return texts(VitalsKey.RESPAWNED)
+        .filter(line -> line.matches("(?i)" + Pattern.quote(service) + "\\S* \\d{1,9}"))
+        .map(line -> Duration.ofSeconds(Long.parseLong(line.split(" ")[1])))
+        .findFirst();
   }
 
   public List<String> exitingServices() {

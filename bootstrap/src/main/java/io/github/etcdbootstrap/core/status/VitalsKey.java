@@ -45,6 +45,7 @@ enum VitalsKey {
   POWER,
   READ_ONLY_DISK,
   REFUSAL,
+  RESPAWNED,
   ROOT,
   SERVICE,
   STALLED_PEER,

@@ -52,6 +52,14 @@ record NodeCopies(
     return time.filter(this::isPast).filter(now.minus(LATE)::isBefore).isPresent();
   }
 
+  /**
+   * A Pi that was removed and added again has a new node, which has no report of the earlier
+   * copies.
+   */
+  private boolean isNewHere(Listed<LocalVolume> volume) {
+    return isRecent(volume.created()) || isRecent(node.created());
+  }
+
   private boolean isCopied(Listed<LocalVolume> volume) {
     return choices.filter(chosen -> chosen.covers(volume.value())).isPresent();
   }
@@ -96,9 +104,7 @@ record NodeCopies(
       return "unknown, since its Pi cannot send its report";
     }
     if (entry.isEmpty()) {
-      return isRecent(volume.created())
-          ? "it waits for its first night"
-          : "its Pi has not tried yet";
+      return isNewHere(volume) ? "it waits for its first night" : "its Pi has not reported a copy";
     }
     VolumeReport.Volume found = entry.get();
     if (!found.trouble().isEmpty()) {
@@ -150,8 +156,9 @@ record NodeCopies(
     }
     boolean hasRun = report().tried().isPresent();
     boolean isOld =
-        Stream.concat(Stream.of(node.created()), volumes.stream().map(Listed::created))
-            .anyMatch(created -> created.isPresent() && !isRecent(created));
+        !isRecent(node.created())
+            && Stream.concat(Stream.of(node.created()), volumes.stream().map(Listed::created))
+                .anyMatch(created -> created.isPresent() && !isRecent(created));
     // Copies by hand show that the job is set up, and the hourly run will find it due.
     boolean wasCopiedByHand = report().volumes().stream().anyMatch(one -> isRecent(one.good()));
     if (!hasRun && (!isOld || wasCopiedByHand)) {
@@ -173,7 +180,7 @@ record NodeCopies(
     String why = row.trouble().isEmpty() ? "" : ": " + row.trouble();
     if (row.good().isEmpty()) {
       return Optional.of(finding(true, "no good copy of the volume %s%s", about, why))
-          .filter(any -> entry.isPresent() || !isRecent(volume.created()));
+          .filter(any -> entry.isPresent() || !isNewHere(volume));
     }
     if (!isRecent(row.good())) {
       return Optional.of(

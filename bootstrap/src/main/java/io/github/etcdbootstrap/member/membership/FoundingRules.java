@@ -23,6 +23,9 @@ import java.util.stream.Stream;
  * decided without the seed.
  */
 record FoundingRules(Facts facts, NodeConfig config) implements Evidence {
+  private static final String PLUG_IN =
+      "plug in the stick with the seed, or mount it, then run again";
+
   /** Alpine has no rpcbind, and without it the kernel mounts NFS only with `nolock`. */
   static final String MOUNT_SHARE = "mount -t nfs -o nolock,soft SERVER:/etcd-seed /media/seed";
 
@@ -155,6 +158,13 @@ record FoundingRules(Facts facts, NodeConfig config) implements Evidence {
    */
   Optional<Refusal> seedIsNeeded() {
     String dir = config.dataDir().value();
+    if (seed().isKeptCopy() && data().kind() == Data.Kind.CORRUPT) {
+      return Optional.of(
+          Refusal.stands(
+              "the data in %s is damaged, and replacing it needs the seed".formatted(dir),
+              data().damage().stream().toList(),
+              PLUG_IN));
+    }
     String unsure =
         data().kind() == Data.Kind.VALID
             ? "the cluster's list of members must be changed"
@@ -169,7 +179,7 @@ record FoundingRules(Facts facts, NodeConfig config) implements Evidence {
                         + ", and the copy of the seed on this card may be too old to decide what to"
                         + " do",
                     Stream.concat(Stream.of(missing), describeMarksAndPeers().stream()).toList(),
-                    "plug in the stick with the seed, or mount it, then run again"));
+                    PLUG_IN));
   }
 
   /**

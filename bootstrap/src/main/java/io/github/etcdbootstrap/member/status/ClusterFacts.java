@@ -10,6 +10,7 @@ import io.github.etcdbootstrap.core.seed.SpareCards;
 import io.github.etcdbootstrap.core.status.Finding;
 import io.github.etcdbootstrap.core.status.FindingKind;
 import io.github.etcdbootstrap.core.status.Overview;
+import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.member.facts.SnapshotAge;
 import io.github.etcdbootstrap.member.k3s.VolumeStatus;
 import io.github.etcdbootstrap.member.plan.Session;
@@ -113,8 +114,15 @@ final class ClusterFacts {
     boolean isCatchingUp = KnownPi.haveJustBooted(pis, TIME_TO_CATCH_UP);
     for (VolumeStatus.Finding problem : volumes.findings()) {
       if (problem.isProblem() && !isOfLeftoverNode(problem, volumes)) {
-        String cure = problem.stranded().map(volume -> volume.remedy(commands)).orElse(remedy);
-        Finding found = new Finding(FindingKind.VOLUMES, severity, problem.text(), cure);
+        Problem why = new Problem(problem.text(), remedy);
+        if (problem.stranded().isPresent()) {
+          why =
+              problem
+                  .stranded()
+                  .get()
+                  .problem(pis.stream().flatMap(pi -> pi.member().stream()).toList(), commands);
+        }
+        Finding found = new Finding(FindingKind.VOLUMES, severity, why.cause(), why.fix());
         // A Pi has several volumes and stores. The headline names them, and stays the same.
         found = found.about(Integer.toHexString(found.headline().hashCode()));
         findings.add(

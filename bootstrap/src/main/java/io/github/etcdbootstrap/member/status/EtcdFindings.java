@@ -165,6 +165,14 @@ record EtcdFindings(
   }
 
   private Finding silence(List<KnownPi> silent, SilentMembers count) {
+    if (isAwaitingFirstMembers()) {
+      String names = Enumeration.and(count.names());
+      return new Finding(
+          FindingKind.ETCD_DOWN,
+          Severity.OUTAGE,
+          "the cluster has not formed yet: it waits for " + names,
+          "set up %s, unless you have: %s".formatted(names, commands.of(ReaderRemedy.SET_UP_PIS)));
+    }
     // A Pi without a majority may be the one that is cut off, so `status` prints its connections.
     boolean isCutOff = commands.isOnPi() && !members.hasMajority();
     List<KnownPi> broken =
@@ -192,6 +200,19 @@ record EtcdFindings(
             : FindingKind.MEMBER;
     return new Finding(kind, Severity.FAILURE, members.hasMajority() ? state : cause, remedy)
         .about(count.names());
+  }
+
+  /** Only a Pi can read the list of a member that has no leader. */
+  private boolean isAwaitingFirstMembers() {
+    boolean runsHere =
+        members.all().stream()
+            .anyMatch(
+                status ->
+                    status.isAt(session.config().self().address())
+                        && status.contact() == MemberStatus.Contact.NO_LEADER);
+    return commands.isOnPi()
+        && runsHere
+        && members.all().stream().noneMatch(status -> status.member().published());
   }
 
   /** Returns what brings these members back. A repair alone does so only if their Pis work. */

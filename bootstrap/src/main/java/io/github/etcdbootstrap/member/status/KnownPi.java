@@ -9,6 +9,7 @@ import io.github.etcdbootstrap.core.port.OwnersCommands;
 import io.github.etcdbootstrap.core.status.Finding;
 import io.github.etcdbootstrap.core.status.FindingKind;
 import io.github.etcdbootstrap.core.status.Overview;
+import io.github.etcdbootstrap.core.status.OverviewScreen;
 import io.github.etcdbootstrap.core.status.PiReading;
 import io.github.etcdbootstrap.core.status.PiShell;
 import io.github.etcdbootstrap.core.status.Vitals;
@@ -128,12 +129,19 @@ record KnownPi(
    * cause.
    */
   Finding exiting(FindingKind kind, String service, String logs) {
+    Optional<Duration> uptime = vitals().flatMap(own -> own.sinceLastStartOf(service));
+    String since =
+        uptime.isPresent()
+            ? ", and was last started %s ago".formatted(OverviewScreen.span(uptime.get()))
+            : "";
     return new Finding(
             kind,
             Finding.Severity.WARNING,
-            "%s does not stay up on %s: it has exited repeatedly, the last time within half an hour"
-                .formatted(service, name),
-            shell("see why: ", "dmesg | grep oom-kill; tail -n 20 %s".formatted(logs)))
+            "%s does not stay up on %s: it has exited repeatedly%s. This warning ends once it has stayed up for half an hour"
+                .formatted(service, name, since),
+            shell(
+                "unless you know why, as after a network outage: ",
+                "dmesg | grep oom-kill; tail -n 20 %s".formatted(logs)))
         .about(name);
   }
 

@@ -49,6 +49,12 @@ public record TypedHost(MemberName name, Optional<IpAddress> address, Optional<I
               : FORM.matcher(joined).matches() ? "write it like " + SafeText.text(joined) : EXAMPLE;
       throw new BadInput(SafeText.text(typed) + " is not a name with an address", remedy);
     }
+    if (matcher.group(2) != null && IpAddress.read(matcher.group(2)).isEmpty()) {
+      throw new BadInput(
+          "%s: %s is not an IPv4 or IPv6 address"
+              .formatted(SafeText.text(typed), SafeText.text(matcher.group(2))),
+          EXAMPLE);
+    }
     try {
       return new TypedHost(
           new MemberName(matcher.group(1)),

@@ -49,6 +49,12 @@ final class EtcdOption {
 
   private static BadInput unclear(String typed, PinnedReleases pinned) {
     EtcdVersion example = pinned.example(typed);
+    if (typed.strip().matches("[vV]?" + Pattern.quote(example.series()))) {
+      return new BadInput(
+          "--etcd %s: this program does not know which release of that series is the newest"
+              .formatted(typed.strip()),
+          "write all three numbers, such as --etcd " + example);
+    }
     String recommended = example.equals(pinned.recommended()) ? ", which is recommended" : "";
     return new BadInput(
         "--etcd %s is not a release of etcd %s"

@@ -6,10 +6,12 @@ import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.SharedAddress;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.core.text.Enumeration;
 import io.github.etcdbootstrap.owner.up.k3s.K3sFiles;
 import io.github.etcdbootstrap.owner.up.k3s.K3sRequest;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
 /** The options for the installation of K3s, with the names of k3sup where it has them. */
@@ -68,17 +70,15 @@ final class K3sOptions {
    * @param addsAgents true if agents are to join, which are installed from the same files
    */
   K3sRequest request(boolean yes, boolean addsAgents) {
-    boolean isAny =
-        Stream.of(version, channel, arguments).anyMatch(Optional::isPresent)
-            || files.isPresent() && !addsAgents;
+    List<String> needingK3s = optionsThatNeedK3s(addsAgents);
     if (beginEmpty && !isWanted) {
       throw new BadInput(
           K3sCommandLine.BEGIN_EMPTY + " applies only to K3s: etcd keeps its data",
           "add --k3s, or leave it out");
-    } else if (isAny && !isWanted) {
+    } else if (!needingK3s.isEmpty() && !isWanted) {
       throw new BadInput(
-          "--k3s-version, --k3s-channel, --k3s-extra-args and --k3s-airgap apply only to K3s",
-          "add --k3s, or leave them out");
+          needingK3s.get(0) + " requires --k3s",
+          "add --k3s, or leave out " + Enumeration.and(needingK3s));
     } else if (files.isPresent() && (version.isPresent() || channel.isPresent())) {
       throw new BadInput(
           "--k3s-airgap already determines the version of K3s by its files",
@@ -95,5 +95,16 @@ final class K3sOptions {
             .map(path -> OwnersFolder.at(OwnersFolder.typedFor("--k3s-airgap", path)))
             .map(K3sFiles::new),
         isWanted && yes);
+  }
+
+  private List<String> optionsThatNeedK3s(boolean addsAgents) {
+    List<String> typed = new ArrayList<>();
+    version.ifPresent(any -> typed.add("--k3s-version"));
+    channel.ifPresent(any -> typed.add("--k3s-channel"));
+    arguments.ifPresent(any -> typed.add("--k3s-extra-args"));
+    if (files.isPresent() && !addsAgents) {
+      typed.add("--k3s-airgap");
+    }
+    return typed;
   }
 }

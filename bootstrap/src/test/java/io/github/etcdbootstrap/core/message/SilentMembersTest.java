@@ -28,7 +28,7 @@ class SilentMembersTest {
   void givesBothWaysAsCommands() {
     assertThat(
             new SilentMembers(List.of("a"), voters(3))
-                .remedies(UP, RESTORE, new CardAdvice(List.of(), " --seed s")))
+                .remedies(UP, UP, RESTORE, new CardAdvice(List.of(), " --seed s")))
         .isEqualTo(
             """
             If only power or network failed, or an address has changed, fix that, then run:
@@ -38,7 +38,7 @@ class SilentMembersTest {
             Then put it in, switch the Pi on, and run:
               etcd-bootstrap up --seed s\
             """);
-    assertThat(new SilentMembers(List.of("a", "b"), voters(3)).remedies(UP, RESTORE, NONE))
+    assertThat(new SilentMembers(List.of("a", "b"), voters(3)).remedies(UP, UP, RESTORE, NONE))
         .contains("  etcd-bootstrap card a\n  etcd-bootstrap card b\n")
         .endsWith("  etcd-bootstrap cluster restore --seed s");
   }
@@ -46,15 +46,16 @@ class SilentMembersTest {
   @Test
   void namesTheSpareCardsInTheDrawer() {
     CardAdvice cards = new CardAdvice(List.of("spare-1", "spare-2"), "");
-    assertThat(new SilentMembers(List.of("a"), voters(3)).remedies(UP, RESTORE, cards))
+    assertThat(new SilentMembers(List.of("a"), voters(3)).remedies(UP, UP, RESTORE, cards))
         .endsWith(
             """
             If the card is dead, put in spare-1, switch the Pi on, wait a minute, and run:
               etcd-bootstrap up --seed s\
             """);
-    assertThat(new SilentMembers(List.of("a", "b"), voters(3)).remedies(UP, RESTORE, cards))
+    assertThat(new SilentMembers(List.of("a", "b"), voters(3)).remedies(UP, UP, RESTORE, cards))
         .contains("put in spare-1 and spare-2, switch the Pis on, wait a minute, and restore");
-    assertThat(new SilentMembers(List.of("a", "b", "c"), voters(7)).remedies(UP, RESTORE, cards))
+    assertThat(
+            new SilentMembers(List.of("a", "b", "c"), voters(7)).remedies(UP, UP, RESTORE, cards))
         .contains("put in spare-1 and spare-2, or plug blank cards into this machine and run:")
         .contains("  etcd-bootstrap card c\nThen put them in, switch the Pis on, and run:");
   }

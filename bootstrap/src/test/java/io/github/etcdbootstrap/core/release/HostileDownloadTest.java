@@ -25,13 +25,13 @@ class HostileDownloadTest extends HostileDownloads {
     limits = QUICK;
     assertSucceeds(server.stalling(cut(GOOD, 100)), rest(GOOD));
     assertSucceeds(server.stalling((request, out) -> {}), ok(GOOD));
-    assertFails("no answer in time, 3 times", server.stalling(cut(GOOD, 0)));
+    assertFails("no answer in time (3 attempts)", server.stalling(cut(GOOD, 0)));
   }
 
   @Test
   void aSlowDownloadContinuesUnlessItOnlyTrickles() throws IOException {
     limits = QUICK;
-    assertFails("it is too slow, 3 times", dripping(1, 400));
+    assertFails("it is too slow (3 attempts)", dripping(1, 400));
     assertSucceeds(dripping(10, 45));
   }
 
@@ -39,7 +39,7 @@ class HostileDownloadTest extends HostileDownloads {
   void temporaryErrorsAreTriedAgain() throws IOException {
     assertSucceeds(status("503 Busy"), status("429 Slow down"), ok(GOOD));
     assertSucceeds(raw("rubbish\n", GOOD), ok(GOOD));
-    assertFails("answers 503 Busy, 3 times", status("503 Busy"));
+    assertFails("answers 503 Busy (3 attempts)", status("503 Busy"));
     assertThat(asked()).isEqualTo(3);
   }
 
@@ -58,7 +58,7 @@ class HostileDownloadTest extends HostileDownloads {
     assertFails("ends too early, after 100 bytes", claiming(100, GOOD));
     assertThat(asked()).isEqualTo(1);
     String more = "ends after " + GOOD.length + " of " + (GOOD.length + 9) + " bytes";
-    assertFails(more + ", 3 times", claiming(GOOD.length + 9, GOOD));
+    assertFails(more + " (3 attempts)", claiming(GOOD.length + 9, GOOD));
     assertFails("is larger than 1 MiB", claiming(1L << 40, GOOD));
     assertThat(asked()).isEqualTo(1);
     assertSucceeds(raw("HTTP/1.1 200 OK\nContent-Length: -7\n", GOOD));

@@ -140,7 +140,7 @@ class ReleaseDownloadTest {
         .contains(gone + ": answers 404 Not Found; ")
         .contains(absent + ": cannot be read: ")
         .contains(loop + ": redirects more than 10 times; ")
-        .contains(refused + ": no connection: Connection refused, 3 times; ")
+        .contains(refused + ": no connection: Connection refused (3 attempts); ")
         .endsWith(nowhere + ": is not a file:///, http:// or https:// address: ftp://example/x");
     assertThat(report.failures).isEmpty();
     assertThat(staging.files()).isEmpty();

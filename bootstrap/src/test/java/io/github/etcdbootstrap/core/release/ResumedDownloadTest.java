@@ -62,7 +62,7 @@ class ResumedDownloadTest extends HostileDownloads {
 
   @Test
   void aServerThatAlwaysBreaksOffIsGivenUp() throws IOException {
-    assertFails("ends after 100 of " + GOOD.length + " bytes, 3 times", cut(GOOD, 100));
+    assertFails("ends after 100 of " + GOOD.length + " bytes (3 attempts)", cut(GOOD, 100));
     assertThat(server.requests).hasSize(3);
   }
 

@@ -62,9 +62,9 @@ class RoutedDownloadTest extends HostileDownloads {
   @Test
   void unreachableSourcesAreReported() {
     assertThat(failure(URI.create("http://127.0.0.1:1/x")))
-        .contains("http://127.0.0.1:1/x: no connection: Connection refused, 3 times");
+        .contains("http://127.0.0.1:1/x: no connection: Connection refused (3 attempts)");
     assertThat(failure(URI.create("http://no.such.invalid/x")))
-        .contains("the name no.such.invalid does not resolve, 3 times");
+        .contains("the name no.such.invalid does not resolve (3 attempts)");
     assertThat(failure(URI.create("http:///x"))).endsWith("http:///x: has no host name");
   }
 
@@ -160,7 +160,7 @@ class RoutedDownloadTest extends HostileDownloads {
     assertSucceeds(ok(GOOD));
     environment = Map.of("http_proxy", "127.0.0.1:1");
     assertThat(failure(server.at("/good")))
-        .contains("no connection: Connection refused, through the proxy 127.0.0.1:1, 3 times");
+        .contains("no connection: Connection refused, through the proxy 127.0.0.1:1 (3 attempts)");
     staging.clear();
     unpack(Files.write(temp.resolve("good.tar.gz"), GOOD).toUri());
     assertThat(staging.files()).isEqualTo(PROGRAMS);

@@ -4,8 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.etcdbootstrap.core.k3s.K3sNode;
 import io.github.etcdbootstrap.core.k3s.LocalVolume;
+import io.github.etcdbootstrap.core.k3s.StrandedVolume;
 import io.github.etcdbootstrap.core.k3s.VolumeReport;
 import io.github.etcdbootstrap.core.model.Content;
+import io.github.etcdbootstrap.core.model.IpAddress;
+import io.github.etcdbootstrap.core.model.Member;
+import io.github.etcdbootstrap.core.model.MemberName;
 import io.github.etcdbootstrap.core.port.OwnersCommands;
 import io.github.etcdbootstrap.core.port.SmallFiles;
 import io.github.etcdbootstrap.member.k3s.VolumeStatus.Listed;
@@ -103,7 +107,12 @@ class VolumeStatusTest {
     VolumeStatus.Finding finding = status("{tried: @10}").findings().get(0);
 
     assertThat(finding.text()).contains("home/db was on gone, which was removed");
-    assertThat(finding.stranded().orElseThrow().remedy(OwnersCommands.onLaptop("")))
+    StrandedVolume stranded = finding.stranded().orElseThrow();
+    Member back =
+        new Member(new MemberName(stranded.volume().node()), new IpAddress("192.168.7.13"));
+    assertThat(stranded.problem(List.of(back), OwnersCommands.onLaptop("")).remedy())
+        .isEqualTo("etcd-bootstrap up --k3s");
+    assertThat(stranded.problem(List.of(), OwnersCommands.onLaptop("")).remedy())
         .endsWith("volume restore home/db");
   }
 

@@ -17,6 +17,6 @@ class K3sOptionsTest {
     assertThat(options.request(false, true).isWanted()).isFalse();
     assertThatThrownBy(() -> options.request(false, false))
         .isInstanceOf(BadInput.class)
-        .hasMessageContaining("apply only to K3s");
+        .hasMessageContaining("requires --k3s");
   }
 }

@@ -284,7 +284,7 @@ class SeveralMachinesTest {
     first.write("alert", "https://example.org/three\n");
     assertThatThrownBy(() -> first.up(all()))
         .isInstanceOf(BadInput.class)
-        .hasMessageContaining("the address for messages differs")
+        .hasMessageContaining("they differ in alert")
         .hasMessageNotContaining("example.org");
 
     second.lose("alert");

@@ -65,13 +65,13 @@ record GateAnswer(boolean isPermitted, String self, List<String> down, Optional<
   Problem problem(ReachedHost host) {
     if (down.isEmpty()) {
       return host.problem(
-          "it stays on, since etcd cannot tell whether the other members are up",
+          "not taken down, because etcd cannot tell whether the other members are up",
           "repair the cluster with `up`, then run the same command again. If etcd hangs there: %s rc-service etcd restart"
               .formatted(host.remote().rootCommand()));
     }
     String names = String.join(", ", down);
     return host.problem(
-        "it stays on, since %s %s down: etcd could lose its quorum"
+        "not taken down, because %s %s down: etcd could lose its quorum"
             .formatted(names, down.size() == 1 ? "is" : "are"),
         "switch on or repair %s with `up`, then run the same command again".formatted(names));
   }

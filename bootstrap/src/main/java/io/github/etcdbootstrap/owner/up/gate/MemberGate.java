@@ -123,7 +123,7 @@ public final class MemberGate {
     if (answer.smallCluster().isPresent() && !mayPause) {
       throw new HostFailure(
           host.problem(
-              "it stays on, since etcd has no quorum without it",
+              "not taken down, because etcd has no quorum without it",
               "add Pis until there are three members"));
     }
   }

@@ -76,7 +76,9 @@ public record SuggestedCommand(String seed, Optional<Job> job, List<String> unfi
 
   /** Returns the ways to bring silent members back. */
   public String remedies(SilentMembers silent, CardAdvice cards) {
-    return silent.remedies(again(Stream.of()), first(Job.RestoreJob.NEWEST, ""), cards);
+    String again = again(Stream.of());
+    String onNewCards = job.isPresent() ? toString() : again;
+    return silent.remedies(again, onNewCards, first(Job.RestoreJob.NEWEST, ""), cards);
   }
 
   /** Returns a restore with the options of this run. Those that it lacks get a second command. */

@@ -37,6 +37,10 @@ public record K3sDownloads(Progress progress) {
   private static final Duration QUERY_TIMEOUT = Duration.ofMinutes(5);
   private static final Duration TIMEOUT = Duration.ofHours(2);
   private static final Pattern SIZE = Pattern.compile("megabytes (\\d{1,6})");
+
+  /** An exit code of curl. */
+  private static final int HTTP_ERROR = 22;
+
   private static final int LONGEST_REASON = 1000;
   private static final String WITHOUT_INTERNET =
       "; or copy the files of K3s to it: --k3s-airgap FOLDER";
@@ -60,11 +64,7 @@ public record K3sDownloads(Progress progress) {
     String release = answer.out().strip().replace("%2B", "+").replaceFirst("(?s).*/", "");
     Optional<K3sVersion> version = K3sVersion.read(release);
     if (version.isEmpty()) {
-      boolean isServersFault = answer.reason().matches("(?s).*URL returned \\w+: 5\\d\\d.*");
-      String usualRemedy =
-          isServersFault
-              ? "the channel's server has an outage, so try again later"
-              : "check its Internet connection";
+      String usualRemedy = remedyFor(answer);
       throw new HostFailure(
           "%s cannot find the newest K3s of the channel %s: %s"
               .formatted(host.label(), channel, SafeText.text(answer.reason(), LONGEST_REASON)),
@@ -158,5 +158,14 @@ public record K3sDownloads(Progress progress) {
                             "delete an unused download of K3s",
                             () -> host.deleteLeftover(STAGING, progress))
                         .asCure()));
+  }
+
+  private static String remedyFor(Commands.Outcome curl) {
+    if (curl.reason().matches("(?s).*URL returned \\w+: 5\\d\\d.*")) {
+      return "the channel's server has an outage, so try again later";
+    } else if (curl.exit() == HTTP_ERROR) {
+      return "the server has answered with an HTTP error, so check that this channel exists";
+    }
+    return "check its Internet connection";
   }
 }

@@ -164,7 +164,9 @@ public record SeedIntake(OwnersFolder seed, Consumer<String> log) {
    */
   public void takeVolumeDisks(List<String> lines) {
     Content file = Content.of(String.join("\n", lines) + "\n");
-    note(Seed.VOLUME_DISKS, lines.isEmpty() ? Optional.empty() : Optional.of(file));
+    // The lines come and go with the nodes' own reports, which is of no interest to the owner.
+    new SeedIntake(seed, unnamed -> {})
+        .note(Seed.VOLUME_DISKS, lines.isEmpty() ? Optional.empty() : Optional.of(file));
   }
 
   /**

@@ -56,7 +56,7 @@ public record StartingHosts(UpSeed seed, Duration patience, Clock clock, Progres
     String check =
         survey.hosts().isEmpty()
             ? SilentMembers.checkThisMachine() + ", and that they have power"
-            : "check its power and its network cable";
+            : "check the address, its power and its network cable";
     for (HostSurvey.Missing host : survey.missing()) {
       view.detail(host.destination(), WAITING + WaitTime.of(end.waited(), patience));
       if (end.waited().compareTo(USUAL_START) >= 0) {

@@ -260,12 +260,14 @@ public final class SshException extends HostFailure {
     String otherUser = to.user().isPresent() ? "" : ", or name the user: root@" + to.host();
     String ownKey =
         "if your key has a passphrase or a name of its own: eval \"$(ssh-agent)\"; ssh-add FILE. Otherwise ";
+    if (methods.contains("password") || methods.contains("keyboard")) {
+      return ownKey
+          + "copy it there: ssh-copy-id %s (ssh-keygen generates one)".formatted(to.sshArguments())
+          + otherUser;
+    }
     return ownKey
-        + (methods.contains("password") || methods.contains("keyboard")
-            ? "copy it there: ssh-copy-id %s (ssh-keygen generates one)"
-                .formatted(to.sshArguments())
-            : "add it at the Pi's own keyboard to .ssh/authorized_keys of "
-                + to.user().orElse("your user"))
+        + "add it to .ssh/authorized_keys of %s, from a machine that can log in or at the Pi's own keyboard"
+            .formatted(to.user().orElse("your user"))
         + otherUser;
   }
 

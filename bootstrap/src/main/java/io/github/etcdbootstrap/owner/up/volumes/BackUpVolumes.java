@@ -60,8 +60,7 @@ public record BackUpVolumes(UpContext context, Optional<String> claim) implement
     for (LocalVolume volume : volumes) {
       Optional<StrandedVolume> stranded = StrandedVolume.of(volume, nodes.all());
       if (stranded.isPresent()) {
-        view.say(
-            new Problem(stranded.get().cause(), stranded.get().remedy(context.next().remedies())));
+        view.say(stranded.get().problem(context.members(), context.next().remedies()));
       } else if (failed.containsKey(volume)) {
         view.say(
             new Problem(
@@ -102,7 +101,7 @@ public record BackUpVolumes(UpContext context, Optional<String> claim) implement
       throw new BadInput(
           cause.formatted(SafeText.text(claim.get())),
           (known.isEmpty() ? "no volume is copied" : "name one of these: " + known)
-              + ". One that was made by hand needs `also` in volumes.yml");
+              + ". A PersistentVolume that you created yourself is only copied if it is listed under `also` in volumes.yml");
     }
     return wanted;
   }

@@ -212,9 +212,9 @@ public record EnableVolumeBackups(UpContext context, boolean isForStores) implem
     view.detail(host.destination(), "setting up copies of K3s' volumes");
     host.receive(VolumeFiles.lacking(host, files));
     Commands.Outcome installed = host.run(script().call("install").within(INSTALL_TIMEOUT));
-    if (installed.succeeded()) {
+    if (installed.succeeded() && !script().isSetUpOn(host)) {
       view.summary().done("set up the nightly copies of volumes", host);
-    } else {
+    } else if (!installed.succeeded()) {
       String what =
           isForStores
               ? "it cannot store copies of K3s' volumes"

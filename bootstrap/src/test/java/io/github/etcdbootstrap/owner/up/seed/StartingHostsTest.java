@@ -67,7 +67,7 @@ class StartingHostsTest {
         .containsSequence(
             "192.168.7.13: waiting for it to start (0:28 of 5:00 min)",
             "192.168.7.13: waiting for it to start (0:30 of 5:00 min)",
-            "192.168.7.13: check its power and its network cable");
+            "192.168.7.13: check the address, its power and its network cable");
   }
 
   @Test
