@@ -34,6 +34,7 @@ class ArchitectureSeedTest {
           "PendingRestore",
           "ReserveMemory",
           "SeedSync",
+          "SetupRecord",
           "SshLogins",
           "StolenKeys",
           "StolenMember",

@@ -21,6 +21,7 @@ public final class Phrases {
   public static final String ALL_IS_WELL_AGAIN = "all is well again";
   public static final String ALPINE_RUNS_FROM_MEMORY_THERE = "Alpine runs from memory there";
   public static final String ALPINE_WAS_BEING_INSTALLED = "Alpine was being installed on its card";
+  public static final String ANOTHER_CA = "this seed has another CA than the cluster";
   public static final String ANOTHER_MACHINE_HAS_CHANGED_SEED =
       "another machine has changed the seed on";
   public static final String APK_CANNOT_READ_ITS_REPOSITORIES = "apk cannot read its repositories";
@@ -158,6 +159,8 @@ public final class Phrases {
   public static final String IT_IS_INTERRUPTED = "It is interrupted";
   public static final String IT_MAY_HAVE_BEEN_PULLED_OUT = "it may have been pulled out";
   public static final String IT_RUNS_AS_USER = "it runs as user";
+  public static final String INSTALLATION_NOT_FINISHED = "the installation of K3s is not finished";
+  public static final String IS_HEALTHY_AT = "is healthy at ";
   public static final String IT_STAYS_ON = "not taken down, because";
   public static final String IT_WAS_LOCKED_OUT_AS_STOLEN = "it was locked out as stolen";
   public static final String IT_WAS_NOT_RESTARTED = "it was not restarted, since";
@@ -223,6 +226,8 @@ public final class Phrases {
   public static final String NOT_LOOKED_AT = "Not looked at";
   public static final String NOT_ABSOLUTE_PATH = "not an absolute path";
   public static final String NOT_AUTHORIZED = "not authorized";
+  public static final String NOT_A_MEMBER = "is neither a member in";
+  public static final String NOT_RESOLVE = "not resolve";
   public static final String NOT_POSSIBLE_WHILE_THERE_IS_ALARM =
       "not possible while there is an alarm; alarm CORRUPT";
   public static final String NOT_STARTING_ETCD = "not starting etcd";
@@ -361,4 +366,6 @@ public final class Phrases {
   public static final String YOUR_SETTINGS_OF = "your settings of";
 
   private Phrases() {}
+
+  public static final String WRITES_FAIL = "writes fail because of";
 }

@@ -53,6 +53,10 @@ public final class PrintedAdvice {
   private static final Pattern EXCEPTION =
       Pattern.compile("\\b([A-Z][A-Za-z]+Exception|java\\.lang\\.\\w+Error)\\b");
 
+  /** A line in one of the JVM's lists of classes. */
+  private static final Pattern LOADED_CLASS =
+      Pattern.compile("^@lambda|^[\\w$]+(/[\\w$]+)+( id: .*)?$| source: ");
+
   private PrintedAdvice() {}
 
   /** Checks output whose reader is not known. */
@@ -83,7 +87,12 @@ public final class PrintedAdvice {
       return mistakes;
     }
     String above = "";
-    for (String line : output.replaceAll("\\e\\[[0-9;?]*[a-zA-Z]", "").lines().toList()) {
+    for (String line :
+        output
+            .replaceAll("\\e\\[[0-9;?]*[a-zA-Z]", "")
+            .lines()
+            .filter(LOADED_CLASS.asPredicate().negate())
+            .toList()) {
       EXCEPTION
           .matcher(line)
           .results()
@@ -166,7 +175,7 @@ public final class PrintedAdvice {
             Files.writeString(
                 SEEN, command + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND));
     try {
-      List<String> words = Shell.split(command);
+      List<String> words = Shell.split(command.replaceAll("SECONDS|<hidden>", "300"));
       List<String> needed = Main.COMMANDS.stream().filter(words.get(0)::equals).toList();
       List<CommandLine> parsed =
           Main.commandLine(null, needed)

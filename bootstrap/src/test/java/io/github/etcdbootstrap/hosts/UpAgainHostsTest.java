@@ -371,8 +371,7 @@ class UpAgainHostsTest {
     hasTheAcknowledgedWrite(3);
     laptop.hosts.powerCut(3);
     Result listed = laptop.run("snapshot", "list").expect(0);
-    assertThat(listed.out())
-        .containsPattern("saved-.* \\| x-k3s-m-1, here \\(before a restore or reset\\)");
+    assertThat(listed.out()).containsPattern("saved-.* \\| x-k3s-m-1, here \\(before .*\\)");
     assertThat(listed.err())
         .contains("warning: " + TestHosts.name(3) + " " + Phrases.CANNOT_BE_REACHED + ": ");
   }

@@ -3,8 +3,8 @@ package io.github.etcdbootstrap.core.status;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.port.OwnersCommands;
 import io.github.etcdbootstrap.core.port.ReaderRemedy;
-import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.port.SeedFile;
+import io.github.etcdbootstrap.core.port.SmallFiles;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.core.text.Shell;
 import java.util.List;
@@ -27,7 +27,7 @@ public record UnfinishedSetup(List<String> options) {
     return new UnfinishedSetup(options.stream().filter(OF_SETUP.asMatchPredicate()).toList());
   }
 
-  public static UnfinishedSetup in(Seed seed) {
+  public static UnfinishedSetup in(SmallFiles seed) {
     return among(
         seed.read(FILE).stream().flatMap(file -> SafeText.printable(file.text()).lines()).toList());
   }
@@ -64,7 +64,7 @@ public record UnfinishedSetup(List<String> options) {
             .toList());
   }
 
-  public Finding finding(Seed seed, OwnersCommands commands) {
+  public Finding finding(SmallFiles seed, OwnersCommands commands) {
     String finish = commands.of(ReaderRemedy.needingUp("up " + String.join(" ", options)));
     String remedy =
         "%s\nor, to leave it as it is: rm %s".formatted(finish, Shell.quote(seed.nameOf(FILE)));

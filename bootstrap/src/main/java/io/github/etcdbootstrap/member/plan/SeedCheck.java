@@ -6,6 +6,7 @@ import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.model.NodeConfig;
 import io.github.etcdbootstrap.core.port.Cluster.MemberStatus;
 import io.github.etcdbootstrap.core.port.Cluster.PeerPage;
+import io.github.etcdbootstrap.core.port.Host;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.OwnersCommands;
 import io.github.etcdbootstrap.core.port.Refusal;
@@ -35,7 +36,28 @@ record SeedCheck(World world, NodeConfig config, Facts facts) {
     return refusal.map(plan::refusedInstead).orElse(plan);
   }
 
-  private SeedComparison comparison() {
+  /**
+   * Names a line for this very host with an address that it lacks, while its member is healthy at
+   * another.
+   */
+  static Optional<Refusal> ofOwnAddress(World world, NodeConfig config) {
+    Host.Identity host = world.host().identity();
+    if (host.interfaceOf(config.self().address()).isPresent()
+        || !world.cluster().ownHealth(config.endpoints().metrics()).healthy()) {
+      return Optional.empty();
+    }
+    String conf = world.host().look(Layout.CONF).content().map(Content::text).orElse("");
+    List<Member> running =
+        host.addresses().stream()
+            .map(Host.NetworkAddress::address)
+            .filter(address -> conf.contains("//" + address.inUrl() + ":2380"))
+            .map(address -> new Member(config.self().name(), address))
+            .limit(1)
+            .toList();
+    return comparison(world, config).ofAddresses(running);
+  }
+
+  private static SeedComparison comparison(World world, NodeConfig config) {
     return new SeedComparison(config.spec(), world.seed().place(), OwnersCommands.onPi("", world));
   }
 
@@ -56,7 +78,7 @@ record SeedCheck(World world, NodeConfig config, Facts facts) {
             ? world.cluster().statusesOfAll()
             : facts.statuses().toList();
     // This host has the address in its own line, so its member is really moving.
-    return comparison()
+    return comparison(world, config)
         .ofAddresses(
             SeedComparison.healthyAmong(statuses).stream()
                 .filter(member -> !member.name().equals(config.self().name()))
@@ -82,7 +104,7 @@ record SeedCheck(World world, NodeConfig config, Facts facts) {
     if (refused.row().isEmpty() || foreign.isEmpty() || isTrustedByAny) {
       return Optional.empty();
     }
-    Refusal refusal = comparison().ofAuthority(foreign);
+    Refusal refusal = comparison(world, config).ofAuthority(foreign);
     List<Remedy> ways = new ArrayList<>(refusal.remedies());
     ways.add(
         Remedy.of(

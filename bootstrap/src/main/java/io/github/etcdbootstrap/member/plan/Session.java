@@ -205,6 +205,11 @@ public final class Session {
     return plan;
   }
 
+  /** Returns a wrong address in this host's own line, which explains its other problems. */
+  public Optional<Problem> mistypedOwnAddress() {
+    return SeedCheck.ofOwnAddress(world, config).map(Refusal::asProblem);
+  }
+
   private Plan withAlarmSteps(Plan plan) {
     boolean isRefusedByAlarm =
         plan.refusal().isPresent()

@@ -134,8 +134,13 @@ public final class SeedInitCommand extends Subcommand implements Callable<Intege
       setVersion(folder, maker);
     }
 
-    warnOfSecondAuthority(folder, keys, console);
+    boolean isFromGit = isFromGit(folder, keys);
     ClusterSpec spec = maker.make(clusterYml);
+    if (isFromGit) {
+      console.warning(
+          "%s had only settings, as after a clone from Git, and has got a new CA. A cluster that runs already will not accept it"
+              .formatted(folder.place()));
+    }
     if (from != null) {
       console.result("the members are " + names(spec) + "\n");
     }
@@ -143,7 +148,7 @@ public final class SeedInitCommand extends Subcommand implements Callable<Intege
     if (counted > 0) {
       console.result("certificates issued for members and clients: %d\n".formatted(counted));
     }
-    if (spec.needsNameServer() && started == NextSteps.Started.NO) {
+    if (spec.needsNameServer() && !made.isEmpty()) {
       console.note(
           "the members need your name server to find each other. If it will run in this cluster, add `manage-hosts: true` to %s, or each waits for the other after a power cut"
               .formatted(folder.nameOf(ClusterSpec.FILE)));
@@ -159,17 +164,12 @@ public final class SeedInitCommand extends Subcommand implements Callable<Intege
     }
   }
 
-  private static void warnOfSecondAuthority(
-      OwnersFolder folder, OwnersFolder keys, Console console) {
-    boolean isFromGit =
+  private static boolean isFromGit(OwnersFolder folder, OwnersFolder keys) {
+    boolean hasSettings =
         folder.read(".gitignore").isPresent() && folder.read(ClusterSpec.FILE).isPresent();
     boolean hasAuthority =
         folder.read(CertificateFiles.CA).isPresent() || keys.read(AuthorityOptions.KEY).isPresent();
-    if (isFromGit && !hasAuthority) {
-      console.warning(
-          "%s has only settings, as after a clone from Git, and gets a new CA. A cluster that runs already will not accept it"
-              .formatted(folder.place()));
-    }
+    return hasSettings && !hasAuthority;
   }
 
   private void setVersion(OwnersFolder folder, SeedMaker maker) {

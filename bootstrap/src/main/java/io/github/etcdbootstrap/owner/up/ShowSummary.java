@@ -160,7 +160,7 @@ record ShowSummary(UpContext context, List<Job> jobs, Supplier<OverviewScreen> s
 
   private List<String> suggestionsForK3s(Fleet fleet) {
     SuggestedCommand next = context.next();
-    if (!UnfinishedSetup.in(context.seed().folder().asSeed()).isEmpty()) {
+    if (!UnfinishedSetup.in(context.seed().folder()).isEmpty()) {
       return List.of();
     }
     K3sNodes nodes = fleet.nodes();

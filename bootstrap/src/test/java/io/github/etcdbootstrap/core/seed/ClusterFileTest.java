@@ -243,8 +243,7 @@ class ClusterFileTest {
         .containsExactly(
             new Problem(
                 "cluster.yml is empty",
-                "write `cluster: NAME` and `members: {NAME: ADDRESS}`, or delete it and run"
-                    + " etcd-bootstrap seed init, which creates one"));
+                "write `cluster: NAME` and `members: {NAME: ADDRESS}`, or copy it from a Pi of the cluster: /var/lib/etcd-bootstrap/seed/cluster.yml"));
     assertThat(read("cluster: NAME\nmembers: {NAME: 192.168.7.11}\n").members()).hasSize(1);
   }
 

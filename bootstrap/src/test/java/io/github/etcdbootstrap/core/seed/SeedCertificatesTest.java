@@ -68,8 +68,7 @@ class SeedCertificatesTest {
             problem ->
                 assertThat(problem.remedy())
                     .startsWith(
-                        "is it there under the name rootCA.crt? Then rename it; otherwise copy"
-                            + " it"));
+                        "is it there under the name rootCA.crt? Then rename it; otherwise copy"));
   }
 
   @Test

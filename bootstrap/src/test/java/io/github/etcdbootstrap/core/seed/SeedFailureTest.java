@@ -22,7 +22,7 @@ class SeedFailureTest {
         new FileSystemException("x", null, SeedFailure.READS_DIFFERENT),
         "the file reads back differently from what was written",
         "the stick or disk is failing");
-    assertProblem(new IOException(), "IOException", "check that the stick");
+    assertProblem(new IOException(), "input/output error", "check that the stick");
   }
 
   private static void assertProblem(IOException e, String cause, String remedy) {

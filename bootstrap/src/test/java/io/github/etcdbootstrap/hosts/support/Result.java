@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The exit status and output of a command. */
@@ -48,6 +49,15 @@ public record Result(List<String> command, int exit, String out, String err, Dur
         .filter(line -> line.startsWith(DO))
         .map(line -> line.substring(DO.length()).strip())
         .toList();
+  }
+
+  /** Returns the first group of the first match of a pattern, which has to be in the output. */
+  public String printed(String pattern) {
+    Matcher found = Pattern.compile(pattern).matcher(out + err);
+    if (!found.find()) {
+      throw new AssertionError("no %s in %s".formatted(pattern, this));
+    }
+    return found.group(1);
   }
 
   public double seconds() {

@@ -115,6 +115,11 @@ public final class TestSeed implements AutoCloseable {
     write(old + "tuning: {" + settings + "}\n");
   }
 
+  /** Replaces a text in cluster.yml. */
+  public void edit(String text, String replacement) {
+    write(text(CLUSTER_YML).replace(text, replacement));
+  }
+
   /** Removes the domain from cluster.yml, so that it has only addresses. */
   public void dropDomain() {
     write(text(CLUSTER_YML).replaceAll("(?m)^domain: .*\n", ""));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.EtcdId;
 import io.github.etcdbootstrap.core.model.Mark;
@@ -252,7 +253,7 @@ class MemberChangeTest {
 
     RefusedChange refused = catchThrowableOfType(RefusedChange.class, this::prove);
 
-    assertThat(refused.refusal().reason()).startsWith("alarm NOSPACE");
+    assertThat(refused.refusal().reason()).startsWith(Phrases.WRITES_FAIL + " alarm NOSPACE");
   }
 
   @Test

@@ -121,7 +121,10 @@ class PreflightTest {
         .containsExactly(problem);
     FactsBuilder member = aHealthyMember(ExampleCluster.config(ExampleCluster.named(), 1));
     String block = member.facts().file(Layout.HOSTS).content().orElseThrow().text();
-    assertThat(member.file(Layout.HOSTS, lines + block).plan().warnings()).containsExactly(problem);
+    assertThat(member.file(Layout.HOSTS, lines + block).plan().warnings())
+        .singleElement()
+        .asString()
+        .startsWith(problem + "; delete that line");
     assertThat(member.file(Layout.HOSTS, block).plan().warnings()).isEmpty();
   }
 

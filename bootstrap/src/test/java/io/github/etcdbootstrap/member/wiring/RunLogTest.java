@@ -6,6 +6,7 @@ import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.LocalMember.OwnHealth;
+import io.github.etcdbootstrap.core.program.Program;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.member.command.FakeSessions;
 import io.github.etcdbootstrap.member.command.FakeSessions.Ran;
@@ -33,7 +34,7 @@ class RunLogTest {
         .allMatch(l -> l.matches("\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\dZ .*"));
     assertThat(logged())
         .startsWith(
-            "etcd-bootstrap (unpacked): apply",
+            Program.build() + ": apply",
             "warning: conf.yml.in:3: `debug` is left out",
             Phrases.INSTALL_ETCD + " 3.5.2 for arm64 in /usr/local/lib/etcd/v3.5.2")
         .endsWith("x-k3s-m-1 is a healthy member of k3s-edge");
@@ -87,18 +88,19 @@ class RunLogTest {
 
     assertThat(logged())
         .containsExactly(
-            "etcd-bootstrap (unpacked): apply", "error: the stick is gone", "  do: plug it in");
+            Program.build() + ": apply", "error: the stick is gone", "  do: plug it in");
   }
 
   @Test
-  void recordsABugInOneLine() {
+  void recordsABugWithItsStack() {
     FakeSessions sessions = on(1);
     sessions.logBegun = true;
     sessions.failure = Optional.of(new IllegalStateException("oh"));
     sessions.run();
 
     assertThat(logged())
-        .endsWith("error: a bug in etcd-bootstrap: java.lang.IllegalStateException: oh");
+        .contains("error: a bug in etcd-bootstrap: java.lang.IllegalStateException: oh")
+        .anyMatch(line -> line.contains("RunLogTest.java:"));
   }
 
   /** Wrong input is found before anything is changed, so the log is not changed either. */
@@ -121,7 +123,10 @@ class RunLogTest {
     sessions.world.cluster.health = () -> new OwnHealth(true, false, "no leader");
     sessions.run();
 
-    assertThat(logged()).endsWith("error: x-k3s-m-1 is not healthy: no leader");
+    assertThat(logged())
+        .endsWith(
+            "error: x-k3s-m-1 is not healthy: no leader",
+            "  do: look at /var/log/etcd/etcd.log and /var/log/etcd/service.log");
   }
 
   @Test

@@ -125,8 +125,7 @@ class CertsCommandsTest {
     assertThat(certs("check").exit()).isEqualTo(2);
     FakeSessions.Ran renew = certs("renew");
     assertThat(renew.exit()).isEqualTo(2);
-    assertThat(renew.err())
-        .endsWith("or add --seed FOLDER; or create a seed: etcd-bootstrap seed init\n");
+    assertThat(renew.err()).endsWith("or add --seed FOLDER\n");
   }
 
   @Test

@@ -1,7 +1,6 @@
 package io.github.etcdbootstrap.owner.up.k3s;
 
 import io.github.etcdbootstrap.core.port.Folder;
-import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.status.UnfinishedSetup;
 import io.github.etcdbootstrap.owner.up.host.K3sNodes;
@@ -27,7 +26,7 @@ public record SetupRecord(UpContext context, K3sRequest request) {
 
   public Changes begin(Fleet fleet) {
     UnfinishedSetup typed = UnfinishedSetup.among(context.next().unfinished());
-    UnfinishedSetup earlier = UnfinishedSetup.in(folder().asSeed());
+    UnfinishedSetup earlier = UnfinishedSetup.in(folder());
     boolean isFirst =
         isAgreed() && fleet.hosts().stream().noneMatch(host -> host.report().k3s().isInstalled());
     if (typed.isEmpty() || earlier.isEmpty() && !isFirst) {
@@ -48,7 +47,7 @@ public record SetupRecord(UpContext context, K3sRequest request) {
 
   /** Deletes the record, or names the command that finishes the setup. */
   public Changes end(Fleet fleet) {
-    Seed seed = folder().asSeed();
+    OwnersFolder seed = folder();
     UnfinishedSetup setup = UnfinishedSetup.in(seed);
     if (setup.isEmpty() || fleet.isForecast()) {
       return Changes.NONE;

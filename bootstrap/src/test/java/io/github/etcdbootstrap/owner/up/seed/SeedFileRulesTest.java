@@ -149,7 +149,7 @@ class SeedFileRulesTest {
   void aCopyThatCannotBeParsedIsNotUsed() {
     assertHoldsOnlyFor(
         name ->
-            new HostCopies(copyWith("other", ""), List.of(copyWith(name, "{"))).usable().isEmpty(),
+            new HostCopies(copyWith("ca.pem", ""), List.of(copyWith(name, "{"))).usable().isEmpty(),
         "ca.pem alert k3s-address agents.yml volumes.yml card-settings.yml revision.yml");
   }
 
