@@ -19,13 +19,13 @@ import org.junit.jupiter.api.Test;
 @Tag("refusals")
 @Covers({"core/port/ReaderRemedy", "member/quorum/AlarmSteps", "member/status/AlarmFindings"})
 class FullDatabaseHostsTest {
-  private static final String QUOTA = "quota-backend-bytes: 16M";
+  private static final String QUOTA = "quota-backend-bytes: 48M";
   private static final Pattern ON_HOST = Pattern.compile("on x-k3s-m-(\\d): (.*)");
 
   /** Writes until etcd refuses. With one key, all but the last value can be compacted. */
   private static void fill(TestCluster cluster, String key) {
     String fill =
-        ". /etc/profile; for n in $(seq 60); do head -c 500000 /dev/zero | tr '\\0' x | %s etcdctl put %s || exit 0; done; exit 1";
+        ". /etc/profile; for n in $(seq 150); do head -c 500000 /dev/zero | tr '\\0' x | %s etcdctl put %s || exit 0; done; exit 1";
     cluster.hosts.shell(1, fill.formatted(TestCluster.PATIENT, key)).expect(0);
   }
 

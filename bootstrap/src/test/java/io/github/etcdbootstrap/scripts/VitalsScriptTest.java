@@ -136,7 +136,9 @@ class VitalsScriptTest {
     supervise("etcd", 100);
     respawn("etcd", restarts, seconds);
 
-    assertThat(at(900).keepsExiting("etcd")).isEqualTo(keepsExiting);
+    Vitals vitals = at(900);
+    assertThat(vitals.keepsExiting("etcd")).isEqualTo(keepsExiting);
+    assertThat(vitals.sinceLastStartOf("etcd").isPresent()).isEqualTo(keepsExiting);
   }
 
   /** Lets a service run in a process that has started at this uptime, which is also its ID. */
