@@ -153,6 +153,11 @@ class VitalsScriptTest {
     host.put("run/openrc/options/%s/child_pid".formatted(service), "" + uptime);
   }
 
+  @Test
+  void theLoadIsUnknownIfTheKernelCountsNoTime() throws IOException {
+    assertThat(at(900).cpuPercent()).isEmpty();
+  }
+
   private void respawn(String service, int count, int secondsAgo) throws IOException {
     Path file = host.put("run/openrc/options/%s/start_count".formatted(service), "" + count);
     Files.setLastModifiedTime(

@@ -64,13 +64,18 @@ public record OverviewScreen(Overview overview, boolean colors) {
             "ETCD",
             hasK3s() ? "K3S" : "",
             "UP",
-            "CPU",
+            hasCpu() ? "CPU" : "",
             "MEM",
             "FREE",
             hasHeat ? "TEMP" : "",
             hasPower ? "POWER" : "");
     return Table.plain(
         head, overview.pis().stream().map(this::cells).toList(), Terminal.USUAL.columns());
+  }
+
+  private boolean hasCpu() {
+    boolean hasNoReport = vitals().findAny().isEmpty();
+    return hasNoReport || vitals().anyMatch(one -> one.cpuPercent().isPresent());
   }
 
   private boolean hasK3s() {
@@ -105,7 +110,7 @@ public record OverviewScreen(Overview overview, boolean colors) {
   private List<String> figures(Vitals vitals) {
     return List.of(
         vitals.uptime().map(OverviewScreen::span).orElse("?"),
-        vitals.cpuPercent().map("%d%%"::formatted).orElse("?"),
+        vitals.cpuPercent().map("%d%%"::formatted).orElse(hasCpu() ? "?" : ""),
         vitals.memoryPercent().map("%d%%"::formatted).orElse("?"),
         vitals.freeBytes().map(MembersTable::size).orElse("?"),
         vitals.celsius().map("%d C"::formatted).orElse(""),
