@@ -77,7 +77,7 @@ class KeptSeedHostsTest {
     assertThat(verify.err())
         .startsWith("warning: --seed /media/usb: there is no ")
         .contains("; " + Phrases.COPY_KEPT_ON_THIS_CARD + ", " + COPY)
-        .contains("\nnote: etcd 3.5.33 ")
+        .contains("\nnote: etcd 3.6.15 ")
         .hasLineCount(2);
 
     assertThat(cluster.diskWithoutData(HOST).changesSince(disk)).isEmpty();
