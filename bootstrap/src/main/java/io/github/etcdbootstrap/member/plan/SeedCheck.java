@@ -25,7 +25,7 @@ import java.util.Optional;
 record SeedCheck(World world, NodeConfig config, Facts facts) {
   /** Returns the plan, or the refusal of a seed that does not fit the running cluster. */
   Plan judge(Plan plan) {
-    // The card's own copy is no file of the owner, and must always repair this host.
+    // The owner does not edit the card's own copy, and it must always repair this host.
     if (plan.isEmpty()
         || world.seed().isOnCard() && plan.refusal().isEmpty()
         || facts.options().leave()) {

@@ -152,7 +152,7 @@ public final class TestHosts implements AutoCloseable {
   public Result fromOutside(Duration timeout, String... command) {
     List<String> arguments = new ArrayList<>(inTheirNetwork());
     arguments.addAll(List.of(command));
-    // What ssh prints is meant for a reader on the Pi.
+    // Output that comes through ssh is meant for a reader on the Pi.
     boolean isOverSsh = String.join(" ", command).matches("(?s).*\\bssh \\S+@.*");
     return LocalCommand.run(Map.of(), timeout, arguments)
         .withAdviceChecked(() -> isOverSsh ? Optional.empty() : Optional.of(Reader.LAPTOP));

@@ -4,7 +4,7 @@ import io.github.etcdbootstrap.owner.up.model.ModelFleet;
 import io.github.etcdbootstrap.owner.up.model.ModelFleets;
 import java.util.List;
 
-/** What a cluster of three members has besides etcd, written like `k3s+agents+volume+nas`. */
+/** The features of a cluster of three besides etcd, written like `k3s+agents+volume+nas`. */
 record FleetShape(boolean hasK3s, boolean hasAgents, boolean hasVolume, boolean hasNas) {
   static final FleetShape USUAL = named("k3s+agents+volume");
 
