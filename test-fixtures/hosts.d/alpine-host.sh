@@ -2,6 +2,11 @@
 # What a test host with Alpine's own kernel adds to emulator.sh: one core without KVM, 2 GB, and its card. The file
 # `alpine` in its folder names the system from alpine-system.sh.
 
+# This kernel ticks 1,000 times a second, which takes half of the emulator's time. With slack, it gets fewer interrupts,
+# and its clock stays right.
+# shellcheck disable=SC2034 # for power_on
+timer_slack_ns=10000000
+
 # The kernel's last options make it cheaper to emulate.
 # shellcheck disable=SC2034 # for emulator_of
 machine_of() { # HOST
@@ -10,7 +15,7 @@ machine_of() { # HOST
     emulator=(qemu-system-x86_64 -cpu Westmere -smp 1 -m 2048 -accel 'tcg,tb-size=1024'
         -kernel "$system/vmlinuz-virt" -initrd "$system/initramfs-virt"
         -append "root=/dev/vda rootfstype=ext4 modules=virtio_blk,ext4 console=ttyS0 quiet \
-            mitigations=off norandmaps tsc=reliable no_timer_check highres=off")
+            mitigations=off init_on_alloc=0 norandmaps tsc=reliable no_timer_check highres=off")
     while IFS=$'\t' read -r tag source _ mode; do share_folder "$tag" "$source" "$mode"; done < <(shared_folders "$1")
 }
 

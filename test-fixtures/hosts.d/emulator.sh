@@ -34,8 +34,11 @@ power_on() {
     emulator_of "$host"
     # Runs the emulator in a new session, so that Ctrl-C on this terminal does not end it.
     setsid nsenter --net="/run/netns/$(bridge_netns)" "${emulator[@]}" </dev/null >>"$folder/console.log" 2>&1 8>&- &
-    note_pid "$host" $!
+    local pid=$!
+    note_pid "$host" "$pid"
     wait_for_runlevel "$host"
+    # qemu sets its own timer slack when it starts.
+    [[ -z ${timer_slack_ns:-} ]] || echo "$timer_slack_ns" >"/proc/$pid/timerslack_ns"
 }
 
 # Sets `emulator` to the command that runs a host.
