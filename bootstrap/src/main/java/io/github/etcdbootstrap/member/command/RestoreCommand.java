@@ -200,11 +200,12 @@ public final class RestoreCommand extends MemberCommand implements Callable<Inte
             .versionNotes()
             .summary()
             .filter(any -> config.spec().version().compareTo(SAFE_ALONE) < 0);
-    String others =
-        session.facts().seed().shared()
-            ? "Next, with new cards or old ones: run etcd-bootstrap on %s\n"
-            : "Next, for %s, with new cards or old ones, on the machine that has the seed:"
-                + " java -jar etcd-bootstrap.jar up\n";
+    String others = "Next, with new cards or old ones: run etcd-bootstrap on %s\n";
+    if (session.commands().usesUp()) {
+      others =
+          "Next, for %s, with new cards or old ones, on the machine that has the seed:"
+              + " java -jar etcd-bootstrap.jar up\n";
+    }
     return newer
             .map(
                 "While it is the only member, a power cut can lose writes. A newer etcd %s\n"

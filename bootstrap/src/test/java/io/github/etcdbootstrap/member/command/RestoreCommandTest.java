@@ -3,10 +3,13 @@ package io.github.etcdbootstrap.member.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.etcdbootstrap.Phrases;
+import io.github.etcdbootstrap.core.model.Content;
+import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.port.Cluster.PeerPage;
 import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.LocalMember.OwnHealth;
 import io.github.etcdbootstrap.core.port.RunOptions;
+import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.port.Step;
 import io.github.etcdbootstrap.member.command.FakeSessions.Ran;
 import io.github.etcdbootstrap.member.plan.ClusterRestore;
@@ -182,5 +185,19 @@ class RestoreCommandTest extends RestoreFixture {
     } catch (Interruption e) {
       return true;
     }
+  }
+
+  @Test
+  void offersUpOnlyOnAPiThatUpHasSetUp() {
+    world.seed.files.put(Seed.REVISION, Content.of("number: 1"));
+
+    assertThat(restore("yes\n").out()).contains("on the machine that has the seed: ");
+  }
+
+  @Test
+  void offersNoUpWithASeedThatWasCopiedByHand() {
+    world.seed.folder = HostPath.of("/root/seed");
+
+    assertThat(restore("yes\n").out()).contains("run etcd-bootstrap on x-k3s-m-2, x-k3s-m-3");
   }
 }
