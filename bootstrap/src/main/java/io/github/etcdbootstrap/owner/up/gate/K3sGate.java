@@ -157,7 +157,7 @@ public record K3sGate(
    * @throws HostFailure if the host gives no answer
    */
   public K3sState state(ReachedHost host) {
-    K3sState state = host.report().k3s().isInstalled() ? script(host).state() : K3sState.DOWN;
+    K3sState state = hasK3s(host) ? script(host).state() : K3sState.DOWN;
     return state == K3sState.SILENT && !isAgent(host) && !host.report().isHealthy()
         ? K3sState.DOWN
         : state;
@@ -183,28 +183,39 @@ public record K3sGate(
     Changes rollout =
         Changes.inTurn(changes.stream()).checkedInPlan(fleet -> foresee(all, states, fleet));
     boolean mayCureSilentNode = states.containsValue(K3sState.SILENT) && mayRestartSilentNode();
-    return mayCureSilentNode ? rollout.leadingToMore() : rollout;
+    boolean mayCureFailedNode =
+        all.stream().anyMatch(host -> hasK3s(host) && states.get(host) == K3sState.DOWN);
+    return mayCureSilentNode || mayCureFailedNode ? rollout.leadingToMore() : rollout;
   }
 
   /**
-   * Refuses in a plan what a rollout would refuse. An earlier step may still bring a server back,
-   * but not one whose Pi is off. A silent node only comes back by a change that leads to more.
+   * Refuses in a plan what a rollout would refuse. A node that is down or silent only comes back by
+   * an earlier change that leads to more, and one whose Pi is off does not come back at all.
    */
   private void foresee(List<ReachedHost> hosts, Map<ReachedHost, K3sState> states, Fleet fleet) {
     boolean isMemberOff = !fleet.survey().missing().isEmpty();
     boolean isSilenceRefused = !mayRestartSilentNode() && !fleet.mayMoreFollow();
-    boolean waitsForAgent = !fleet.mayMoreFollow() && isOtherAgentSilent(hosts);
+    boolean waitsForOther = !fleet.mayMoreFollow() && isOtherNodeSick(hosts);
     for (ReachedHost host : hosts) {
-      if (isMemberOff || waitsForAgent || isSilenceRefused && states.get(host) == K3sState.SILENT) {
+      if (isMemberOff || waitsForOther || isSilenceRefused && states.get(host) == K3sState.SILENT) {
         permit(host);
       }
     }
   }
 
-  private boolean isOtherAgentSilent(List<ReachedHost> restarting) {
-    List<ReachedHost> others = agents.stream().filter(host -> !restarting.contains(host)).toList();
-    return restarting.stream().anyMatch(this::isAgent)
-        && states(others).containsValue(K3sState.SILENT);
+  /** Returns whether a node of the same kind does not work, and is no part of the rollout. */
+  private boolean isOtherNodeSick(List<ReachedHost> restarting) {
+    if (restarting.isEmpty()) {
+      return false;
+    }
+    List<ReachedHost> sameKind = isAgent(restarting.get(0)) ? agents : members;
+    List<ReachedHost> others =
+        sameKind.stream().filter(host -> hasK3s(host) && !restarting.contains(host)).toList();
+    return !states(others).values().stream().allMatch(K3sState::isUp);
+  }
+
+  private static boolean hasK3s(ReachedHost host) {
+    return host.report().k3s().isInstalled();
   }
 
   /** Returns the command with which the owner restarts K3s on a host. */

@@ -63,6 +63,8 @@ class FleetHistoryTest {
         "other:stolen-laptop,job:new-card",
         "fault:K3S_HANGS:7,job:registries",
         "unlisted:up:1",
+        "fault:K3S_FAILS_AT_START:2,job:registries,job:no-registries",
+        "fault:K3S_FAILS_AT_START:7,job:registries,job:no-registries",
         "fault:K3S_FAILS_AT_START:7,job:k3s-address,fault:K3S_HANGS:4,cure:7,job:up",
         "other:registries,other:replace,job:etcd-version",
         "other:k3s-address,fault:K3S_EXITS:4,job:no-address",
