@@ -86,10 +86,11 @@ class CompareSeedTest {
   @ValueSource(ints = {1, 2})
   void aTypoDoesNotHoldUpTheShutdownOfOnePi(int number) {
     edit("7.12", "7.21");
+    fleet.pi(number).afterCall("take-down off", fleet.pi(number)::switchOn);
 
     ModelRun run = fleet.type("host shutdown x-k3s-m-%d --yes".formatted(number)).says(TYPO);
 
-    assertThat(fleet.pi(number).staysOff()).as(run::toString).isTrue();
+    assertThat(run.pisOf("take-down off")).as(run::toString).containsExactly(number);
     assertThat(fleet.pi(3).read(Layout.PRIVATE_SEED + "/cluster.yml"))
         .doesNotContain("192.168.7.21");
   }
