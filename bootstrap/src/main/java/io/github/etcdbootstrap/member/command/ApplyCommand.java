@@ -225,9 +225,17 @@ public final class ApplyCommand extends MemberCommand implements Callable<Intege
               .filter(warning -> !session.versionNotes().warnings().contains(warning))
               .filter(warning -> !printed.contains(warning))
               .count();
-      String more = " (%d warnings: `etcd-bootstrap plan` shows them)".formatted(hidden);
       return console.finished(
-          "nothing to change: " + MemberConsole.healthyWords(config) + (hidden == 0 ? "" : more));
+          "nothing to change: " + MemberConsole.healthyWords(config) + warningCount(hidden));
+    }
+
+    private static String warningCount(long count) {
+      if (count == 0) {
+        return "";
+      } else if (count == 1) {
+        return " (1 warning: `etcd-bootstrap plan` shows it)";
+      }
+      return " (%d warnings: `etcd-bootstrap plan` shows them)".formatted(count);
     }
 
     private int healthy(boolean first) {

@@ -244,7 +244,7 @@ class ApplyCommandTest {
     assertThat(sessions.run("apply").err()).isEqualTo(warning);
     Ran quiet = sessions.run("apply");
     assertThat(quiet.err()).isEmpty();
-    assertThat(quiet.out()).endsWith("k3s-edge (1 warnings: `etcd-bootstrap plan` shows them)\n");
+    assertThat(quiet.out()).endsWith("k3s-edge (1 warning: `etcd-bootstrap plan` shows it)\n");
     assertThat(sessions.run("apply", "--verbose").err()).isEqualTo(warning);
   }
 
