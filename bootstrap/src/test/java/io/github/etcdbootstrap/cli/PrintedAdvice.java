@@ -57,6 +57,12 @@ public final class PrintedAdvice {
   private static final Pattern LOADED_CLASS =
       Pattern.compile("^@lambda|^[\\w$]+(/[\\w$]+)+( id: .*)?$| source: ");
 
+  /**
+   * The progress lines of a terminal, which are erased again. They are split and cut to fit the
+   * screen, also within a command. A run that was killed may end in the middle of them.
+   */
+  private static final String LIVE_LINES = "(?s)\\e\\[\\?7l.*?(\\e\\[\\?7h|\\z)";
+
   private PrintedAdvice() {}
 
   /** Checks output whose reader is not known. */
@@ -89,6 +95,7 @@ public final class PrintedAdvice {
     String above = "";
     for (String line :
         output
+            .replaceAll(LIVE_LINES, "")
             .replaceAll("\\e\\[[0-9;?]*[a-zA-Z]", "")
             .lines()
             .filter(LOADED_CLASS.asPredicate().negate())

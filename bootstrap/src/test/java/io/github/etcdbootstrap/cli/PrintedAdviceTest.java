@@ -13,6 +13,7 @@ import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -36,6 +37,17 @@ class PrintedAdviceTest {
         .singleElement()
         .asString()
         .contains(mistake);
+  }
+
+  @Test
+  void judgesOnlyWhatStaysOnATerminal() {
+    String split = "see `ssh root@pi\r\n/usr/local/bin/etcd-bootstrap plan`\r\n";
+    String cut = "do: etcd-bootstrap host reboot --grace\r\n";
+    String screen =
+        "\033[?7l%s\033[?7h\033[2F\033[Jetcd-bootstrap defrag\r\n\033[?7l%s".formatted(split, cut);
+
+    assertThat(PrintedAdvice.mistakes(screen, () -> Optional.of(Reader.LAPTOP)))
+        .containsExactly("it only works on a Pi: etcd-bootstrap defrag");
   }
 
   @ParameterizedTest

@@ -87,7 +87,7 @@ final class RunningUp {
       kill();
       throw new AssertionError("`%s` does not end:%n%s".formatted(command, output()), timeout);
     }
-    PrintedAdvice.check(output(), Reader.LAPTOP);
+    PrintedAdvice.check(Laptop.text(log), Reader.LAPTOP);
     return new Result(command, ended.exit(), output(), ended.err(), ended.took());
   }
 }
