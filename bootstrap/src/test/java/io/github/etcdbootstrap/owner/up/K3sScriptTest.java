@@ -13,6 +13,7 @@ import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,13 +22,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs the script that installs K3s, in a folder that stands for a host. */
 class K3sScriptTest {
+  private static final Commands COMMANDS = Commands.ofUser(Map.of("PATH", "/usr/bin:/bin"));
   private static final String INSTALL = "echo x >@/etc/init.d/k3s; ";
   private static final String LOGS_WAITING =
       """
       { echo "time=$(now) level=info msg=\\"Waiting to retrieve: bad yaml\\""
         echo "time=$(now) level=error msg=\\"503 to 127.0.0.1:$(now)\\""; } >>@/var/log/k3s.log
       """;
-  private static final String RUNS = "while [ -d @/bin ]; do sleep 0.1; done";
+  private static final String RUNS = "while [ -e @/bin/k3s ]; do sleep 0.1; done";
 
   @TempDir private Path host;
 
@@ -45,6 +47,14 @@ class K3sScriptTest {
             there(
                 "#!/bin/sh\ncase \"$*\" in *lease*) cat @/lease ;; *--raw*) cat @/config ;; *) cat @/nodes ;; esac\n"));
     assertThat(k3s.toFile().setExecutable(true)).isTrue();
+  }
+
+  /** The supervisor holds a lock until it exits. It must not write while the folder is deleted. */
+  @AfterEach
+  void stopTheSupervisor() throws IOException {
+    Files.delete(host.resolve("bin/k3s"));
+    Commands.Outcome waited = COMMANDS.run(Duration.ofMinutes(1), "flock", host.toString(), "true");
+    assertThat(waited.exit()).isZero();
   }
 
   private String there(String text) {
@@ -73,25 +83,24 @@ class K3sScriptTest {
             .replaceAll("(?m)^PATH=", there("PATH=@/bin:"))
             .replace("sleep 4", there(pause))
             .replace("/proc/uptime", there("@/uptime"));
-    return Commands.ofUser(Map.of("PATH", "/usr/bin:/bin"))
-        .run(
-            Duration.ofMinutes(1),
-            "sh",
-            "-c",
-            script,
-            "up",
-            action,
-            there(line),
-            "",
-            "k3s",
-            there(agentsFolder));
+    return COMMANDS.run(
+        Duration.ofMinutes(1),
+        "sh",
+        "-c",
+        script,
+        "up",
+        action,
+        there(line),
+        "",
+        "k3s",
+        there(agentsFolder));
   }
 
   /** Returns a line that starts K3s again whenever it ends, as OpenRC does, until the test ends. */
   private static String supervising(String k3s) {
-    return ("(for start in $(seq 100); do [ -d @/bin ] || exit;"
+    return ("(flock 8; for start in $(seq 100); do [ -e @/bin/k3s ] || exit;"
             + " sh -c 'echo $$ >@/run/openrc/options/k3s/child_pid; %s' k3s $start >>@/var/log/k3s.log;"
-            + " sleep 0.3; done) >/dev/null 2>&1 &")
+            + " sleep 0.3; done) 8<@ >/dev/null 2>&1 &")
         .formatted(k3s);
   }
 
