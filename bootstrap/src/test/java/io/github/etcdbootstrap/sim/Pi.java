@@ -31,7 +31,7 @@ final class Pi {
   /** True if the owner has confirmed that this copy was made while all members were off. */
   boolean trusted;
 
-  /** True if `--rejoin` was interrupted, so that the owner uses it again. */
+  /** True if `--rejoin` was interrupted, so that the owner repeats it until it succeeds. */
   boolean rejoins;
 
   /** The files of this card's copy of the seed. */

@@ -45,6 +45,16 @@ class SimulationTest {
     assertThat(story).anyMatch(line -> line.endsWith(FinalRuns.RESTORE_NOT_NEEDED));
   }
 
+  /** In this history, an interrupted rejoin leaves a learner that blocks another repair. */
+  @Test
+  void anInterruptedRejoinIsFinishedOnceTheQuorumReturns() {
+    List<String> story = new ArrayList<>();
+    History history = History.of(23593904, Kind.RESTORING, 5, Broken.NOTHING);
+
+    assertThat(new Simulation(history, Broken.NOTHING, story).run()).isEmpty();
+    assertThat(story).anyMatch(line -> line.endsWith("etcd adds only one member at a time"));
+  }
+
   /**
    * Two of five members have to be replaced, one after the other. Ten minutes are enough for the
    * one that waits.
