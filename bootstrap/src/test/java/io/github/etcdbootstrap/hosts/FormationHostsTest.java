@@ -71,7 +71,7 @@ class FormationHostsTest {
         .endsWith(" " + Phrases.RUN_SAME_COMMAND_ON + " " + name(third) + ".");
     // The length of the seed's path is up to the owner.
     assertThat(quorum.lines())
-        .hasSize(7)
+        .hasSize(9)
         .map(line -> line.replace("/media/usb/", ""))
         .allMatch(line -> line.length() <= 80 || line.startsWith("  disk "));
 

@@ -322,7 +322,7 @@ public final class ApplyCommand extends MemberCommand implements Callable<Intege
     /** Recommends a newer etcd. That comes at the end, since the owner asked for something else. */
     private void recommendVersion() {
       if (!console.verbose) {
-        session.versionNotes().summary().ifPresent(words -> phase("newer etcd", words));
+        session.versionNotes().summary().ifPresent(console::newerEtcd);
       }
     }
 

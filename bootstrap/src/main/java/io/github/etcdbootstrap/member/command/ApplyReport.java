@@ -99,6 +99,15 @@ public final class ApplyReport extends MemberConsole {
     line("%-13s %s".formatted(name, what));
   }
 
+  /** Prints the reason for an upgrade, and each of its steps on a line of its own. */
+  void newerEtcd(String advice) {
+    String name = "newer etcd";
+    log.note(name + ": " + advice);
+    List<String> clauses = List.of(advice.split("; "));
+    phase(name, clauses.get(0));
+    clauses.stream().skip(1).forEach(step -> phase("", step));
+  }
+
   /**
    * Prints the state of each member, unless there is only one.
    *

@@ -203,7 +203,8 @@ class ApplyCommandTest {
 
     assertThat(ran.err()).isEmpty();
     assertThat(ran.out())
-        .contains("\n  newer etcd    3.6.15 fixes bugs that can lose data; set it in cluster.yml");
+        .contains("\n  newer etcd    3.6.15 fixes bugs that can lose data\n")
+        .contains("\n                set it in cluster.yml\n");
     assertThat(sessions.run("plan").err()).contains(notes.warnings());
     assertThat(sessions.run("verify").err())
         .contains(notes.summary().orElseThrow())

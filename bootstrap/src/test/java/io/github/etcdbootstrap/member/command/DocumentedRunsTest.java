@@ -46,6 +46,7 @@ class DocumentedRunsTest {
     Ran third = pis.get(2).run();
 
     assertThat(List.of(first.exit(), second.exit(), third.exit())).containsOnly(0);
+    assertThat(second.out().lines()).allMatch(line -> line.length() <= 80);
     Golden.check("cli/first-run.txt", first.out());
     Golden.check("cli/second-run.txt", second.out());
     Golden.check("cli/third-run.txt", third.out());
