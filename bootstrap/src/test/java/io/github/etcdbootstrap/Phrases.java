@@ -22,8 +22,6 @@ public final class Phrases {
   public static final String ALPINE_RUNS_FROM_MEMORY_THERE = "Alpine runs from memory there";
   public static final String ALPINE_WAS_BEING_INSTALLED = "Alpine was being installed on its card";
   public static final String ANOTHER_CA = "this seed has another CA than the cluster";
-  public static final String ANOTHER_MACHINE_HAS_CHANGED_SEED =
-      "another machine has changed the seed on";
   public static final String APK_CANNOT_READ_ITS_REPOSITORIES = "apk cannot read its repositories";
   public static final String AS_K3S_ADDRESS = "as K3s' address";
   public static final String AUTHENTICATION_WILL_BE_OFF =
@@ -57,6 +55,7 @@ public final class Phrases {
       "the connection was lost during its update";
   public static final String CONTINUING_TO_RESTORE = "Continuing to restore";
   public static final String COPIED_SNAPSHOT_OF = "Copied the snapshot of";
+  public static final String COPYING_CLUSTERS_SEED = "Copying the cluster's seed from the Pis";
   public static final String COPYING_DATA_TO_RESTORE = "copying the data to restore";
   public static final String COPYING_NEWER_SEED_FROM = "Copying the newer seed from";
   public static final String COPY_KEPT_ON_THIS_CARD = "the copy kept on this card";

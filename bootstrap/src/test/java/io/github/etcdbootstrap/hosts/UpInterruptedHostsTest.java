@@ -56,12 +56,17 @@ class UpInterruptedHostsTest {
             .map(Background::end)
             .toList();
 
-    // Each laptop already has a cluster.yml, so the second one is asked to move its own away.
-    assertThat(both).extracting(Result::exit).containsExactlyInAnyOrder(0, WRONG_INPUT);
-    Result second = both.get(0).exit() == 0 ? both.get(1) : both.get(0);
-    assertThat(second.out()).contains(Phrases.WAITING_FOR_ANOTHER_UP_TO_FINISH);
-    assertThat(second.err()).contains(Phrases.ANOTHER_MACHINE_HAS_CHANGED_SEED + " ", "do: move ");
-    Laptop late = both.get(0).exit() == 0 ? other : laptop;
+    both.forEach(result -> result.expect(0));
+    assertThat(both)
+        .extracting(Result::out)
+        .filteredOn(out -> out.contains(Phrases.COPYING_CLUSTERS_SEED))
+        .singleElement()
+        .asString()
+        .contains(Phrases.WAITING_FOR_ANOTHER_UP_TO_FINISH);
+    assertThat(other.seed("birth.yml")).hasSameTextualContentAs(laptop.seed("birth.yml"));
+    assertThat(other.seed("ca.pem")).hasSameTextualContentAs(laptop.seed("ca.pem"));
+
+    Laptop late = both.get(0).out().contains(Phrases.COPYING_CLUSTERS_SEED) ? laptop : other;
     late.forget();
     assertThat(late.up(ALL).expect(0).out()).contains(Phrases.COPYING_NEWER_SEED_FROM + " ");
   }
