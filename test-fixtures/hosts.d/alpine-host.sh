@@ -12,6 +12,7 @@ timer_slack_ns=10000000
 machine_of() { # HOST
     local system tag source mode
     system=$(cat "$fleet/$1/alpine")
+    cover_card "$1"
     emulator=(qemu-system-x86_64 -cpu Westmere -smp 1 -m 2048 -accel 'tcg,tb-size=1024'
         -kernel "$system/vmlinuz-virt" -initrd "$system/initramfs-virt"
         -append "root=/dev/vda rootfstype=ext4 modules=virtio_blk,ext4 console=ttyS0 quiet \
@@ -27,6 +28,7 @@ shared_folders() { # HOST
 
 fresh_card() { # HOST
     local host=$1 card
+    uncover_card "$host"
     copy_card "$host" "$(cat "$fleet/$host/alpine")/card.img"
     card=$(card_out "$host")
     cp -a "$fleet/$host/given/." "$fleet/java/." "$card"

@@ -25,6 +25,7 @@ make_card() { # HOST
 
 remove_card() { # HOST
     take_out_of_reader "$1"
+    uncover_card "$1"
     rm -rf "$fleet/$1"/{card.img,disk,work,card,starts-from}
 }
 

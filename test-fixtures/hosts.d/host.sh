@@ -35,6 +35,7 @@ power_on() {
     ! is_on "$host" || die "$host is on already"
     ! card_is_out "$host" || die "$host has no card: hosts card-in first"
     take_out_of_reader "$host"
+    cover_card "$host"
     disconnect "$host"
     connect "$host"
     netns=$(host_netns "$host")

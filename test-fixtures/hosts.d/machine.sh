@@ -131,11 +131,16 @@ abandon_fleet() {
 fleet_down() {
     [[ -d $fleet ]] || { remove_networks; return 0; }
     wait_for_holders
-    for host in $(all_hosts); do power_off "$host" & done
+    for host in $(all_hosts); do switch_off_for_good "$host" & done
     wait
     remove_networks
     unmount_below "$fleet"
     rm -rf "$fleet"
+}
+
+switch_off_for_good() { # HOST
+    power_off "$1"
+    [[ ! -e $fleet/$1/slow ]] || uncover_card "$1"
 }
 
 list_hosts() {

@@ -252,6 +252,22 @@ public final class TestHosts implements AutoCloseable {
     result.expect(0);
   }
 
+  /**
+   * Makes the card of a host a slow SD card, also each new one. The host has to be off the first
+   * time.
+   *
+   * @param figures the six numbers of `hosts slow-card`, separated by spaces
+   */
+  public void slowCard(Class<?> test, int host, String figures) {
+    List<String> arguments = new ArrayList<>(List.of("slow-card", "" + host));
+    arguments.addAll(List.of(figures.split(" ")));
+    Result result = script(TIMEOUT, arguments);
+    if (result.exit() == THIS_MACHINE_CANNOT) {
+      notHere(test, result.err().strip());
+    }
+    result.expect(0);
+  }
+
   /** Sets the serial number of the card in a host, from the next boot on. */
   public void serial(int host, String serial) {
     script(TIMEOUT, List.of("serial", "" + host, serial)).expect(0);
