@@ -73,6 +73,7 @@ class ContentJarTest {
             "conf/etcd-checksums.csv",
             "conf/cluster.example.yml",
             "openrc/etcd-run",
+            "sh/cron/etcd-card-queue",
             "sh/cron/etcd-defrag",
             "sh/cron/etcd-snapshot",
             "openrc/etcd.confd",

@@ -54,6 +54,8 @@ final class ScriptHost {
                     at,
                     "K3S_NEEDS_ROOT",
                     at,
+                    "ETCD_QUEUE_ROOT",
+                    at,
                     "REASON_ROOT",
                     at))
             .run(Duration.ofMinutes(1), "sh", "-c", lines);

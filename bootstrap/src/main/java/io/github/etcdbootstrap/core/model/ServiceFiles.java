@@ -14,6 +14,7 @@ import java.util.function.Supplier;
  * @param disk the hourly cron script that notices a disk that wears out
  * @param classes the nightly cron script for the launcher's archive of classes
  * @param defrag the weekly cron script
+ * @param cardQueue the script that shortens the kernel's queue for an SD card
  * @param alert the cron script that runs every 15 minutes
  * @param alertSender the script that sends its messages
  * @param program this program and its launcher, unless the host already has them or newer ones.
@@ -29,6 +30,7 @@ public record ServiceFiles(
     Content disk,
     Content classes,
     Content defrag,
+    Content cardQueue,
     Content alert,
     Content alertSender,
     Supplier<List<NodeFile>> program) {}

@@ -49,6 +49,7 @@ public final class Program {
         script("cron/etcd-disk"),
         script("cron/etcd-classes"),
         script("cron/etcd-defrag"),
+        script("cron/etcd-card-queue"),
         script("cron/etcd-alert"),
         resource("/sh/cron/send-alert"),
         () ->

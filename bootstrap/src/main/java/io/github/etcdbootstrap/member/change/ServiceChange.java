@@ -1,6 +1,8 @@
 package io.github.etcdbootstrap.member.change;
 
 import io.github.etcdbootstrap.core.model.HostPath;
+import io.github.etcdbootstrap.core.port.HostFailure;
+import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.World;
 import java.net.URI;
 import java.util.List;
@@ -51,6 +53,24 @@ public sealed interface ServiceChange extends Change {
             world.host().enable(name);
             world.host().start(name);
           });
+    }
+  }
+
+  /** Runs the script that the service runs before each start. etcd works without its effect. */
+  record ShortenQueue(String name) implements ServiceChange, SimpleChange {
+    @Override
+    public Call call() {
+      return new Call(
+          "shorten the disk queue, if the data of " + name + " is on an SD card",
+          ShortenQueue::runScript);
+    }
+
+    private static void runScript(World world) {
+      try {
+        world.host().runScript(Layout.QUEUE_SCRIPT);
+      } catch (HostFailure e) {
+        world.report().warning(e.problem().cause() + ": " + e.problem().remedy());
+      }
     }
   }
 

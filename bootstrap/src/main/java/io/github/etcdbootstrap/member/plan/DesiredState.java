@@ -168,6 +168,7 @@ public record DesiredState(
         new NodeFile(Layout.DISK_SCRIPT, fillIn(serviceFiles.disk(), config), PROGRAM),
         new NodeFile(Layout.CLASSES_SCRIPT, serviceFiles.classes(), PROGRAM),
         new NodeFile(Layout.DEFRAG_SCRIPT, serviceFiles.defrag(), PROGRAM),
+        new NodeFile(Layout.QUEUE_SCRIPT, serviceFiles.cardQueue(), PROGRAM),
         new NodeFile(Layout.ALERT_SENDER, fillIn(serviceFiles.alertSender(), config), PROGRAM),
         new NodeFile(Layout.ALERT_SCRIPT, fillIn(serviceFiles.alert(), config), PROGRAM));
   }

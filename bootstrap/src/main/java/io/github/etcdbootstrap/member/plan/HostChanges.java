@@ -51,6 +51,7 @@ public record HostChanges(
     local.addFiles();
     local.addRunlevels();
     local.addCron();
+    local.addShortQueue();
     return local;
   }
 
@@ -231,6 +232,16 @@ public record HostChanges(
     }
   }
 
+  /** The service shortens the queue at each start, so only an etcd that already runs needs this. */
+  private void addShortQueue() {
+    boolean isScriptNew =
+        desired.files().stream()
+            .anyMatch(file -> file.path().equals(Layout.QUEUE_SCRIPT) && !hasContent(file));
+    if (isScriptNew && facts.running().isPresent()) {
+      now.add(new ServiceChange.ShortenQueue(Layout.SERVICE));
+    }
+  }
+
   /**
    * Returns whether a file was written by the owner of the host and not by this program, so that a
    * copy has to be kept. Certificates are never copied: no old keys should be left on the disk.
@@ -257,6 +268,7 @@ public record HostChanges(
                 Layout.SNAPSHOT_SCRIPT,
                 Layout.DISK_SCRIPT,
                 Layout.CLASSES_SCRIPT,
+                Layout.QUEUE_SCRIPT,
                 Layout.DEFRAG_SCRIPT,
                 Layout.ALERT_SCRIPT)
             .contains(path)

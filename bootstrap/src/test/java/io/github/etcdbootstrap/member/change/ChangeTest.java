@@ -46,6 +46,7 @@ class ChangeTest {
             "run-cron",
             "set-ownership",
             "share-mark",
+            "shorten-queue",
             "start-service",
             "stop-service",
             "switch-link",

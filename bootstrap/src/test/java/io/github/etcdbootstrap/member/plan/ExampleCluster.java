@@ -58,6 +58,7 @@ public final class ExampleCluster {
           Content.of("#!/bin/sh\n# Written by etcd-bootstrap.\nMEMBER=@MEMBER@\n"),
           Content.of("#!/bin/sh\n# Written by etcd-bootstrap.\n"),
           Content.of("#!/bin/sh\n# Written by etcd-bootstrap.\n"),
+          Content.of("#!/bin/sh\n# Written by etcd-bootstrap.\n"),
           Content.of("#!/bin/sh\n# Written by etcd-bootstrap.\nMEMBERS='@MEMBERS@'\n"),
           Content.of("#!/bin/sh\n# Written by etcd-bootstrap.\n"),
           List::of);

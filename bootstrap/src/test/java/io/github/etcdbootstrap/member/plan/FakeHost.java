@@ -115,6 +115,9 @@ public class FakeHost extends FakeFiles {
 
   @Override
   public List<String> runScript(HostPath script, String... arguments) {
+    if (script.equals(Layout.QUEUE_SCRIPT)) {
+      return cardQueue.get();
+    }
     return (script.equals(Layout.K3S_NEEDS) ? k3sNeeds : snapshots).apply(List.of(arguments));
   }
 
@@ -122,6 +125,9 @@ public class FakeHost extends FakeFiles {
   public Optional<Instant> lastK3sWrite(HostPath database) {
     return Optional.ofNullable(leases.get(database));
   }
+
+  /** Stands for the script that shortens the queue of an SD card. */
+  public Supplier<List<String>> cardQueue = List::of;
 
   /** The state of every database on this host. */
   public DatabaseState databaseState =

@@ -38,6 +38,10 @@ final class LocalStories {
                 .file(KEY, new Ownership("root", "etcd", 0644))
                 .file(ExampleCluster.DATA, new Ownership("etcd", "etcd", 0755))),
         new Story(
+            "local-queue-script-missing",
+            "An older program has set this member up. Its queue is shortened without a restart.",
+            aHealthyMember().file(Layout.QUEUE_SCRIPT, FileState.ABSENT)),
+        new Story(
             "local-files-with-wrong-owner",
             "Somebody has copied a certificate as root, and has changed the owner of etcd-run.",
             aHealthyMember()

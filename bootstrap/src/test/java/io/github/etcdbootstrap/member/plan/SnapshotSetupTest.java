@@ -35,6 +35,7 @@ class SnapshotSetupTest extends ObservedHost {
           ExampleCluster.SERVICE_FILES.disk(),
           ExampleCluster.SERVICE_FILES.classes(),
           ExampleCluster.SERVICE_FILES.defrag(),
+          ExampleCluster.SERVICE_FILES.cardQueue(),
           ExampleCluster.SERVICE_FILES.alert(),
           ExampleCluster.SERVICE_FILES.alertSender(),
           () -> List.of(new NodeFile(Layout.JAR, Content.of("this program"), DesiredState.TEXT)));
