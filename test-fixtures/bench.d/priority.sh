@@ -24,6 +24,15 @@ measure_priority() { # SIDE SIDE
 
 cluster_with_volume() { # SIDE
     local side=$1 host
+    cluster_with_empty_volume "$side"
+    # The test hosts have stand-ins for these two, which change nothing.
+    for host in 1 2 3; do "$hosts" sh "$host" 'rm /usr/sbin/nice /usr/sbin/ionice; rc-service -q volume-store restart'; done
+    "$hosts" sh "$busy_host" "head -c 200000000 /dev/urandom >$volume/film && $copy_volumes
+        head -c 300000000 /dev/urandom >$volume/other; $check_for_alerts; $check_for_alerts; : >/run/messages" >&2
+}
+
+cluster_with_empty_volume() { # SIDE
+    local side=$1
     fresh_laptop
     echo '/bin/cat >>/run/messages' >"$work/laptop/seed/alert"
     timed learning "$side" first_by_up "$side"
@@ -31,10 +40,7 @@ cluster_with_volume() { # SIDE
     timed learning "$side" installed "$side" up --k3s --yes
     base64 -d bootstrap/src/test/resources/k3s/volume |
         "$hosts" sh 1 '. /etc/profile; etcdctl put /registry/persistentvolumes/photos' >/dev/null
-    # The test hosts have stand-ins for these two, which change nothing.
-    for host in 1 2 3; do "$hosts" sh "$host" 'rm /usr/sbin/nice /usr/sbin/ionice; rc-service -q volume-store restart'; done
-    "$hosts" sh "$busy_host" "mkdir -p $volume && head -c 200000000 /dev/urandom >$volume/film && $copy_volumes
-        head -c 300000000 /dev/urandom >$volume/other; $check_for_alerts; $check_for_alerts; : >/run/messages" >&2
+    "$hosts" sh "$busy_host" "mkdir -p $volume"
 }
 
 # Prints the percent of one core that a busy loop gets in two seconds, while a process of this command runs there too.
