@@ -90,7 +90,11 @@ public record VolumeStatus(List<Row> rows, List<Finding> findings, long written,
     }
   }
 
-  /** Reads the volumes and the reports from the cluster. If that fails, it is a problem. */
+  /**
+   * Reads the volumes and the reports from the cluster. Damaged ones are a problem.
+   *
+   * @throws HostFailure if etcd does not answer, which says nothing about volumes
+   */
   public static VolumeStatus read(ReadableKeys keys, World world, NodeConfig config) {
     try {
       return of(
@@ -99,7 +103,7 @@ public record VolumeStatus(List<Row> rows, List<Finding> findings, long written,
           world.seed(),
           new CopyPlaces(config.members(), keys::value),
           world.clock().now());
-    } catch (HostFailure | BadInput e) {
+    } catch (BadInput e) {
       String text = UNREADABLE + e.getMessage();
       Finding unknown = new Finding("", SafeText.text(text, NodeCopies.LONGEST_TEXT), true);
       return new VolumeStatus(List.of(), List.of(unknown), 0, world.clock().now());

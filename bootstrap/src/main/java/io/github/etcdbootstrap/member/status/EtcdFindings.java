@@ -186,8 +186,7 @@ record EtcdFindings(
       String first = UnlistedMember.switchOn(unlisted);
       remedy = broken.isEmpty() ? first : Remedy.of(remedy).between(first + "\n", "");
     }
-    boolean areOn = silent.stream().allMatch(pi -> pi.reading().isOn() && !saysItWorks(pi));
-    String cause = areOn ? "etcd is down on " + Enumeration.and(count.names()) : count.silence();
+    String cause = causeOfSilence(silent, count);
     String state = cause + ". " + count.consequence();
     if (!count.hasMajority()) {
       return new Finding(
@@ -200,6 +199,15 @@ record EtcdFindings(
             : FindingKind.MEMBER;
     return new Finding(kind, Severity.FAILURE, members.hasMajority() ? state : cause, remedy)
         .about(count.names());
+  }
+
+  private static String causeOfSilence(List<KnownPi> silent, SilentMembers count) {
+    String names = Enumeration.and(count.names());
+    if (silent.stream().allMatch(EtcdFindings::hangs)) {
+      return "etcd on %s is slow or starting, or it hangs".formatted(names);
+    }
+    boolean areOn = silent.stream().allMatch(pi -> pi.reading().isOn() && !saysItWorks(pi));
+    return areOn ? "etcd is down on " + names : count.silence();
   }
 
   /** Only a Pi can read the list of a member that has no leader. */
@@ -222,7 +230,8 @@ record EtcdFindings(
       if (!pi.failedDisks(commands).isEmpty()) {
         return "once the disk of %s works: %s".formatted(pi.name(), repair);
       } else if (hangs(pi)) {
-        return pi.shell("it hangs, unless it is just starting: ", "rc-service etcd restart");
+        return pi.waitThenVerify()
+            .and("\n", pi.shell("if it still does not answer then: ", "rc-service etcd restart"));
       } else if (pi.hasSilentEtcd() && saysItWorks(pi)) {
         return "let this machine reach port 2379 of %s; if it does: %s"
             .formatted(pi.name(), repair);
@@ -232,10 +241,7 @@ record EtcdFindings(
     List<String> names = KnownPi.names(unseen.stream().filter(pi -> !answers(pi)).toList());
     int off = names.size();
     if (off == 0) {
-      return unseen.isEmpty()
-          ? repair
-          : "%s on; unless a firewall blocks TCP port 2379 or 2380: %s"
-              .formatted(unseen.size() == 1 ? "its Pi is" : "their Pis are", repair);
+      return unseen.isEmpty() ? repair : waitThenRepair(unseen, repair);
     }
     String newCards = off == 1 ? "a new card" : "new cards";
     if (commands.usesUp()) {
@@ -245,6 +251,17 @@ record EtcdFindings(
     return "check power, cable and whether the address has changed, or put in %s; then: %s"
         .formatted(
             spares.size() >= off ? Enumeration.and(spares.subList(0, off)) : newCards, repair);
+  }
+
+  /** Returns the advice for silent members whose Pis have only shown that they are on. */
+  private static Remedy waitThenRepair(List<KnownPi> switchedOn, String repair) {
+    String subject = switchedOn.size() == 1 ? "its Pi is" : "their Pis are";
+    return switchedOn
+        .get(0)
+        .waitThenVerify()
+        .between(
+            subject + " on, and may be slow or starting: ",
+            "\nunless a firewall blocks TCP port 2379 or 2380, this repairs etcd: " + repair);
   }
 
   /** Returns true if the Pi of a silent member has shown on the network that it is on. */
@@ -335,9 +352,15 @@ record EtcdFindings(
             new Finding(FindingKind.ETCD_DOWN, Severity.FAILURE, text, repair(absent)), absent));
   }
 
-  /** Two followers that cannot reach each other are healthy, until their leader fails. */
+  /**
+   * Two followers that cannot reach each other are healthy, until their leader fails. A Pi may have
+   * listed its connections before its etcd had any, so its own report has to show a leader too.
+   */
   private List<Finding> brokenLinks() {
-    List<KnownPi> working = where(pi -> pi.member().isPresent() && pi.hasLeader());
+    List<KnownPi> working =
+        where(
+            pi ->
+                pi.member().isPresent() && pi.hasLeader() && (pi.wasNotAsked() || saysItWorks(pi)));
     List<Finding> findings = new ArrayList<>();
     for (int i = 0; i < working.size(); i++) {
       KnownPi one = working.get(i);
@@ -348,7 +371,7 @@ record EtcdFindings(
                       FindingKind.LINK,
                       Severity.FAILURE,
                       "%s and %s cannot reach each other".formatted(one.name(), other.name()),
-                      "check the switch, the routes and the firewalls between them, for TCP port 2380")
+                      "unless one of them is just starting, check the switch, the routes and the firewalls between them, for TCP port 2380")
                   .about(one.name() + "+" + other.name()));
         }
       }

@@ -155,6 +155,11 @@ record KnownPi(
     return remedy(words, shell -> shell.program(command));
   }
 
+  /** Returns the advice for a Pi that has answered in some way, but not in time. */
+  Remedy waitThenVerify() {
+    return program("ask again in a minute. If that lasts, this measures its disk: ", "verify");
+  }
+
   private Remedy remedy(String words, Function<PiShell, String> command) {
     String there = command.apply(PiShell.HERE);
     String typed =

@@ -65,8 +65,9 @@ public record MemberStates(
   }
 
   /**
-   * Asks the peer ports of the silent members, which only a member's host can do. After a start,
-   * etcd serves no client until it has had a leader.
+   * Asks the peer ports of the silent members. After a start, etcd serves no client until it has
+   * had a leader. Only a member's host can read their pages; others just see who accepts a
+   * connection.
    */
   private MemberStates withPeerPorts(Session session) {
     Host host = session.world().host();
@@ -78,12 +79,18 @@ public record MemberStates(
                     all.stream()
                         .anyMatch(status -> isSilent(status) && status.isAt(member.address())))
             .toList();
-    if (silent.isEmpty() || host.identity().interfaceOf(self.address()).isEmpty()) {
+    if (silent.isEmpty()) {
       return this;
     }
     // A Pi that is off would cost a second timeout.
     Cluster cluster = session.world().cluster();
     List<Member> listening = cluster.listening(silent);
+    boolean isOnMember = host.identity().interfaceOf(self.address()).isPresent();
+    if (!isOnMember) {
+      return with(
+          status -> listening.stream().map(Member::address).anyMatch(status::isAt),
+          Contact.HOST_ONLY);
+    }
     List<Member> switchedOn =
         silent.stream()
             .filter(member -> listening.contains(member) || PeerFault.isOn(member, host, self))

@@ -6,6 +6,7 @@ import io.github.etcdbootstrap.core.status.Finding;
 import io.github.etcdbootstrap.core.status.Finding.Severity;
 import io.github.etcdbootstrap.core.status.FindingKind;
 import io.github.etcdbootstrap.core.status.OverviewScreen;
+import io.github.etcdbootstrap.core.status.PiReading;
 import io.github.etcdbootstrap.core.status.Vitals;
 import io.github.etcdbootstrap.core.status.VitalsFindings;
 import io.github.etcdbootstrap.core.text.BadInput;
@@ -63,7 +64,14 @@ record PiFindings(List<KnownPi> pis, FileCheck check, Instant now, OwnersCommand
 
   /** A Pi that is off has a finding about its etcd or its agent. */
   private void judgeUnanswered(KnownPi pi, Findings findings) {
-    if (pi.reading().isOn()) {
+    if (pi.reading().contact() == PiReading.Contact.PENDING) {
+      findings.add(
+          FindingKind.UNREAD,
+          Severity.UNKNOWN,
+          "%s is slow or starting: it has accepted the login, but has not reported yet",
+          pi,
+          pi.waitThenVerify());
+    } else if (pi.reading().isOn()) {
       Problem why = pi.reading().problem().orElseThrow();
       findings.add(
           FindingKind.UNREAD,
@@ -75,9 +83,9 @@ record PiFindings(List<KnownPi> pis, FileCheck check, Instant now, OwnersCommand
       findings.add(
           FindingKind.FROM_OUTSIDE,
           Severity.UNKNOWN,
-          "no answer by ssh from %s",
+          "no answer by ssh from %s. Its etcd answers, so it is slow or starting, or a firewall blocks ssh",
           pi,
-          "if that lasts, check its firewall, or switch it off and on");
+          pi.waitThenVerify());
     }
   }
 

@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.member.status;
 import io.github.etcdbootstrap.core.message.SilentMembers;
 import io.github.etcdbootstrap.core.model.CertificateFiles;
 import io.github.etcdbootstrap.core.model.SharedAddress;
+import io.github.etcdbootstrap.core.port.Cluster.MemberStatus;
 import io.github.etcdbootstrap.core.port.OwnersCommands;
 import io.github.etcdbootstrap.core.port.ReaderRemedy;
 import io.github.etcdbootstrap.core.port.Seed;
@@ -19,6 +20,7 @@ import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.member.plan.Session;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -137,15 +139,7 @@ final class Verdict {
 
   private List<Finding> k3s(Impact impact, FileCheck files) {
     if (answers.records().isEmpty()) {
-      String text = "etcd gave no answer about what is stored in it";
-      return answers.members().hasMajority()
-          ? List.of(
-              new Finding(
-                  FindingKind.UNREAD,
-                  Severity.UNKNOWN,
-                  text,
-                  "it may be overloaded: ask again in a minute"))
-          : List.of();
+      return answers.members().hasMajority() ? List.of(slowEtcd()) : List.of();
     }
     Seed seed = session.world().seed();
     ClusterRecords records = answers.records().get();
@@ -167,6 +161,19 @@ final class Verdict {
                       new Finding(FindingKind.UNREAD, Severity.UNKNOWN, why.cause(), why.fix())));
     }
     return findings;
+  }
+
+  /** The records are read from the leader, and every read waits for its disk. */
+  private Finding slowEtcd() {
+    KnownPi leader =
+        pis.stream()
+            .min(Comparator.comparing(pi -> pi.status().filter(MemberStatus::isLeader).isEmpty()))
+            .orElseThrow();
+    return new Finding(
+        FindingKind.UNREAD,
+        Severity.UNKNOWN,
+        "etcd is slow or starting: it has not answered a read in time",
+        leader.waitThenVerify());
   }
 
   private Finding withoutSecondUp(Finding finding) {

@@ -58,7 +58,11 @@ class AlertKindsTest {
       case WORN_CARD -> () -> cluster.disks.add(new DiskWarning(SELF, "its card is worn"));
       case ACCESS ->
           () -> cluster.forbidden = Optional.of(new Problem("etcd refuses K3s", "let it in"));
-      case LINK -> () -> cluster.leaveOut(SELF, "peer 0C");
+      case LINK ->
+          () -> {
+            cluster.answer(SELF, "etcd_server_has_leader 1");
+            cluster.leaveOut(SELF, "peer 0C");
+          };
       case QUOTA -> member(status -> StatusBuilder.like(status).database(quota, quota).build());
       case UNREAD -> () -> cluster.readings.put(SELF, PiReading.PENDING);
       case K3S -> () -> loseNode(3);

@@ -240,7 +240,7 @@ class VerdictTest {
   @Test
   void whatIsNotKnownIsNeverGood() {
     cluster.hasRecords = false;
-    assertThat(verdict()).isEqualTo("Unknown: etcd gave no answer about what is stored in it.");
+    assertThat(verdict()).isEqualTo("Unknown: etcd is slow or starting.");
     cluster.hasRecords = true;
     cluster.heard.put("x-k3s-m-2", cluster.world.clock.now().minusSeconds(600));
     assertThat(verdict()).isEqualTo("Unknown: K3s has not heard of x-k3s-m-2 for minutes.");
