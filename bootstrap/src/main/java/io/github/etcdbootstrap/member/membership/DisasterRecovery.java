@@ -6,6 +6,7 @@ import io.github.etcdbootstrap.core.port.Cluster.ListedMember;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.port.Renumbering;
+import io.github.etcdbootstrap.core.text.Enumeration;
 import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.core.text.Shell;
@@ -44,6 +45,9 @@ public record DisasterRecovery(Facts facts, NodeConfig config) implements Eviden
           member.label() + " was added but never started, and counts as a member that is down");
     }
     List<String> commands = new ArrayList<>();
+    if (!slowOrStarting().isEmpty()) {
+      commands.add(waitFor(slowOrStarting()));
+    }
     commands.add(
         "start the other members (check power, cables and firewalls), so that they form a quorum; then run"
             + " etcd-bootstrap on each that is not healthy");
@@ -104,7 +108,11 @@ public record DisasterRecovery(Facts facts, NodeConfig config) implements Eviden
     Optional<Member> other =
         data().kind() == Facts.Data.Kind.VALID ? Optional.empty() : running().stream().findFirst();
     List<String> lost = new ArrayList<>();
-    unreachable().forEach(member -> lost.add(member.name().value()));
+    for (Member member : unreachable()) {
+      if (!slowOrStarting().contains(member)) {
+        lost.add(member.name().value());
+      }
+    }
     other.ifPresent(member -> lost.add(config.self().name().value()));
     voters().notInInventory().stream()
         .map(member -> SafeText.text(member.name()))
@@ -139,6 +147,13 @@ public record DisasterRecovery(Facts facts, NodeConfig config) implements Eviden
     return data().kind() == Facts.Data.Kind.VALID
         || data().hasSnapshots()
         || seed().halfReplacedBirth().isPresent();
+  }
+
+  /** Returns the first advice for members that accept connections, but give no answer. */
+  public static String waitFor(List<Member> slow) {
+    List<String> names = slow.stream().map(member -> member.name().value()).toList();
+    return "etcd on %s accepts connections, so it may be slow or starting: wait a few minutes, then run again"
+        .formatted(Enumeration.and(names));
   }
 
   /** Returns the command that restores the cluster without these members. */

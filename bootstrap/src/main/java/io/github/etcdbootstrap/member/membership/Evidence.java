@@ -211,6 +211,17 @@ public interface Evidence {
     return otherPages().filter(page -> !page.readable()).map(PeerPage::peer).toList();
   }
 
+  /**
+   * Returns the unreachable members that accept connections. Their etcd runs, so no message may
+   * offer to give them up.
+   */
+  default List<Member> slowOrStarting() {
+    return otherPages()
+        .filter(page -> page.answer() == PeerPage.Answer.UNREADABLE)
+        .map(PeerPage::peer)
+        .toList();
+  }
+
   /** Returns the other members that run; if the seed knows a cluster, only those that run it. */
   default List<Member> running() {
     return otherPages().filter(this::isRunning).map(PeerPage::peer).toList();

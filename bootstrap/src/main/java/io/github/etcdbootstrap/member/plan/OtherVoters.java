@@ -112,11 +112,22 @@ public final class OtherVoters {
         .forEach(
             name ->
                 seen.add(name + " is not in cluster.yml, but deleting a line removes no member"));
+    String reason =
+        "%s cannot be reached, but may still run the cluster".formatted(String.join(", ", names));
+    List<Member> slow =
+        evidence().slowOrStarting().stream().filter(one -> !lost.includes(Voter.of(one))).toList();
+    if (!slow.isEmpty()) {
+      return Optional.of(
+          Refusal.stands(
+              reason,
+              seen,
+              DisasterRecovery.waitFor(slow),
+              "if that lasts, type there: rc-service etcd stop; then run again"));
+    }
     String argument = file.map(path -> " " + Shell.quote(path.value())).orElse("");
     return Optional.of(
         Refusal.stands(
-            "%s cannot be reached, but may still run the cluster"
-                .formatted(String.join(", ", names)),
+            reason,
             seen,
             "check their power, cables, firewalls and cards, and run etcd-bootstrap on each",
             "only if they are gone for good: " + DisasterRecovery.restore(argument, names)));

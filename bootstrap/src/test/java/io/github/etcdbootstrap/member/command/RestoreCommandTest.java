@@ -128,6 +128,24 @@ class RestoreCommandTest extends RestoreFixture {
   }
 
   @Test
+  void aMemberThatAcceptsConnectionsIsNeverOfferedAsLost() {
+    world.cluster.pages.put(
+        ExampleCluster.member(2),
+        () ->
+            new PeerPage(
+                ExampleCluster.member(2), PeerPage.Answer.UNREADABLE, Optional.empty(), "timeout"));
+
+    Ran ran = sessions.run("restore", "--lost", "x-k3s-m-3", "--yes");
+
+    assertThat(ran.exit()).isEqualTo(ExitCode.REFUSED);
+    assertThat(ran.err())
+        .containsSubsequence("x-k3s-m-2 accepts connections", "wait", "rc-service etcd stop")
+        .doesNotContain("--lost");
+    assertThat(world.host.commands).isEmpty();
+    assertThat(restore("yes\n").exit()).as("the owner may still name it").isZero();
+  }
+
+  @Test
   void refusesWhileAMajorityAnswers() {
     world.cluster.members = Optional.of(list(before));
     world.cluster.health = () -> new OwnHealth(true, true, "");

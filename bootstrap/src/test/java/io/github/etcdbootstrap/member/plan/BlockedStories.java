@@ -95,6 +95,10 @@ final class BlockedStories {
             "A peer that cannot be read may know that this member has run.",
             aBareHost().birth().page(2, EMPTY).page(3, UNREADABLE)),
         new Story(
+            "row-17-data-lost-and-slow-peer",
+            "The data is lost. One peer is off, and one accepts connections, so it is not lost.",
+            anInstalledHost().mark(State.STARTED).page(2, UNREADABLE)),
+        new Story(
             "row-17-founder-another-url",
             "The birth has another address for this founder, and no founder has ever started.",
             aBareHost().birth(movedBirth())),
