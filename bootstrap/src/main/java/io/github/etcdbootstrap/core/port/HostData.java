@@ -104,7 +104,10 @@ public interface HostData {
    */
   record Wal(Optional<EtcdId> member, Optional<EtcdId> cluster, Optional<String> damage) {}
 
-  /** The time that the disk took to sync: the median and the 99th percentile. */
+  /**
+   * The time that the disk took to sync: the median and the 99th percentile. The latter is never
+   * the longest of several samples, so that a single stall does not decide.
+   */
   record FsyncTimes(Duration p50, Duration p99, int samples) {
     public static FsyncTimes of(List<Duration> samples) {
       List<Duration> sorted = samples.stream().sorted().toList();
@@ -112,7 +115,9 @@ public interface HostData {
     }
 
     private static Duration nth(List<Duration> sorted, int percent) {
-      return sorted.get((sorted.size() * percent + 99) / 100 - 1);
+      int rank = (sorted.size() * percent + 99) / 100;
+      int secondLongest = Math.max(1, sorted.size() - 1);
+      return sorted.get(Math.min(rank, secondLongest) - 1);
     }
   }
 }

@@ -31,8 +31,11 @@ public record DiskLatency(Optional<Host.FsyncTimes> times, boolean tooSlow, Stri
   /** etcd's default, in milliseconds. */
   private static final long DEFAULT_ELECTION = 1000;
 
-  /** etcd accepts no election-timeout above 50 s. */
-  private static final long LONGEST_HEARTBEAT = 5000;
+  /**
+   * The longest heartbeat to suggest, in milliseconds. An election takes up to twice its timeout,
+   * and K3s exits after ten seconds without a leader.
+   */
+  private static final long LONGEST_HEARTBEAT = 500;
 
   /** Measures the disk. A run does not fail if that is impossible: then the words say why. */
   public static DiskLatency measure(Host host, NodeConfig config) {
@@ -53,23 +56,26 @@ public record DiskLatency(Optional<Host.FsyncTimes> times, boolean tooSlow, Stri
     String measured = "99 % of flushes within " + shown(p99);
     long heartbeat = milliseconds("heartbeat-interval", DEFAULT_HEARTBEAT, config);
     long election = milliseconds("election-timeout", DEFAULT_ELECTION, config);
-    long wanted = Math.max(heartbeat, roundedUp(p99));
-    if (wanted > LONGEST_HEARTBEAT) {
-      return new DiskLatency(
-          Optional.of(times),
-          true,
-          "too slow for any setting: %s; use another card or disk".formatted(measured));
-    } else if (wanted == heartbeat && election >= ELECTION * roundedUp(p99)) {
+    long needed = roundedUp(p99);
+    boolean areSettingsEnough = heartbeat >= needed && election >= ELECTION * needed;
+    if (areSettingsEnough) {
       String verdict =
           p99.compareTo(HEALTHY) < 0 ? "fast enough" : "fast enough with these settings";
       return new DiskLatency(Optional.of(times), false, verdict + ": " + measured);
+    } else if (needed > LONGEST_HEARTBEAT) {
+      return new DiskLatency(
+          Optional.of(times),
+          true,
+          "too slow for any timeout that K3s outlasts: %s; use another card or disk"
+              .formatted(measured));
     }
+    long wanted = Math.min(Math.max(heartbeat, needed), LONGEST_HEARTBEAT);
     return new DiskLatency(
         Optional.of(times),
         true,
         ("too slow for these settings: %s; set in cluster.yml, for all members,"
                 + " tuning: {heartbeat-interval: %d, election-timeout: %d}")
-            .formatted(measured, wanted, Math.max(election, ELECTION * wanted)));
+            .formatted(measured, wanted, ELECTION * wanted));
   }
 
   private static long roundedUp(Duration p99) {

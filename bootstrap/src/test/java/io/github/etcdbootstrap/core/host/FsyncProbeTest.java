@@ -9,6 +9,7 @@ import io.github.etcdbootstrap.core.port.HostFailure;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
@@ -16,6 +17,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class FsyncProbeTest {
   @TempDir Path top;
@@ -59,6 +62,15 @@ class FsyncProbeTest {
         .isEqualTo(new FsyncTimes(Duration.ofMillis(100), Duration.ofMillis(198), 200));
     assertThat(FsyncTimes.of(IntStream.of(7).mapToObj(Duration::ofMillis).toList()).p99())
         .isEqualTo(Duration.ofMillis(7));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 117", "2, 3064"})
+  void oneStallAmongFewSamplesDoesNotDecide(int stalls, long p99) {
+    List<Duration> samples = new ArrayList<>(Collections.nCopies(48, Duration.ofMillis(117)));
+    samples.addAll(Collections.nCopies(stalls, Duration.ofMillis(3064)));
+
+    assertThat(FsyncTimes.of(samples).p99()).isEqualTo(Duration.ofMillis(p99));
   }
 
   @Test

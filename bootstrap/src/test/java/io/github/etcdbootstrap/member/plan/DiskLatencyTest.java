@@ -52,12 +52,11 @@ class DiskLatencyTest {
 
   @ParameterizedTest
   @CsvSource({
-    "500001, 500, 5000, 600, 6000",
-    "1234567, 500, 5000, 1300, 13000",
-    "5000000, 500, 5000, 5000, 50000",
+    "500000, 100, 1000, 500, 5000",
+    "450000, 900, 4500, 500, 5000",
     "150000, 100, 1000, 200, 2000",
     "150000, 300, 1900, 300, 3000",
-    "700000, 500, 9000, 700, 9000"
+    "300000, 100, 9000, 300, 3000"
   })
   void settingsThatAreTooSmall(
       long p99, long heartbeat, long election, long wantedHeartbeat, long wantedElection) {
@@ -75,12 +74,19 @@ class DiskLatencyTest {
     assertThat(words(101_000, bare)).endsWith(TUNING.formatted(200, 2000));
   }
 
-  @Test
-  void aDiskThatIsTooSlowForAnySetting() {
-    assertThat(words(5_000_001, ExampleCluster.config()))
+  @ParameterizedTest
+  @CsvSource({"500001, 500", "3064000, 3064"})
+  void suggestsNoTimeoutThatK3sWouldNotOutlast(long p99, long shown) {
+    assertThat(measured(p99, ExampleCluster.config()).tooSlow()).isTrue();
+    assertThat(words(p99, ExampleCluster.config()))
         .isEqualTo(
-            "too slow for any setting: 99 % of flushes within 5000 ms; use another card or"
-                + " disk");
+            "too slow for any timeout that K3s outlasts: 99 %% of flushes within %d ms; use another card or disk"
+                .formatted(shown));
+  }
+
+  @Test
+  void acceptsLongerTimeoutsThatTheOwnerHasSet() {
+    assertThat(measured(900_000, tuned(1000, 10_000)).tooSlow()).isFalse();
   }
 
   @Test
