@@ -151,8 +151,7 @@ public final class Phrases {
   public static final String ITS_PACKAGE_MIRROR_HAS_NO_JAVA = "its package mirror has no Java";
   public static final String ITS_PODS_CANNOT_BE_FROZEN = "its pods cannot be frozen";
   public static final String IT_HAS_HAD_NONE_ON = "it has had none on";
-  public static final String IT_HAS_NOT_COME_BACK =
-      "it has not come back after the restart. The others keep working";
+  public static final String IT_HAS_NOT_COME_BACK = "it has not come back after the restart";
   public static final String IT_HAS_NO_CHECKSUM = "it has no checksum";
   public static final String IT_IS_ALREADY_IN_USE = "it is already in use by another machine";
   public static final String IT_IS_INTERRUPTED = "It is interrupted";

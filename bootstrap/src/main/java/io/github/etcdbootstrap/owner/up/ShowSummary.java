@@ -8,6 +8,7 @@ import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Enumeration;
 import io.github.etcdbootstrap.owner.up.host.FinalMemberStates;
 import io.github.etcdbootstrap.owner.up.host.HostResult;
+import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.Job;
 import io.github.etcdbootstrap.owner.up.host.K3sNodes;
 import io.github.etcdbootstrap.owner.up.host.Progress;
@@ -56,11 +57,20 @@ record ShowSummary(UpContext context, List<Job> jobs, Supplier<OverviewScreen> s
       view.say(conclusion(fleet));
     }
     if (!outcome.succeeded()) {
-      view.say(outcome.advice(next, context.cardAdvice()));
+      view.say(outcomeNow(fleet).advice(next, context.cardAdvice()));
     } else if (isUp && fleet.failures().isEmpty()) {
       Summary.list("Next:", suggestions.join()).ifPresent(view::say);
     }
     return fleet;
+  }
+
+  /**
+   * The advice for a missing Pi says that the others work, so they are asked again: this machine
+   * may have lost its link since they answered.
+   */
+  private UpOutcome outcomeNow(Fleet fleet) {
+    HostSurvey survey = fleet.survey();
+    return context.outcome(survey.missing().isEmpty() ? survey : survey.again(), fleet.results());
   }
 
   /** Says whether the work is done in spite of a failure, and names the Pis that are at fault. */

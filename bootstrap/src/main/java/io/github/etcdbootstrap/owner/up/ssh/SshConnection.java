@@ -231,11 +231,11 @@ final class SshConnection implements RemoteHost {
     } catch (HostFailure e) {
       throw new HostFailure(
           to.label() + " did not answer within " + limit.toSeconds() + " s",
-          "check whether it is on and responds, then run the same command again",
+          "check the network of this machine, and whether the Pi responds; then run the same command again",
           e);
     }
     if (outcome.exit() == CONNECTION_FAILED) {
-      throw SshException.of(to, outcome);
+      throw SshException.ofLostConnection(to, outcome);
     }
     return outcome;
   }

@@ -119,6 +119,20 @@ public final class SshException extends HostFailure {
 
   /** Finds the cause in the error output of ssh. */
   public static SshException of(Destination to, Commands.Outcome outcome) {
+    return of(to, outcome, "check that it is on");
+  }
+
+  /**
+   * Does the same for a connection that has worked. A laptop's Wi-Fi fails more often than a Pi.
+   */
+  public static SshException ofLostConnection(Destination to, Commands.Outcome outcome) {
+    return of(to, outcome, "check the network of this machine, then that the Pi is on");
+  }
+
+  /**
+   * @param firstCheck the advice if ssh's messages point to no other cause
+   */
+  private static SshException of(Destination to, Commands.Outcome outcome, String firstCheck) {
     String errors = DEBUGGING.matcher(outcome.err()).replaceAll("");
     if (errors.contains(REVOKED_KEY)) {
       return new SshException(
@@ -171,7 +185,7 @@ public final class SshException extends HostFailure {
     return new SshException(
         cause.replaceFirst(".*: ", ""),
         to.label() + " cannot be reached: " + cause.replaceFirst("^ssh: ", "") + quoted(others),
-        SshReasons.remedy(errors).orElse(remedy(cause, errors) + to.login()),
+        SshReasons.remedy(errors).orElse(remedy(cause, errors, firstCheck) + to.login()),
         false,
         Reach.of(cause));
   }
@@ -196,7 +210,7 @@ public final class SshException extends HostFailure {
             .collect(Collectors.joining("; ", " (ssh also said: ", ")"));
   }
 
-  private static String remedy(String cause, String errors) {
+  private static String remedy(String cause, String errors, String firstCheck) {
     if (Reach.of(cause) == Reach.NO_NETWORK) {
       return "check the network of this machine, and that this works: ssh ";
     } else if (cause.contains(NO_ADDRESS)) {
@@ -206,7 +220,7 @@ public final class SshException extends HostFailure {
     }
     return errors.contains(REJECTED)
         ? "after failed logins wait a few minutes; then check that this works: ssh "
-        : "check that it is on, and that this works: ssh ";
+        : firstCheck + ", and that this works: ssh ";
   }
 
   /** Returns the last message, or the one above it if a jump host failed. */

@@ -1,5 +1,6 @@
 package io.github.etcdbootstrap.owner.up.system;
 
+import io.github.etcdbootstrap.core.message.SilentMembers;
 import io.github.etcdbootstrap.core.port.Deadline;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.text.SafeText;
@@ -12,6 +13,7 @@ import io.github.etcdbootstrap.owner.up.host.K3sService;
 import io.github.etcdbootstrap.owner.up.host.ListedMembers;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 import java.time.Duration;
@@ -77,9 +79,26 @@ record MachineRestart(
       throw machine.failure(
           "it has not restarted", "switch it off and on, then run: " + context.next());
     }
-    throw machine.failure(
-        "it has not come back after the restart. The others keep working",
-        "switch it off and on. If its card is dead, put in a new one; then run: " + context.next());
+    throw notBack();
+  }
+
+  /** Asks the other Pis first, since this machine may have lost its own link. */
+  private HostFailure notBack() {
+    List<Destination> others =
+        machines.without(machine).all().stream().map(Machine::destination).toList();
+    List<ReachedHost> answering = HostSurvey.poll(context.ssh(), others, false).hosts();
+    String repair = "If its card is dead, put in a new one; then run: " + context.next();
+    if (answering.isEmpty()) {
+      return machine.failure(
+          "no Pi answers from this machine after the restart",
+          "%s, then run: %s\nonly if its network works, switch %s off and on. %s"
+              .formatted(SilentMembers.checkThisMachine(), context.next(), machine.name(), repair));
+    }
+    String cause = "it has not come back after the restart";
+    boolean doOthersWork = answering.stream().anyMatch(host -> host.report().isHealthy());
+    return machine.failure(
+        doOthersWork ? cause + ". The others keep working" : cause,
+        "switch it off and on. " + repair);
   }
 
   private ReachedHost awaitEtcd(Deadline end) {

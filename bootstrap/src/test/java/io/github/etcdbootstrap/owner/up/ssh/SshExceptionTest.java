@@ -32,6 +32,15 @@ class SshExceptionTest {
         .endsWith("ssh-keygen -R '[192.168.7.11]:2222' -f '/home/anna/my hosts'");
   }
 
+  @Test
+  void suspectsThisMachineFirstIfTheConnectionHadWorked() {
+    Commands.Outcome ended = new Commands.Outcome("ssh", 255, "", "");
+
+    assertThat(SshException.ofLostConnection(Destination.of("pi1"), ended).problem().remedy())
+        .startsWith("check the network of this machine");
+    assertThat(remedy("pi1", "")).startsWith("check that it is on");
+  }
+
   /** A pulled cable can interrupt any command. */
   @Test
   void isNotReportedAsABug() {
