@@ -122,6 +122,7 @@ record UpSteps(
     UpOptions options,
     AlpineInstallation alpine,
     OwnersFolder work,
+    CopyNewestSnapshot snapshot,
     Supplier<OverviewScreen> status) {
   /** Returns the steps of one pass. Most runs have only one. */
   List<Stage> ofPass() {
@@ -190,13 +191,14 @@ record UpSteps(
 
   /** Refuses, asks and takes a backup before etcd is touched. */
   private List<Stage> check(RestoreDecision restore) {
+    boolean isOnlyRepair = options.jobs().isEmpty() && !k3s().isReleaseNamed();
     return List.of(
         Stage.essential(
             new CheckHosts(context),
             new CheckK3sAddress(context, options.edits().k3sAddress()),
             new AskAboutExistingK3s(k3s(), view()),
             new AskAboutK3s(context, k3s(), options.agents(), /* isBeforeAlpine= */ false),
-            new CopyNewestSnapshot(context, options.isBackupCopied()),
+            snapshot.beforeChanges(fleet -> isOnlyRepair && !restore.isWanted(fleet.hosts())),
             new ConfirmRestore(context, restore, options.yes())));
   }
 
@@ -380,6 +382,7 @@ record UpSteps(
   /** Returns the steps after the last pass, also after one that refused to go on. */
   List<Stage> atEnd() {
     return List.of(
+        Stage.of(Subject.OTHER, "copying the newest snapshot", snapshot::afterChanges),
         Stage.of(
             Subject.OTHER, "deleting downloads of K3s", new K3sDownloads(view())::removeLeftovers),
         Stage.of(

@@ -49,7 +49,8 @@ public record ApplyOnHosts(UpContext context) implements FleetStep {
     return fleet.healthy().equals(fleet.hosts()) ? changes : changes.leadingToMore();
   }
 
-  private List<ReachedHost> withOtherVersion(Fleet fleet) {
+  /** Returns the healthy members that are to get another version of etcd. */
+  List<ReachedHost> withOtherVersion(Fleet fleet) {
     Optional<EtcdVersion> wanted =
         fleet
             .changes()
