@@ -6,7 +6,6 @@ import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Parse;
 import io.github.etcdbootstrap.core.text.Unchecked;
 import java.io.ByteArrayOutputStream;
-import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.util.Comparator;
 import java.util.List;
@@ -98,11 +97,6 @@ public record CertificateWithKey(Content certificate, Content key) {
   }
 
   private static boolean isSignedBy(X509Certificate certificate, X509Certificate authority) {
-    try {
-      certificate.verify(authority.getPublicKey());
-      return true;
-    } catch (GeneralSecurityException e) {
-      return false;
-    }
+    return SignatureCheck.of(certificate, authority) == SignatureCheck.VALID;
   }
 }

@@ -1,8 +1,6 @@
 package io.github.etcdbootstrap.core.pki;
 
 import io.github.etcdbootstrap.core.text.SafeText;
-import java.security.GeneralSecurityException;
-import java.security.NoSuchAlgorithmException;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -110,16 +108,9 @@ final class Chain {
     return issuer.getSubjectX500Principal().equals(issued.getIssuerX500Principal());
   }
 
+  /** An unsupported algorithm is reported as a finding of its own. */
   static boolean isSignedBy(X509Certificate certificate, X509Certificate issuer) {
-    try {
-      certificate.verify(issuer.getPublicKey());
-      return true;
-    } catch (NoSuchAlgorithmException e) {
-      // The unsupported algorithm is reported as a finding of its own.
-      return true;
-    } catch (GeneralSecurityException e) {
-      return false;
-    }
+    return SignatureCheck.of(certificate, issuer) != SignatureCheck.INVALID;
   }
 
   private CertificateFinding noIssuer() {

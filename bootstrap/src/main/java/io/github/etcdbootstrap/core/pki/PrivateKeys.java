@@ -55,6 +55,8 @@ final class PrivateKeys {
           PKCSObjectIdentifiers.rsaEncryption, "RSA",
           EdECObjectIdentifiers.id_Ed25519, "EdDSA");
 
+  private static final KnownResults<Boolean> PAIRS = new KnownResults<>();
+
   private PrivateKeys() {}
 
   /** Returns a new key pair, ECDSA P-256. */
@@ -91,6 +93,10 @@ final class PrivateKeys {
 
   /** Returns true if the two keys are a pair. */
   static boolean match(PrivateKey key, PublicKey publicKey) {
+    return PAIRS.of(key.getEncoded(), publicKey.getEncoded(), () -> isPair(key, publicKey));
+  }
+
+  private static boolean isPair(PrivateKey key, PublicKey publicKey) {
     try {
       return key instanceof ECPrivateKey own && publicKey instanceof ECPublicKey other
           ? ecPublicKey(own).getW().equals(other.getW())
