@@ -4,7 +4,6 @@ import io.github.etcdbootstrap.core.text.NearestWord;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -65,12 +64,17 @@ final class MisnamedFiles {
 
   /**
    * Returns the file with this name if it exists, or otherwise all files that should have this
-   * name.
+   * name. Unlike {@link Files}, java.io creates no exception for each missing file.
    */
   static List<String> of(Path folder, String name) {
-    return name.contains("/") || Files.exists(folder.resolve(name), LinkOption.NOFOLLOW_LINKS)
+    if (name.contains("/") || folder.resolve(name).toFile().exists()) {
+      return List.of(name);
+    }
+    List<String> listed = files(folder);
+    boolean isBrokenLink = listed.contains(name);
+    return isBrokenLink
         ? List.of(name)
-        : files(folder).stream().filter(file -> shouldHave(file, name)).toList();
+        : listed.stream().filter(file -> shouldHave(file, name)).toList();
   }
 
   /** No rule changes the first letter. Comparing it saves most of the time for a missing file. */

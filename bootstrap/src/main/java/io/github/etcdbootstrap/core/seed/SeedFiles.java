@@ -19,6 +19,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Optional;
@@ -74,9 +75,14 @@ record SeedFiles(Path folder, HostPath shown, Linker linker, boolean mayWrite) {
    * none.
    */
   Optional<Path> find(String name) {
-    Optional<Path> path = existingPath(existingName(name));
+    return existingName(name).flatMap(this::regularFile);
+  }
+
+  private Optional<Path> regularFile(String name) {
+    Optional<Path> path = existingPath(name);
     if (path.isPresent() && !Files.isRegularFile(path.get())) {
-      throw new BadInput(nameOf(name) + " is not a file", "remove it, or put the right file there");
+      throw new BadInput(
+          shown.child(name) + " is not a file", "remove it, or put the right file there");
     }
     return path;
   }
@@ -95,7 +101,8 @@ record SeedFiles(Path folder, HostPath shown, Linker linker, boolean mayWrite) {
     return shown.child(existing.size() == 1 ? existing.get(0) : name).value();
   }
 
-  private String existingName(String name) {
+  /** Returns the name to open; empty if the folder's listing shows that there is no such file. */
+  private Optional<String> existingName(String name) {
     List<String> existing = MisnamedFiles.of(folder, checked(name));
     if (existing.size() > 1) {
       throw new BadInput(
@@ -103,11 +110,19 @@ record SeedFiles(Path folder, HostPath shown, Linker linker, boolean mayWrite) {
               .formatted(shown.child(name), String.join(" and ", existing)),
           "rename the right one to " + name);
     }
-    return existing.isEmpty() ? name : existing.get(0);
+    if (existing.isEmpty() && !canBeListed()) {
+      return Optional.of(name);
+    }
+    return existing.stream().findFirst();
+  }
+
+  private boolean canBeListed() {
+    return Files.isDirectory(folder) && Files.isReadable(folder);
   }
 
   Optional<Content> read(String name) {
-    return find(name).map(path -> read(nameOf(name), path));
+    return existingName(name)
+        .flatMap(found -> regularFile(found).map(path -> read(shown.child(found).value(), path)));
   }
 
   /**
@@ -131,7 +146,7 @@ record SeedFiles(Path folder, HostPath shown, Linker linker, boolean mayWrite) {
   /** Returns the path for writing a file. Its folder must not lead out of the seed either. */
   Path writablePath(String name) {
     requireWritable();
-    Path path = folder.resolve(existingName(name));
+    Path path = folder.resolve(existingName(name).orElse(name));
     if (!path.getParent().equals(folder)) {
       findFolder(folder.relativize(path.getParent()).toString());
     }
@@ -165,13 +180,11 @@ record SeedFiles(Path folder, HostPath shown, Linker linker, boolean mayWrite) {
       return Optional.empty();
     }
     try {
-      Path real = path.toRealPath();
-      if (!real.startsWith(folder.toRealPath())) {
-        throw new BadInput(
-            shown.child(name) + " is a link that leads out of the seed, to " + real,
-            "put the file itself there: other hosts can read only the seed's folder");
-      }
-      return Optional.of(real);
+      boolean isThroughLink =
+          Files.readAttributes(path, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS)
+                  .isSymbolicLink()
+              || name.contains("/") && Files.isSymbolicLink(path.getParent());
+      return Optional.of(isThroughLink ? targetInSeed(name, path) : path);
     } catch (NoSuchFileException e) {
       if (Files.isSymbolicLink(path)) {
         throw new BadInput(shown.child(name) + " is a broken link", "put the file itself there");
@@ -183,6 +196,16 @@ record SeedFiles(Path folder, HostPath shown, Linker linker, boolean mayWrite) {
     } catch (IOException e) {
       throw SeedFailure.reading(shown.child(name).value(), e);
     }
+  }
+
+  private Path targetInSeed(String name, Path link) throws IOException {
+    Path real = link.toRealPath();
+    if (!real.startsWith(folder.toRealPath())) {
+      throw new BadInput(
+          shown.child(name) + " is a link that leads out of the seed, to " + real,
+          "put the file itself there: other hosts can read only the seed's folder");
+    }
+    return real;
   }
 
   private String checked(String name) {
