@@ -51,8 +51,14 @@ public record PinnedReleases(Map<String, Sha256> sums, Set<String> inferred) {
           URI.create("https://github.com/etcd-io/etcd/releases/download"),
           URI.create("https://storage.googleapis.com/etcd"));
 
-  /** Reads the checksums in the JAR. */
+  private static final PinnedReleases IN_JAR = readResource();
+
+  /** Returns the checksums in the JAR. */
   public static PinnedReleases load() {
+    return IN_JAR;
+  }
+
+  private static PinnedReleases readResource() {
     try (InputStream in = PinnedReleases.class.getResourceAsStream(RESOURCE)) {
       return parse(new String(in.readAllBytes(), StandardCharsets.UTF_8));
     } catch (IOException e) {
@@ -73,7 +79,7 @@ public record PinnedReleases(Map<String, Sha256> sums, Set<String> inferred) {
         inferred.add(key);
       }
     }
-    return new PinnedReleases(sums, inferred);
+    return new PinnedReleases(Map.copyOf(sums), Set.copyOf(inferred));
   }
 
   /**
