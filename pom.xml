@@ -35,6 +35,7 @@
     <commons-compress.version>1.28.0</commons-compress.version>
     <commons-exec.version>1.6.0</commons-exec.version>
     <error-prone.version>2.42.0</error-prone.version>
+    <grpc.version>1.85.1</grpc.version>
     <gson.version>2.15.0</gson.version>
     <jetcd.version>0.8.7</jetcd.version>
     <netty.version>4.2.22.Final</netty.version>
@@ -44,27 +45,35 @@
 
     <archunit.version>1.5.0</archunit.version>
     <assertj.version>3.27.7</assertj.version>
-    <commonmark.version>0.24.0</commonmark.version>
-    <junit.version>5.14.4</junit.version>
-    <mockito.version>5.21.0</mockito.version>
+    <commonmark.version>0.33.0</commonmark.version>
+    <junit.version>5.14.5</junit.version>
+    <mockito.version>5.24.0</mockito.version>
 
     <jib-maven-plugin.version>3.5.2</jib-maven-plugin.version>
-    <license-maven-plugin.version>2.7.0</license-maven-plugin.version>
-    <maven-antrun-plugin.version>3.1.0</maven-antrun-plugin.version>
+    <license-maven-plugin.version>2.7.1</license-maven-plugin.version>
+    <maven-antrun-plugin.version>3.2.0</maven-antrun-plugin.version>
     <maven-clean-plugin.version>3.5.0</maven-clean-plugin.version>
-    <maven-compiler-plugin.version>3.14.1</maven-compiler-plugin.version>
-    <maven-failsafe-plugin.version>3.5.4</maven-failsafe-plugin.version>
-    <maven-install-plugin.version>3.1.4</maven-install-plugin.version>
-    <maven-jar-plugin.version>3.4.2</maven-jar-plugin.version>
-    <maven-resources-plugin.version>3.3.1</maven-resources-plugin.version>
+    <maven-compiler-plugin.version>3.16.0</maven-compiler-plugin.version>
+    <maven-failsafe-plugin.version>3.6.1</maven-failsafe-plugin.version>
+    <maven-install-plugin.version>3.2.0</maven-install-plugin.version>
+    <maven-jar-plugin.version>3.5.1</maven-jar-plugin.version>
+    <maven-resources-plugin.version>3.5.0</maven-resources-plugin.version>
     <maven-shade-plugin.version>3.6.2</maven-shade-plugin.version>
-    <maven-surefire-plugin.version>3.5.4</maven-surefire-plugin.version>
+    <maven-surefire-plugin.version>3.6.1</maven-surefire-plugin.version>
     <spotless-maven-plugin.version>3.11.0</spotless-maven-plugin.version>
     <google-java-format.version>1.28.0</google-java-format.version>
   </properties>
 
   <dependencyManagement>
     <dependencies>
+      <!-- jetcd brings older versions of gRPC and Netty, which speak TLS on each Pi. -->
+      <dependency>
+        <groupId>io.grpc</groupId>
+        <artifactId>grpc-bom</artifactId>
+        <version>${grpc.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
       <dependency>
         <groupId>io.netty</groupId>
         <artifactId>netty-bom</artifactId>
