@@ -21,7 +21,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 
 /** Three servers and two agents, of which some run but are sick. */
-@Tag("jobs")
+@Tag("variants")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Covers({"owner/up/agent/", "owner/up/gate/", "owner/up/step/", "owner/up/system/"})

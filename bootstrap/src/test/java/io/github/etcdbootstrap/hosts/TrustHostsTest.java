@@ -28,7 +28,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 /** Three servers and an agent say wrong things, and the owner has a second laptop. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Tag("up")
+@Tag("variants")
 @Covers({"owner/up/seed/", "owner/up/volumes/", "sh/ssh/print-seed"})
 class TrustHostsTest {
   private static final int AGENT = 4;
@@ -173,7 +173,6 @@ class TrustHostsTest {
 
   @Test
   @Order(7)
-  @Tag("variants")
   void theNewCardOfAStolenPiWithoutVolumesGetsAnotherPassword() {
     String stolen = on(2, "cat " + PASSWORD);
     String login = "grep ^%s: /etc/etcd-bootstrap/volume-store/logins".formatted(TestHosts.name(2));

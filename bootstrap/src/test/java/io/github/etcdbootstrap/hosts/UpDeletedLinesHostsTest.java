@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The same as {@link DeletedLinesHostsTest}, for an owner who uses `up`. */
-@Tag("up")
+@Tag("variants")
 @Covers({
   "owner/up/etcd/FindLeader",
   "owner/up/host/FinalMemberStates",

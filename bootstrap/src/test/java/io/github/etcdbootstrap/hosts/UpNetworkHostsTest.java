@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 /**
  * `up` leads the owner of a K3s cluster through a firewall, and to the addresses of a new router.
  */
-@Tag("up")
+@Tag("variants")
 @Covers({
   "core/message/WaysBack",
   "core/port/Renumbering",
@@ -37,7 +37,6 @@ class UpNetworkHostsTest {
       new NewRouter(cluster, laptop.seed("cluster.yml"), line -> laptop.type(line, "no"));
 
   @Test
-  @Tag("variants")
   void aFirewallBeforeTheFirstStart() {
     laptop.seedWithRelease(3);
     firewall.close();

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.TestMethodOrder;
  * The owner's slips on the laptop, each put right with what is printed, and the logs that they
  * leave.
  */
-@Tag("up")
+@Tag("variants")
 @Covers({
   "core/port/SeedComparison",
   "core/status/UnfinishedSetup",
