@@ -78,9 +78,9 @@ simulate() { # HISTORIES-OF-EACH-KIND-AND-SIZE
   test-fixtures/simulate --histories "$1" --seed "$seed"
 }
 
-# Tries more cuts, faults and second machines in memory than the unit tests do, and other ones.
+# Tries each job on each bad day in memory, and a sample of the cuts, faults and second machines.
 cut_jobs() { # ONE-IN
-  maven -pl bootstrap surefire:test '-Dtest=FleetTableTest#*Cut*+*Question*+*Fault+*Damaged*+*OlderSeed*' "-Dfleet.stride=$1" "-Dfleet.seed=$seed"
+  maven -pl bootstrap surefire:test -Dtest=FleetTableTest "-Dfleet.stride=$1" "-Dfleet.seed=$seed"
 }
 
 fleet_histories() { # COUNT

@@ -62,7 +62,7 @@ run_and_judge() { # TEST
       ;;
   esac
   printf '%-8s %s, %d s\n' "$result" "$test" $((SECONDS - begun))
-  mv "$work/running-$test" "$work/ended-$test"
+  rm "$work/running-$test"
 }
 
 # Prints a test's share of its time, if more tests are running than there are cores.
@@ -94,29 +94,31 @@ load() {
   cut -d. -f1 "$LOADAVG"
 }
 
-running() {
-  jobs -pr | wc -l
-}
-
 # A test mostly waits, so a core carries two. On a busy machine they run one after the other, until the load has fallen
 # once. From then on it is that of the tests themselves, and waiting for it would leave the cores idle.
 has_room() {
   if (($(load) < 3 * $(nproc))); then room=$((2 * $(nproc))); fi
-  (($(running) < ${room:-1}))
+  (($(jobs -pr | wc -l) < ${room:-1}))
 }
 
-# A failure stops the tests of a change. Other runs go on, as long as there is a JAR to test.
+# A failure stops the tests of a change, and so does the budget on a slow machine. Other runs go on if they have a JAR.
 may_start() { # TEST
-  [[ $mode != --changed || ! -s $work/failed ]] && { is_quick "$1" || [ -e "$work/built" ]; }
+  local spent=$(((EPOCHSECONDS - $(stat -c %Y "$results/begun")) / 60))
+  [[ $mode != --changed || ! -s $work/failed ]] && { is_quick "$1" || [ -e "$work/built" ]; } &&
+    fits_budget "$1" $((spent + $(minutes_of "$1")))
 }
 
 # Runs classes side by side, and all other tests alone. A running test may always finish, so that its pass is remembered.
 run_all() { # TEST...
   local test
+  touch "$results/begun"
   for test; do
     is_class "$test" || wait
     until has_room; do sleep 1; done
-    may_start "$test" || break
+    if ! may_start "$test"; then
+      [ "$test" = build ] || left_out+=("$test")
+      continue
+    fi
     printf '%-8s %s\n' started "$test"
     # It gets a process group of its own, so that `stop_all` reaches its Maven and its JVM too.
     set -m

@@ -1,8 +1,6 @@
 # Leads from names or changed files to tests.
 # shellcheck shell=bash disable=SC2154 # test_code, mode_of, tests_of_place, patterns: set by catalog.sh
 
-users_to_run=3
-
 # Reads a line "STATE FILE" for each changed file. Prints a line for each selected test, and for each of these files on
 # which its result depends: "TEST [STATE FILE]". The test `*` stands for any test. --all also takes the names
 # that only --long has.
@@ -52,25 +50,16 @@ is_slow_test() { # FILE
 }
 
 # Prints the slow tests that use a support class. If none does so directly, those that use it through other ones.
-slow_users() { # FILE
-  local level=("$1") next=() found=() file user
-  local -A seen=(["$1"]=yes)
-  while ((${#level[@]} && ${#found[@]} == 0)); do
-    next=()
-    for file in "${level[@]}"; do
-      while read -r user; do
-        [[ -z ${seen[$user]-} ]] || continue
-        seen[$user]=yes
-        if is_slow_test "$user"; then
-          found+=("$(tests_covering "$user" || basename "$user" .java)")
-        elif [[ $user != *Test.java ]]; then
-          next+=("$user")
-        fi
-      done < <(direct_users "$file")
-    done
-    level=("${next[@]}")
-  done
-  echo "${found[*]}"
+slow_users() { # FILE...
+  local file found='' support=()
+  while read -r file; do
+    if is_slow_test "$file"; then
+      found+=" $(tests_covering "$file" || basename "$file" .java)"
+    elif [[ $file != *Test.java ]]; then
+      support+=("$file")
+    fi
+  done < <(for file; do echo "$file" && direct_users "$file"; done | sort -u)
+  if [[ -z $found ]] && ((${#support[@]} > $#)); then slow_users "${support[@]}"; else echo "$found"; fi
 }
 
 direct_users() { # FILE
@@ -80,16 +69,16 @@ direct_users() { # FILE
   grep -rl "^import .*${class//\//.}[.;]" "$test_code" || true
 }
 
-# Prints the slow tests for a file. A change to a test runs its variants too.
+# Prints the slow tests for a file. A change to a test selects its variants too.
 slow_tests_for() { # FILE
   local class
   if tests_covering "$1" || [[ $1 != "$test_code"/*.java || ! -e $1 ]]; then
     return
   elif is_slow_test "$1"; then
     class=$(basename "$1" .java)
-    echo "$class${mode_of[$class@variants]+@variants}"
+    echo "$class${mode_of[$class@variants]+ $class@variants}"
   elif [[ $1 != *Test.java && $1 != */package-info.java && $1 != */Phrases.java ]]; then
-    slow_users "$1" | tr -s ' ' '\n' | sort -u | with_listed_minutes | sort -n | sed -n "1,${users_to_run}s/.* //p"
+    slow_users "$1"
   fi
 }
 
@@ -116,14 +105,13 @@ tests_for_changes() {
   done
 }
 
-# Replaces a part of a class with a larger one that runs anyway.
+# Replaces a part of a class with the whole class, if that runs anyway.
 merge_tags() {
   awk '{ line[NR] = $0; selected[$1] }
     END {
       for (n = 1; n <= NR; n++) {
         split(line[n], name, /[@ ]/)
-        if ((name[1] "@variants") in selected) sub(/^[^ ]*/, name[1] "@variants", line[n])
-        else if (name[1] in selected) sub(/^[^ ]*/, name[1], line[n])
+        if (name[1] in selected && name[2] != "variants") sub(/^[^ ]*/, name[1], line[n])
         print line[n]
       }
     }'

@@ -5,7 +5,7 @@
 # shellcheck shell=bash
 
 suite shellcheck --all usual test-fixtures/shellcheck
-suite unit --all usual unit_tests
+suite unit --all usual unit_tests -DexcludedGroups=fleet
 suite release --all usual packaging_usual
 suite bad-input --all usual test-fixtures/bad-input ci
 covers bad-input cli/ conf/ core/{command,conf,message,model,port,release,seed,text}/ member/{command,wiring}/ \
@@ -17,9 +17,9 @@ covers bad-input-sample 'test-fixtures/bad-input*'
 suite simulation --all simulation simulate 100
 covers simulation member/{membership,quorum}/ test-fixtures/simulate
 suite fleet --all fleet cut_jobs 10
-covers fleet owner/up/ owner/up/{gate,k3s,seed,step}/
+covers fleet 'owner/up/*' 'tests/Fleet*'
 suite fleet-histories --all fleet fleet_histories 30
-covers fleet-histories owner/up/ owner/up/{agent,gate,k3s,seed,step,system}/
+covers fleet-histories 'owner/up/*' 'tests/Fleet*'
 suite kills --all kills kill_hosts 10
 covers kills member/change/
 
@@ -50,7 +50,8 @@ suite k3s-itself-restarts --long k3s with_k3s_itself 'ShutdownHostsTest,UpdateHo
 # This class has no case for the stand-in. A suite of the same name replaces its command, and runs beside other classes.
 suite K3sVerdictHostsTest --long k3s with_k3s_itself K3sVerdictHostsTest
 
-suite restore-recommended --all upgrades with_recommended_etcd UpRestoreHostsTest
+suite restore-recommended --all upgrades with_recommended_etcd UpRestoreHostsTest@usual
+suite all-restores-recommended --long upgrades with_recommended_etcd UpRestoreHostsTest
 covers restore-recommended conf/etcd-checksums.csv
 
 for version in 3.6.17 3.7.4; do

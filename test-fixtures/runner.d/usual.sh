@@ -16,7 +16,7 @@ run_usual() {
 run_steps() {
   # It runs beside the compiler, which takes one processor.
   step lint none 'test-fixtures/shellcheck && mvn -pl bootstrap spotless:check' check_sources >"$work/beside" &
-  step unit surefire './test --all unit' unit_tests -Dspotless.check.skip -DexcludedGroups=extended
+  step unit surefire './test --all unit' unit_tests -Dspotless.check.skip -DexcludedGroups=extended,fleet
   wait
   cat "$work/beside"
   if [[ ! -e $work/built || ! -e $work/has-hosts ]]; then

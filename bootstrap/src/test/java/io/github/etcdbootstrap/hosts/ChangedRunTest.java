@@ -37,14 +37,14 @@ class ChangedRunTest {
     checkout.shell("rm sh/a/one sh/b/two; " + RUN).expect(0);
 
     assertThat(checkout.calls())
-        .hasSize(5)
+        .hasSize(4)
         .anyMatch(call -> call.contains("-Dit.test=QuickHostsTest -Dpart=none() "))
         .anyMatch(call -> call.matches(".*=MediumHostsTest .* -Dsample.seed=\\d+"));
     assertThat(checkout.planAfter("git commit -qam gone", "HEAD~1")).isEmpty();
     assertThat(checkout.planAfter("touch sh/b/new", "HEAD~1"))
         .containsExactly("unit", "OtherHostsTest");
     assertThat(checkout.planAfter("rm sh/b/new test-fixtures/stick", "HEAD~1"))
-        .contains("SlowHostsTest");
+        .contains("MediumHostsTest");
   }
 
   @ParameterizedTest
@@ -89,16 +89,36 @@ class ChangedRunTest {
 
     assertThat(checkout.calls()).hasSize(2);
     assertThat(result.out()).contains("FAILED: QuickHostsTest@usual, at a load of 50");
-    assertThat(result.lines()).contains("Left for the next run: MediumHostsTest SlowHostsTest");
+    assertThat(result.lastLine()).endsWith("./test --all SlowHostsTest MediumHostsTest");
+  }
+
+  @Test
+  void endsWithTheCommandThatRunsWhatWasLeftOut() {
+    String last = checkout.shell("rm sh/a/one; " + RUN).expect(0).lastLine();
+    assertThat(checkout.calls()).noneMatch(call -> call.contains("SlowHostsTest"));
+
+    checkout.shell(last.substring(last.indexOf("./test"))).expect(0);
+
+    assertThat(checkout.calls()).last().asString().contains("SlowHostsTest");
+  }
+
+  @Test
+  void onASlowMachineStartsNoTestThatWouldEndTooLate() {
+    checkout.answer("package", "touch -d '12 minutes ago' bootstrap/target/runner/begun");
+
+    Result result = checkout.shell("rm sh/a/one; " + RUN).expect(0);
+
+    assertThat(checkout.calls()).last().asString().contains("QuickHostsTest");
+    assertThat(result.lastLine()).endsWith("./test --all SlowHostsTest MediumHostsTest");
   }
 
   @Test
   void runsTwoTestsForEachCore() {
     checkout.answer("QuickHostsTest", "until [ -e ../second ]; do sleep 0.1; done; touch ../ended");
-    checkout.answer("MediumHostsTest", "sleep 1; touch ../second ../ended");
-    checkout.answer("SlowHostsTest", "[ -e ../ended ] || exit 1");
+    checkout.answer("OtherHostsTest", "sleep 1; touch ../second ../ended");
+    checkout.answer("MediumHostsTest", "[ -e ../ended ] || exit 1");
 
-    checkout.shell("rm sh/a/one; " + RUN).expect(0);
+    checkout.shell("rm sh/a/one sh/b/two; " + RUN).expect(0);
   }
 
   @Test

@@ -33,8 +33,8 @@ class ChangedSelectionTest {
             "   5 min  unit",
             "   1 min  QuickHostsTest@usual",
             "   6 min  MediumHostsTest",
-            "  20 min  SlowHostsTest",
-            "Expect about 32 min on this machine.");
+            "Expect about 12 min on this machine.",
+            "Left out, for about 20 min more: ./test --all SlowHostsTest");
     assertThat(checkout.shell(state).out()).isEqualTo(before);
   }
 
@@ -67,10 +67,16 @@ class ChangedSelectionTest {
     "touch sh/kill, unit kills",
     "touch new.sh, shellcheck unit",
     "echo more >>sh/b/special, unit OtherHostsTest QuickHostsTest",
-    "rm sh/b/special sh/a/one, unit OtherHostsTest QuickHostsTest MediumHostsTest SlowHostsTest"
+    "rm sh/b/special sh/a/one, unit OtherHostsTest QuickHostsTest"
   })
   void selectsNoMoreThanIsNeeded(String change, String tests) {
     assertThat(String.join(" ", checkout.planAfter(change))).isEqualTo(tests);
+  }
+
+  @Test
+  void anEditedClassComesBeforeQuickerTests() {
+    assertThat(checkout.planAfter("rm sh/b/special; echo >>$TESTS/hosts/MediumHostsTest.java"))
+        .containsExactly("unit", "MediumHostsTest", "OtherHostsTest");
   }
 
   @Test

@@ -50,13 +50,14 @@ class RunnerTest {
   }
 
   @Test
-  void aNameOrAChangeSelectsVariantsToo() {
+  void variantsRunOnlyByName() {
     addVariants();
 
     assertThat(checkout.plan("--all MediumHostsTest")).containsExactly("build", "MediumHostsTest");
     assertThat(checkout.planAfter("rm sh/a/one; echo >>$TESTS/hosts/SlowHostsTest.java"))
-        .containsExactly(
-            "unit", "QuickHostsTest@usual", "MediumHostsTest", "SlowHostsTest@variants");
+        .containsExactly("unit", "QuickHostsTest@usual");
+    assertThat(checkout.shell("./test --changed --plan").lastLine())
+        .endsWith("./test --all SlowHostsTest SlowHostsTest@variants MediumHostsTest");
   }
 
   /** Makes one case of a class a variant, and all cases of another. */

@@ -26,7 +26,7 @@ public final class StubCheckout {
       covers kills 'sh/k*'
       suite all-kills --long kills kill_hosts 100
       END
-      printf '%s\\n' '1 QuickHostsTest@usual' '5 unit kills' '6 MediumHostsTest' '20 SlowHostsTest' \\
+      printf '%s\\n' '1 QuickHostsTest@usual build' '5 unit kills' '6 MediumHostsTest' '20 SlowHostsTest' \\
         >test-fixtures/runner.d/minutes
       echo ListedTest >test-fixtures/runner.d/may-skip
       for file in sh/a/one sh/b/special docs/page.md test-fixtures/stick; do echo $file >$file; done

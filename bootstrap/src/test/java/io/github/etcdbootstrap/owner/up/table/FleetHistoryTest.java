@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.owner.up.table;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.TestClasses;
 import io.github.etcdbootstrap.core.text.Unchecked;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -55,6 +57,7 @@ class FleetHistoryTest {
   }
 
   /** The search has found these, and they were corrected. */
+  @Tag(TestClasses.FLEET)
   @ParameterizedTest
   @ValueSource(
       strings = {

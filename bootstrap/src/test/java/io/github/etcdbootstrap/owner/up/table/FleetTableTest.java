@@ -57,7 +57,7 @@ class FleetTableTest {
   }
 
   @Test
-  @Tag(TestClasses.EXTENDED)
+  @Tag(TestClasses.FLEET)
   void theRulesHoldForAllOtherJobsAndBadDays() {
     check(jobs().flatMap(FleetCell::days).filter(SAMPLE_OF_DAYS.negate()).toList());
   }
@@ -79,17 +79,20 @@ class FleetTableTest {
   }
 
   @Test
+  @Tag(TestClasses.FLEET)
   void everyJobCanBeCutAtEveryCall() {
     check(sampled(jobs().flatMap(FleetCell::cuts)));
   }
 
   @Test
+  @Tag(TestClasses.FLEET)
   void aJobReachesItsGoalAfterAnotherWasCut() {
     check(sampled(jobs().flatMap(FleetCell::pairs)));
   }
 
   /** In these jobs an answer that is taken for "none" would lose a volume. */
   @Test
+  @Tag(TestClasses.FLEET)
   void noQuestionWithoutAnAnswerLosesData() {
     check(
         sampled(
