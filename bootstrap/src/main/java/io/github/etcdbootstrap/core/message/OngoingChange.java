@@ -10,7 +10,7 @@ public final class OngoingChange {
   private static final Pattern VERB =
       Pattern.compile(
           "(?<=^|, |, and |here: )(add|allow|check|copy|create|forget|give|install|keep|link|make|move|note|prepare|promote"
-              + "|record|remember|remove|replace|restart|restore|save|set|start|stop|take|tell|update|wait|write)(?= )");
+              + "|record|remember|remove|replace|restart|restore|save|set|shorten|start|stop|take|tell|update|wait|write)(?= )");
 
   private OngoingChange() {}
 
