@@ -78,7 +78,7 @@ class PageLayoutTest {
         arguments("three spaces", "Run\n\n   one\n", 3, EXAMPLE_AS_TEXT),
         arguments("four spaces in a list", "1. Run\n\n    one\n", 3, EXAMPLE_AS_TEXT),
         arguments("text touches example", "Run\n    one\n", 2, EXAMPLE_AS_TEXT),
-        arguments("text before table", "Text.\n" + TABLE, 2, TABLE_AS_TEXT),
+        arguments("text before table", "Text.\n" + TABLE, 1, NO_BLANK_LINE),
         arguments("text after table", TABLE + "Text.\n", 4, WRONG_CELL_COUNT),
         arguments("blank line in table", TABLE + "\n| 3 | 4 |\n", 5, TABLE_AS_TEXT),
         arguments("no delimiter row", "| a | b |\n| 1 | 2 |\n", 1, TABLE_AS_TEXT),
