@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.owner.up.table;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.etcdbootstrap.TestClasses;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.port.Folder;
 import io.github.etcdbootstrap.core.port.HostFailure;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -40,6 +42,7 @@ class CallLogTest {
 
   @ParameterizedTest
   @MethodSource("jobs")
+  @Tag(TestClasses.EXTENDED)
   void noJobLogsASecretOfTheSeed(FleetJob job) {
     try (FleetOwner owner = new FleetOwner(job)) {
       List<String> secrets = new ArrayList<>(new SeedSecrets(owner.fleet).lines());
