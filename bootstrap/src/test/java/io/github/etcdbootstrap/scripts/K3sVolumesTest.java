@@ -262,13 +262,40 @@ class K3sVolumesTest {
               "a/db.before-upgrade true ",
               "a/films true ",
               "a/gone false its folder /gone/pvc-3_a_gone is missing");
-      String list = host.text("shared").strip().replaceFirst(".*volume-list=", "");
-      host.put(
-          "node",
-          "{\"metadata\": {\"annotations\": {\"etcd-bootstrap/volume-list\": \"%s\"}}}"
-              .formatted(list.replace("\"", "\\\"")));
-      Files.deleteIfExists(host.file("etc/rancher/k3s/k3s.yaml"));
-      Files.delete(host.file("var/lib/etcd-bootstrap/volumes/listed"));
+      becomeAgent();
+    }
+  }
+
+  /** Gives the host the list that it has shared as a server. */
+  private void becomeAgent() throws Exception {
+    String list = host.text("shared").strip().replaceFirst(".*volume-list=", "");
+    host.put(
+        "node",
+        "{\"metadata\": {\"annotations\": {\"etcd-bootstrap/volume-list\": \"%s\"}}}"
+            .formatted(list.replace("\"", "\\\"")));
+    Files.deleteIfExists(host.file("etc/rancher/k3s/k3s.yaml"));
+    Files.delete(host.file("var/lib/etcd-bootstrap/volumes/listed"));
+  }
+
+  @Test
+  void leavesOutAReleasedVolumeOnceItsClaimHasAnother() throws Exception {
+    host.put("ssd/pvc-2_a_kept/file", "");
+    host.list(
+        host.path() + " default/db x-k3s-m-3",
+        "/ssd/pvc-2_a_kept a/kept x-k3s-m-3",
+        "/ssd/pvc-3_default_db default/db x-k3s-m-1");
+    String released = "{\"status\": {\"phase\": \"Released\"}, \"metadata\"";
+    host.put(
+        "volumes",
+        host.text("volumes").replaceAll("(?s)\\{\"metadata\"(?=.*\"metadata\")", released));
+
+    for (String role : List.of("server", "agent")) {
+      run("copy");
+      assertThat(host.report().volumes())
+          .as(role)
+          .map(volume -> volume.claim())
+          .containsExactly("a/kept");
+      becomeAgent();
     }
   }
 

@@ -75,6 +75,14 @@ public record VolumeChoices(List<String> large, List<String> also, Map<String, I
 
   /** Returns whether the nightly copies include this volume. */
   public boolean covers(LocalVolume volume) {
-    return !volume.isByHand() || also.contains(volume.claim());
+    return volume.isByHand() ? also.contains(volume.claim()) : !volume.claim().isEmpty();
+  }
+
+  /** Returns why the nightly copies leave out a volume. */
+  public static String whyLeftOut(LocalVolume volume) {
+    if (volume.claim().isEmpty()) {
+      return "no claim uses it, so it is not copied";
+    }
+    return "it was made by hand, and `also` in volumes.yml does not list it";
   }
 }

@@ -98,7 +98,7 @@ record NodeCopies(
       return "its Pi was removed";
     }
     if (!isCopied(volume)) {
-      return "it was made by hand, and `also` in volumes.yml does not list it";
+      return VolumeChoices.whyLeftOut(volume.value());
     }
     if (report().areVolumesUnsent()) {
       return "unknown, since its Pi cannot send its report";

@@ -49,7 +49,12 @@ public record VolumeStatus(List<Row> rows, List<Finding> findings, long written,
    * @param trouble why the last copy failed, or why none is made; empty if all is well
    */
   public record Row(
-      String claim, String node, Optional<Instant> good, List<String> places, String trouble) {}
+      String claim, String node, Optional<Instant> good, List<String> places, String trouble) {
+    /** Returns false if {@link #claim} has the volume's folder instead. */
+    public boolean hasClaim() {
+      return !claim.startsWith("/");
+    }
+  }
 
   /**
    * A line below the table. A problem has the same line every day, since messages repeat it.
@@ -117,8 +122,10 @@ public record VolumeStatus(List<Row> rows, List<Finding> findings, long written,
   }
 
   private static List<Listed<LocalVolume>> volumes(ReadableKeys keys) {
-    return keys.values(LocalVolume.KEYS).stream()
-        .flatMap(stored -> LocalVolume.readAny(stored).map(v -> Listed.of(v, stored)).stream())
+    List<byte[]> all = keys.values(LocalVolume.KEYS);
+    return all.stream()
+        .flatMap(
+            stored -> LocalVolume.readAmong(all, stored).map(v -> Listed.of(v, stored)).stream())
         .toList();
   }
 

@@ -7,7 +7,6 @@ import io.github.etcdbootstrap.core.text.ProtoMessage;
 import io.github.etcdbootstrap.owner.up.ssh.HostQuery;
 import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import io.github.etcdbootstrap.owner.up.ssh.NoAnswer;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -75,15 +74,10 @@ public final class EtcdContents {
     return nodes.get();
   }
 
-  /**
-   * Returns the volumes on the disks of all nodes, also those made by hand. Those whose claim was
-   * deleted come last.
-   */
+  /** Returns the volumes on the disks of all nodes, also those made by hand. */
   public List<LocalVolume> volumes() {
-    return part(1, "volumes", json -> StoredObjects.parse(json, EtcdContents::intact)).stream()
-        .sorted(Comparator.comparing(LocalVolume::isReleased))
-        .flatMap(value -> LocalVolume.readAny(value).stream())
-        .toList();
+    List<byte[]> all = part(1, "volumes", json -> StoredObjects.parse(json, EtcdContents::intact));
+    return all.stream().flatMap(value -> LocalVolume.readAmong(all, value).stream()).toList();
   }
 
   /** Tells a damaged object from a volume of another kind, which {@link LocalVolume} skips too. */

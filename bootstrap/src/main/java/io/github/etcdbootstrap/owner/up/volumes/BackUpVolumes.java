@@ -81,10 +81,7 @@ public record BackUpVolumes(UpContext context, Optional<String> claim) implement
 
   private List<LocalVolume> volumes(Fleet fleet) {
     VolumeSettings settings = VolumeSettings.orDefault(context.seed().folder());
-    List<LocalVolume> copied =
-        fleet.stored().volumes().stream()
-            .filter(volume -> !volume.claim().isEmpty() && settings.covers(volume))
-            .toList();
+    List<LocalVolume> copied = fleet.stored().volumes().stream().filter(settings::covers).toList();
     List<LocalVolume> wanted =
         copied.stream().filter(volume -> claim.map(volume.claim()::equals).orElse(true)).toList();
     if (wanted.isEmpty() && claim.isPresent()) {

@@ -1,6 +1,7 @@
 package io.github.etcdbootstrap.owner.up.volumes;
 
 import io.github.etcdbootstrap.core.k3s.LocalVolume;
+import io.github.etcdbootstrap.core.k3s.VolumeChoices;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.core.text.SafeText;
@@ -29,7 +30,7 @@ public record LastCopy(ReachedHost host) {
         : Optional.of(
             host.problem(
                 "these volumes of K3s are only on its card: "
-                    + volumes.stream().map(LocalVolume::claim).collect(Collectors.joining(", ")),
+                    + volumes.stream().map(LastCopy::name).collect(Collectors.joining(", ")),
                 "let other Pis copy them: " + next.with("--volume-copies on")));
   }
 
@@ -49,8 +50,8 @@ public record LastCopy(ReachedHost host) {
       if (!settings.covers(volume)) {
         failed.put(
             volume,
-            "it was made by hand, and `also` in volumes.yml does not list it. Unless %s is on another disk, all of it is lost"
-                .formatted(SafeText.text(volume.folder(), 200)));
+            "%s. Unless %s is on another disk, all of it is lost"
+                .formatted(VolumeChoices.whyLeftOut(volume), SafeText.text(volume.folder(), 200)));
       }
     }
     if (!failed.isEmpty()) {

@@ -45,8 +45,18 @@ public final class ModelObjects {
     }
   }
 
+  /** A volume that Kubernetes keeps after its claim was deleted. */
+  public record Released(LocalVolume volume) {}
+
   public static String base64(Object object, Instant now) {
-    String encoded = object instanceof Node node ? encode(node, now) : encode((LocalVolume) object);
+    String encoded;
+    if (object instanceof Node node) {
+      encoded = encode(node, now);
+    } else if (object instanceof Released released) {
+      encoded = encode(released.volume) + field(3, field(1, "Released"));
+    } else {
+      encoded = encode((LocalVolume) object);
+    }
     return Base64.getEncoder()
         .encodeToString(("k8s\0" + field(2, encoded)).getBytes(StandardCharsets.ISO_8859_1));
   }

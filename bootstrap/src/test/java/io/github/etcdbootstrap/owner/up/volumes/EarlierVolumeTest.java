@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.k3s.LocalVolume;
 import io.github.etcdbootstrap.core.port.ExitCode;
+import io.github.etcdbootstrap.owner.up.model.ModelEtcd;
 import io.github.etcdbootstrap.owner.up.model.ModelFleet;
 import io.github.etcdbootstrap.owner.up.model.ModelFleets;
+import io.github.etcdbootstrap.owner.up.model.ModelObjects;
 import io.github.etcdbootstrap.owner.up.model.ModelVolumes;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -158,6 +160,43 @@ class EarlierVolumeTest extends VolumesFixture {
     LocalVolume again = fleet.pi(2).volumes().create("home/photos", "new");
     fleet.type("volume restore home/photos", "yes").expect(0);
     assertThat(fleet.pi(2).read(again.folder() + "/data")).isEqualTo("day 21");
+  }
+
+  /** Takes the steps of volume-restores.md up to the restore, and returns the new volume. */
+  private LocalVolume replaceVolumeOfDeadPi() {
+    host.cutPower();
+    fleet.rest();
+    ModelEtcd cluster = fleet.etcd().orElseThrow();
+    cluster.delete(LocalVolume.KEYS + PHOTOS.name());
+    cluster.put(LocalVolume.KEYS + "kept", new ModelObjects.Released(PHOTOS));
+    return fleet.pi(2).volumes().create("home/photos", "new");
+  }
+
+  @Test
+  void restoresTheVolumeOfADeadPiOnAnotherOneAndLeavesItsFolderAlone() {
+    String newer = contentOf(PHOTOS);
+    LocalVolume again = replaceVolumeOfDeadPi();
+
+    fleet.type(FROM + 21).says("home/photos " + Phrases.IS_RESTORED_AS_ON + " 2026-11-21");
+    assertThat(fleet.pi(2).read(again.folder() + "/data")).isEqualTo("day 21");
+
+    host.switchOn();
+    fleet.type("up").expect(0);
+    assertThat(fleet.type("volume copy").expect(0).pisOf("k3s-volumes copy-now"))
+        .containsExactly(2);
+    assertThat(contentOf(PHOTOS)).isEqualTo(newer);
+  }
+
+  @Test
+  void asksBeforeTheCardWithAReplacedVolumeIsTakenOut() {
+    replaceVolumeOfDeadPi();
+    host.switchOn();
+    fleet.rest();
+
+    fleet
+        .type("host replace-card x-k3s-m-3 --yes")
+        .expect(ExitCode.FAILED)
+        .says(PHOTOS.folder(), "no claim uses it");
   }
 
   @Test
