@@ -146,6 +146,7 @@ final class Verdict {
     List<Finding> findings =
         new ArrayList<>(secondNodes.stream().map(SecondNode::finding).toList());
     findings.addAll(new K3sFindings(pis, records, impact, files, seed, commands).all());
+    findings.addAll(new DeadPiVolumes(pis, records.volumes()).all());
     findings.addAll(new PodFindings(pis, records, now).all());
     try {
       Optional<SharedAddress> shared = Seed.k3sAddress(seed);

@@ -37,7 +37,7 @@ class K3sVerdictTest {
     "coredns, 1, 0, 11, Failure, true",
     "coredns, 1, 0, 9, All is well, true",
     "coredns, 1, 0, -600, Failure, true",
-    "coredns, 2, 1, 99, All is well, false",
+    "coredns, 3, 2, 99, All is well, false",
     "traefik, 0, 0, 99, All is well, false",
     "photos, 1, 0, 99, All is well, false"
   })
@@ -57,6 +57,26 @@ class K3sVerdictTest {
         0, node("x-k3s-m-1", 11, true, "server", "--disable", "traefik,local-storage"));
 
     assertThat(screen()).startsWith(Phrases.ALL_IS_WELL);
+  }
+
+  @Test
+  void listsTheVolumesOfADeadPiAndPointsToTheManual() {
+    cluster.stopEtcd(3);
+    assertThat(screen()).doesNotContain("home/photos");
+
+    cluster.switchOff(3);
+    assertThat(screen())
+        .contains(
+            "until x-k3s-m-3 is back: home/photos\n",
+            "\"While a Pi is dead\" in docs/volume-restores.md");
+    assertThat(Path.of("../docs/volume-restores.md")).content().contains("## While a Pi is dead\n");
+  }
+
+  @Test
+  void aDeadPiWithoutVolumesCostsNone() {
+    cluster.switchOff(2);
+
+    assertThat(screen()).doesNotContain("home/photos");
   }
 
   @Test
