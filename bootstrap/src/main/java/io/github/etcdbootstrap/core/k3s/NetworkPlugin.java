@@ -9,7 +9,7 @@ public final class NetworkPlugin {
       "flannel is off, and no network plugin runs on %s, so pods cannot start there";
 
   public static final String REMEDY =
-      "install your network plugin, such as Cilium. If you have, wait for its pods: kubectl get pods -A -o wide";
+      "install your network plugin. If you have, wait for its pods: kubectl get pods -A -o wide";
 
   private NetworkPlugin() {}
 
