@@ -157,6 +157,8 @@ answer() {
         store del --prefix --prev-kv $joining | sed -n "s|^$joining\\(.*\\)|secret \"bootstrap-token-\\1\" deleted|p"
         ;;
       *"get configmap kube-root-ca.crt "*) cat $memory/server-ca.crt ;;
+      # It runs no containers, so it has no CoreDNS.
+      *" get nodes,deployments,"*) ;;
       "get deployments,"*) echo "kube-system Deployment coredns" ;;
       *" rollout restart "*) store put "/stand-in/restarted/${request##*/}" "$signed" >/dev/null ;;
       *) echo "refused error: unknown command \"$request\"" ;;

@@ -39,6 +39,9 @@ arguments_as_json() { # server|agent ARGUMENT...
     case $key in *endpoint | *token) shown='********' ;; esac
     json="$json,\"--$key\",\"$shown\""
   done
+  for word in $(sed -n 's/^kube-apiserver-arg+: \[\(.*\)\]$/\1/p' $settings/config.yaml.d/*.yaml | tr -d ,); do
+    json="$json,\"--kube-apiserver-arg\",\"$word\""
+  done
   for word; do
     case $word in
       --*=*) json="$json,\"${word%%=*}\",\"${word#*=}\"" ;;

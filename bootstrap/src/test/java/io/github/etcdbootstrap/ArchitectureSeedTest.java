@@ -32,7 +32,7 @@ class ArchitectureSeedTest {
           "MemberRemoval",
           "MembershipHistory",
           "PendingRestore",
-          "ReserveMemory",
+          "ShareNodeSettings",
           "SeedSync",
           "SetupRecord",
           "SshLogins",

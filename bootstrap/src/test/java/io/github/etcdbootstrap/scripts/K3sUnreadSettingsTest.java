@@ -48,6 +48,7 @@ class K3sUnreadSettingsTest {
     save("config.yaml.d/old.yaml", 90);
     save("config.yaml.d/future.yaml", -600);
     save("config.yaml.d/zz-address.yaml", 30);
+    save("config.yaml.d/zz-toleration.yaml", 30);
     assertThat(unread()).as("K3s does not run").isEmpty();
 
     write("run/openrc/options/k3s/child_pid", "42");

@@ -162,7 +162,8 @@ public record InstallLine(String release, List<String> arguments, boolean isTher
 
   /** Returns whether this program sets an option itself, such as `--token=…`. */
   static boolean isSetByProgram(String option) {
-    return NOT_ITS_OWNERS.contains(ServerSettings.key(option.replaceFirst("(?s)=.*", "")));
+    return NOT_ITS_OWNERS.contains(ServerSettings.key(option.replaceFirst("(?s)=.*", "")))
+        || Failover.isOwnOption(option);
   }
 
   /** Returns the same command for this version and these arguments. */

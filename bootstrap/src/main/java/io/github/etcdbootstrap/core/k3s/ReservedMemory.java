@@ -2,8 +2,6 @@ package io.github.etcdbootstrap.core.k3s;
 
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.HostPath;
-import io.github.etcdbootstrap.core.model.NodeFile;
-import io.github.etcdbootstrap.core.model.Ownership;
 import io.github.etcdbootstrap.core.port.SeedFile;
 import io.github.etcdbootstrap.core.port.SmallFiles;
 import io.github.etcdbootstrap.core.text.YamlFields;
@@ -20,14 +18,14 @@ public record ReservedMemory(int server, int agent) {
   public static final HostPath ON_NODE = HostPath.of("/etc/etcd-bootstrap/k3s-memory");
 
   /** docs/performance.md has the measurements. */
-  public static final ReservedMemory FOR_NEW_CLUSTERS = new ReservedMemory(896, 512);
+  static final ReservedMemory FOR_NEW_CLUSTERS = new ReservedMemory(896, 512);
 
   /**
    * Reads the seed's file. Without one, nothing is reserved.
    *
    * @throws io.github.etcdbootstrap.core.text.BadInput if it is wrong
    */
-  public static ReservedMemory in(SmallFiles seed) {
+  static ReservedMemory in(SmallFiles seed) {
     Optional<Content> file = seed.read(FILE);
     if (file.isEmpty()) {
       return new ReservedMemory(0, 0);
@@ -59,7 +57,7 @@ public record ReservedMemory(int server, int agent) {
     return Optional.of(Integer.parseInt(size.replace("Mi", "")));
   }
 
-  public Content toContent() {
+  Content toContent() {
     return Content.of(
         """
         # The memory that pods leave to Alpine, etcd and K3s, but at most half of a Pi's.
@@ -69,11 +67,9 @@ public record ReservedMemory(int server, int agent) {
             .formatted(server, agent));
   }
 
-  /** Returns the file for a node; empty if it reserves nothing. */
-  public static Optional<NodeFile> fileFor(int mebibytes) {
-    if (mebibytes == 0) {
-      return Optional.empty();
-    }
-    return Optional.of(new NodeFile(ON_NODE, Content.of(mebibytes + "\n"), Ownership.root(0644)));
+  /** Returns the text of {@link #ON_NODE}; empty if the node reserves nothing. */
+  String forNode(boolean isAgent) {
+    int mebibytes = isAgent ? agent : server;
+    return mebibytes == 0 ? "" : mebibytes + "\n";
   }
 }

@@ -33,6 +33,7 @@ public enum SeedFile {
       Trait.ONLY_FOR_UP,
       Trait.READ_ON_PI),
   K3S_MEMORY("k3s-memory.yml", Reach.COMMON, Access.ALL, OnConflict.REFUSE_IF_SET),
+  K3S_FAILOVER("k3s-failover.yml", Reach.COMMON, Access.ALL, OnConflict.REFUSE_IF_SET),
   CARD_SETTINGS("card-settings.yml", Reach.COMMON, Access.ALL, OnConflict.JOIN),
   AGENTS("agents.yml", Reach.COMMON, Access.ALL, OnConflict.JOIN, Trait.ONLY_FOR_UP),
   VOLUMES("volumes.yml", Reach.COMMON, Access.ALL, OnConflict.REFUSE_IF_SET, Trait.ONLY_FOR_UP),

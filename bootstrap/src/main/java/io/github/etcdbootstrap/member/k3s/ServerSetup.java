@@ -134,19 +134,19 @@ public final class ServerSetup {
     if (shared) {
       choice.share(token);
     }
-    reserveMemory(shared);
+    applyNodeSettings(shared);
     return changed;
   }
 
-  private void reserveMemory(boolean shared) {
-    MemorySetup memory = new MemorySetup(world);
+  private void applyNodeSettings(boolean shared) {
+    NodeSettingsSetup setup = new NodeSettingsSetup(world);
     boolean isNewCluster = !isInstalled() && keys.names(Token.ENCRYPTED).isEmpty();
     if (shared && isNewCluster) {
-      memory.recordDefault(config.self().name());
+      setup.recordDefaults(config.self().name());
     }
     // The copy that stands in for a missing seed does not have the figures.
     if (world.seed().missingSeed().isEmpty()) {
-      memory.run();
+      setup.run();
     }
   }
 

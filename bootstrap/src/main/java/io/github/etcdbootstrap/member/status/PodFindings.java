@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /** Judges whether pods can run, by K3s' own deployments and by the nodes that take new pods. */
 record PodFindings(List<KnownPi> pis, ClusterRecords records, Instant now) {
-  /** A Pi needs minutes to pull an image, and K3s five to move a pod from a dead node. */
+  /** A Pi needs minutes to pull an image, and K3s up to six to move a pod from a dead node. */
   private static final Duration TIME_TO_START = Duration.ofMinutes(10);
 
   List<Finding> all() {

@@ -56,11 +56,12 @@ import io.github.etcdbootstrap.owner.up.k3s.NameWrongK3sFiles;
 import io.github.etcdbootstrap.owner.up.k3s.RenewK3sCertificates;
 import io.github.etcdbootstrap.owner.up.k3s.RepairAgentToken;
 import io.github.etcdbootstrap.owner.up.k3s.ReportK3sNeeds;
-import io.github.etcdbootstrap.owner.up.k3s.ReserveMemory;
 import io.github.etcdbootstrap.owner.up.k3s.SaveK3sAddress;
 import io.github.etcdbootstrap.owner.up.k3s.SetupRecord;
 import io.github.etcdbootstrap.owner.up.k3s.ShareK3sAddress;
+import io.github.etcdbootstrap.owner.up.k3s.ShareNodeSettings;
 import io.github.etcdbootstrap.owner.up.k3s.ShareRegistries;
+import io.github.etcdbootstrap.owner.up.k3s.SpreadCoreDns;
 import io.github.etcdbootstrap.owner.up.k3s.UndoK3sTrials;
 import io.github.etcdbootstrap.owner.up.k3s.UpgradeK3s;
 import io.github.etcdbootstrap.owner.up.remove.RemoveCluster;
@@ -245,7 +246,7 @@ record UpSteps(
             Subject.K3S_NEEDS,
             "preparing Alpine for K3s",
             new MeetK3sNeeds(MEMBER),
-            new ReserveMemory(seed().folder(), MEMBER)),
+            new ShareNodeSettings(seed().folder(), MEMBER)),
         Stage.of(
             Subject.K3S_SERVERS,
             "preparing K3s",
@@ -325,7 +326,7 @@ record UpSteps(
                 Subject.K3S_NEEDS,
                 work,
                 new MeetK3sNeeds(AGENT),
-                new ReserveMemory(seed().folder(), AGENT))
+                new ShareNodeSettings(seed().folder(), AGENT))
             .when(areAdmitted),
         Stage.of(
                 Subject.K3S_AGENTS,
@@ -376,6 +377,7 @@ record UpSteps(
             "waiting for K3s",
             new AwaitK3s(
                 context, fleet -> fleet.allUsable().stream().filter(system()::isOnlyAbout))),
+        Stage.of(Subject.OTHER, "giving each node its CoreDNS", new SpreadCoreDns(view())),
         Stage.essential(new NoteAlpineRelease(seed().intake())));
   }
 

@@ -57,8 +57,10 @@ class K3sCommandTest {
             """
             write /etc/rancher/k3s/config.yaml.d/etcd.yaml: K3s stores its data in https://127.0.0.1:2379
             save K3s' token in /media/usb/k3s-token, for the other hosts
-            save the memory to reserve in /media/usb/k3s-memory.yml
-            reserve 896 MiB of memory from K3s' next start
+            save K3s' reserved memory in /media/usb/k3s-memory.yml
+            save K3s' failover settings in /media/usb/k3s-failover.yml
+            take K3s' reserved memory from the seed, for its next start
+            take K3s' failover settings from the seed, for its next start
             prepare Alpine for K3s
             x-k3s-m-1 has K3s' settings, but upgrade etcd first. Next, on one Pi after the other:
               apk add curl && curl -sfL https://get.k3s.io | INSTALL_K3S_CHANNEL=stable sh -s - server

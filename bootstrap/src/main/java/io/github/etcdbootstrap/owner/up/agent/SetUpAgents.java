@@ -23,7 +23,7 @@ import io.github.etcdbootstrap.owner.up.k3s.K3sRequest;
 import io.github.etcdbootstrap.owner.up.k3s.K3sSettings;
 import io.github.etcdbootstrap.owner.up.k3s.MeetK3sNeeds;
 import io.github.etcdbootstrap.owner.up.k3s.NewCards;
-import io.github.etcdbootstrap.owner.up.k3s.ReserveMemory;
+import io.github.etcdbootstrap.owner.up.k3s.ShareNodeSettings;
 import io.github.etcdbootstrap.owner.up.k3s.ShareRegistries;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
 import io.github.etcdbootstrap.owner.up.ssh.HostScript;
@@ -185,7 +185,7 @@ public record SetUpAgents(UpContext context, K3sRequest request, boolean isRollo
     K3sGate.Permit permit = gate(fleet).permit(host);
     new ShareRegistries(context, HostRole.AGENT).beforeInstallation(host);
     MeetK3sNeeds.meet(host);
-    new ReserveMemory(context.seed().folder(), HostRole.AGENT).update(host);
+    new ShareNodeSettings(context.seed().folder(), HostRole.AGENT).update(host);
     // After a new card, the options are those that K3s lists and its settings lack.
     String script = host.read(Agent.SERVICE);
     List<String> options =

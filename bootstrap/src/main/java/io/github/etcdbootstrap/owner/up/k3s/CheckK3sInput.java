@@ -2,9 +2,9 @@ package io.github.etcdbootstrap.owner.up.k3s;
 
 import io.github.etcdbootstrap.core.k3s.InstallLine;
 import io.github.etcdbootstrap.core.k3s.K3sOption;
+import io.github.etcdbootstrap.core.k3s.NodeSetting;
 import io.github.etcdbootstrap.core.k3s.OwnEtcdOptions;
 import io.github.etcdbootstrap.core.k3s.Registries;
-import io.github.etcdbootstrap.core.k3s.ReservedMemory;
 import io.github.etcdbootstrap.core.model.Birth;
 import io.github.etcdbootstrap.core.port.MessageText;
 import io.github.etcdbootstrap.core.port.SmallFiles;
@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Refuses added options that would have no effect. It refuses a wrong registries.yaml or
- * k3s-memory.yml only while there is no cluster that could need a repair.
+ * Refuses added options that would have no effect. It refuses a wrong file of the seed for K3s only
+ * while there is no cluster that could need a repair.
  */
 public record CheckK3sInput(SmallFiles seed, InstallLine typed, boolean hasJob, Progress view)
     implements Check {
@@ -28,7 +28,7 @@ public record CheckK3sInput(SmallFiles seed, InstallLine typed, boolean hasJob, 
         && seed.read(Birth.FILE).isEmpty()
         && fleet.hosts().stream().noneMatch(host -> host.report().hasData())) {
       Registries.in(seed);
-      ReservedMemory.in(seed);
+      NodeSetting.check(seed);
     }
     List<K3sOption> options = K3sOption.parse(typed.arguments());
     Optional<Problem> idle = OwnEtcdOptions.among(options);

@@ -69,7 +69,7 @@ public record InstallK3s(UpContext context, K3sRequest request, Predicate<Fleet>
     if (!commands.isEmpty() && isConfirmed(fleet)) {
       hosts = prepared.stream().map(HostResult::host).toList();
       if (isNewCluster(fleet)) {
-        ReserveMemory.recordDefault(context.seed().folder());
+        ShareNodeSettings.recordDefaults(context.seed().folder());
       }
     }
     ServerStarts starts = installation.starts(hosts, commands);

@@ -1,9 +1,12 @@
 package io.github.etcdbootstrap.owner.up.k3s;
 
 import io.github.etcdbootstrap.core.k3s.ConfigFiles;
+import io.github.etcdbootstrap.core.k3s.Failover;
 import io.github.etcdbootstrap.core.k3s.K3sOption;
 import io.github.etcdbootstrap.core.k3s.ServerSettings;
 import io.github.etcdbootstrap.core.k3s.ServiceScript;
+import io.github.etcdbootstrap.core.model.Content;
+import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Parse;
@@ -59,9 +62,12 @@ public final class K3sSettings {
   }
 
   private static ConfigFiles parse(ReachedHost host) {
-    return new ConfigFiles(
+    Map<HostPath, Content> files =
         host.question("the settings of K3s", HostScript.K3S_SETTINGS.call())
-            .answer(text -> Parse.of(ConfigFiles::decode, text)));
+            .answer(text -> Parse.of(ConfigFiles::decode, text));
+    // That file has no option of the owner's, and is written again before each start.
+    files.remove(Failover.DROP_IN);
+    return new ConfigFiles(files);
   }
 
   /** Returns the options that the K3s service has on any of these hosts. */

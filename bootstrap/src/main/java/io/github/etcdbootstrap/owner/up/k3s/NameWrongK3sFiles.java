@@ -1,7 +1,7 @@
 package io.github.etcdbootstrap.owner.up.k3s;
 
+import io.github.etcdbootstrap.core.k3s.NodeSetting;
 import io.github.etcdbootstrap.core.k3s.Registries;
-import io.github.etcdbootstrap.core.k3s.ReservedMemory;
 import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.MessageText;
 import io.github.etcdbootstrap.core.port.SmallFiles;
@@ -13,8 +13,8 @@ import io.github.etcdbootstrap.owner.up.step.Check;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 
 /**
- * Names a registries.yaml or k3s-memory.yml that no node has got, since it is wrong. This comes
- * last, so that it holds up no other step.
+ * Names a file of the seed for K3s that no node has got, since it is wrong. This comes last, so
+ * that it holds up no other step.
  *
  * @param hasJob makes it a warning: a restore or a reboot that is done must not seem to have failed
  */
@@ -24,7 +24,7 @@ public record NameWrongK3sFiles(SmallFiles seed, boolean hasJob, Progress view) 
   public void check(Fleet fleet) {
     try {
       Registries.in(seed);
-      ReservedMemory.in(seed);
+      NodeSetting.check(seed);
     } catch (BadInput e) {
       Problem wrong = e.problems().get(0);
       String remedy = wrong.remedy() + ". Until then the Pis keep the settings that they have";

@@ -197,7 +197,7 @@ record ServerInstallation(UpContext context, K3sRequest request, Fleet fleet) {
             "install K3s",
             () -> {
               new NewCards(context, fleet).admit(host);
-              new ReserveMemory(context.seed().folder(), HostRole.MEMBER).update(host);
+              new ShareNodeSettings(context.seed().folder(), HostRole.MEMBER).update(host);
               context.view().step(host.destination(), "installing K3s");
               gate.permit(host).run(action(host, commands.get(host), download));
             })

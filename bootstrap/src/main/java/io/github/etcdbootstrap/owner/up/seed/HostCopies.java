@@ -88,7 +88,8 @@ final class HostCopies {
       case VOLUMES -> (name, content) -> YamlReader.readMapping(name, content.bytes());
       case CARD_SETTINGS -> CardSettings::read;
       // These are checked where they are used, and a fault in them stops no run.
-      case TEMPLATE, REGISTRIES, K3S_MEMORY, VOLUME_STORE, STOLEN_SSH_KEYS -> NOT_PARSED;
+      case TEMPLATE, REGISTRIES, K3S_MEMORY, K3S_FAILOVER, VOLUME_STORE, STOLEN_SSH_KEYS ->
+          NOT_PARSED;
       // The copies of these are compared one by one.
       case BIRTH, REVISION, MARKS, K3S_TOKEN, STORE_CERTIFICATE, STORE_KEY -> NOT_PARSED;
       // No Pi has these.

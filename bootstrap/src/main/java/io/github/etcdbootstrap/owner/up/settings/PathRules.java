@@ -43,7 +43,7 @@ record PathRules(Map<String, String> aliases) {
         "etc/periodic/hourly/(etcd-disk|etcd-snapshot|k3s-volumes|volume-store)",
         "usr/local/((bin|lib)/etcd(-bootstrap)?|bin/(etcdctl|etcdutl))",
         "var/lib/(etcd|etcd-bootstrap|volume-store|kubelet)",
-        "etc/rancher/k3s/config[.]yaml[.]d/(etcd|agent|agent-token|zz-address)[.]yaml",
+        "etc/rancher/k3s/config[.]yaml[.]d/(etcd|agent|agent-token|zz-address|zz-toleration)[.]yaml",
         "etc/(rancher/(node|k3s/(k3s[.]yaml|first-start|k3s(-agent)?[.]env))|init[.]d/k3s(-agent)?)",
         "usr/local/bin/(k3s|k3s-(killall|uninstall|agent-uninstall)[.]sh|kubectl|crictl|ctr)",
         inK3s("data|storage|install[.]sh|server/(db|tls|cred|(agent-|node-)?token)"),

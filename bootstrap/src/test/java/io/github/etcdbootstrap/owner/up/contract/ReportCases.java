@@ -152,6 +152,7 @@ record ReportCases(Contract on) {
     on.expect(1, K3S_FOLDER.call(), 0, ModelK3s.DATA);
     on.expect(1, K3S_SETTINGS.call(), 0, "/etc/rancher/k3s/config.yaml.d/etcd.yaml:\\S+");
     on.expect(1, K3S_NEEDS.call("meet"), 0);
+    on.expect(1, K3S_NEEDS.call("coredns"), 0);
     on.expect(1, K3S_NEEDS.call("check"), 0, "!missing .*");
 
     on.expect(1, K3S_VERSION.call("file", "/usr/local/bin/k3s"), 0, "k3s version v1.34.3.k3s1.*");

@@ -1,6 +1,7 @@
 package io.github.etcdbootstrap.owner.up.model;
 
 import io.github.etcdbootstrap.core.k3s.ConfigFiles;
+import io.github.etcdbootstrap.core.k3s.Failover;
 import io.github.etcdbootstrap.core.k3s.K3sNode;
 import io.github.etcdbootstrap.core.k3s.K3sOption;
 import io.github.etcdbootstrap.core.k3s.ServerSettings;
@@ -153,6 +154,7 @@ public record ModelK3s(ModelPi pi) {
     if (pi.k3s.isPresent() || !isInstalled()) {
       return;
     }
+    writeToleration();
     List<String> words =
         ServerSettings.ServiceArguments.words("", pi.read("/etc/init.d/" + service()));
     List<String> arguments = new ArrayList<>(words.subList(0, 1));
@@ -174,6 +176,17 @@ public record ModelK3s(ModelPi pi) {
                     Optional.empty()))
             .filter(process -> process.fault != Fault.ENDS);
     renewCertificates();
+  }
+
+  /** The script `k3s-needs` does this before each start. */
+  private void writeToleration() {
+    String seconds = pi.read(Failover.ON_NODE.value()).replaceFirst("(?s).*toleration 0?", "");
+    if (seconds.isEmpty()) {
+      pi.files.remove(Failover.DROP_IN.value());
+    } else {
+      String option = "default-unreachable-toleration-seconds=+" + seconds;
+      pi.files.put(Failover.DROP_IN.value(), Content.of("kube-apiserver-arg+: " + option));
+    }
   }
 
   /** A server renews them before its other parts start, and so also if one of those then fails. */

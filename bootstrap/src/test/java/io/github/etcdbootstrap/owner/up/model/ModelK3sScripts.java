@@ -65,7 +65,10 @@ record ModelK3sScripts(ModelPi pi, ModelK3s k3s) {
   }
 
   String needs(String action) {
-    if (action.equals("meet")) {
+    if (action.equals("coredns")) {
+      api();
+      return "";
+    } else if (action.equals("meet")) {
       pi.write(NEEDS_MET, "met");
     }
     return pi.has(NEEDS_MET) ? "" : "missing the service cgroups";

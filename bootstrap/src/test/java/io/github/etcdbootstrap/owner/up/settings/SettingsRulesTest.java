@@ -42,6 +42,7 @@ class SettingsRulesTest {
         "/etc/rancher/node/password",
         "/etc/rancher/k3s/k3s.yaml",
         "/etc/rancher/k3s/config.yaml.d/etcd.yaml",
+        "/etc/rancher/k3s/config.yaml.d/zz-toleration.yaml",
         "/var/lib/rancher/k3s/server/manifests/coredns.yaml",
         "/var/lib/rancher/k3s/server/static/charts/traefik-crd-38.0.201+up38.0.2.tgz",
         "/var/lib/rancher/k3s/server/tls-1700000000/a",

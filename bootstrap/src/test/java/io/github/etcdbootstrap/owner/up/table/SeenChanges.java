@@ -33,9 +33,9 @@ final class SeenChanges implements ModelFleet.Observer {
           Map.entry(".*delete .*k3s-download", "download|(install|upgrade|start) (the )?K3s"),
           Map.entry("k3s (install|upgrade)|k3s-download", "(install|upgrade|start) (the )?K3s"),
           Map.entry("k3s (re|start)", "restart (the )?K3s"),
-          Map.entry(".*(k3s-token|seed/k3s-memory)", "K3s|etcd"),
+          Map.entry(".*(k3s-token|seed/k3s-(memory|failover))", "K3s|etcd"),
           Map.entry(
-              "program k3s|k3s|rotate|.*(rancher|agent-unread|k3s-(needs|memory)|pi-heat|etcd-address)",
+              "program k3s|k3s|rotate|.*(rancher|agent-unread|k3s-(needs|memory|failover)|pi-heat|etcd-address)",
               "K3s|write /"),
           Map.entry("update ", "update"),
           Map.entry("take-down|shutdown", "restart|switch.* off|install Alpine"),
