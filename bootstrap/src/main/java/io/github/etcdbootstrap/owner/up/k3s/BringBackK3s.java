@@ -52,9 +52,12 @@ public record BringBackK3s(UpContext context, K3sRequest request) implements Fle
         installation.fleet().usable().stream()
             .filter(host -> !isTokenKnown && host.report().k3s().runsServer())
             .limit(1);
+    ServerDownloads downloads = installation.downloads(down);
     List<HostResult> prepared =
         installation.prepare(
-            Stream.concat(withToken, down.stream()).toList(), request.agreed(down));
+            Stream.concat(withToken, down.stream()).toList(),
+            request.agreed(down),
+            downloads::make);
     List<ReachedHost> ready =
         prepared.stream()
             .filter(HostResult::succeeded)
@@ -66,7 +69,8 @@ public record BringBackK3s(UpContext context, K3sRequest request) implements Fle
     }
     Map<ReachedHost, String> commands = installation.commands(prepared);
     // K3s' keys exist, so no server has to wait for another.
-    Stream<HostChange> changes = installation.starts(ready, commands).all().map(this::curable);
+    Stream<HostChange> changes =
+        installation.starts(ready, commands, downloads).all().map(this::curable);
     return installation
         .completing(Changes.together(changes))
         .thenRun(() -> installation.requirePrepared(prepared));

@@ -58,7 +58,9 @@ public record InstallK3s(UpContext context, K3sRequest request, Predicate<Fleet>
   }
 
   private Changes install(ServerInstallation installation, Fleet fleet) {
-    List<HostResult> prepared = prepare(installation, fleet.hosts());
+    ServerDownloads downloads = installation.downloads(fleet.hosts());
+    Runnable meanwhile = isAgreed() ? downloads::make : () -> {};
+    List<HostResult> prepared = prepare(installation, fleet.hosts(), meanwhile);
     Map<ReachedHost, String> commands = installation.commands(prepared);
     show(commands, prepared.stream().allMatch(HostResult::succeeded));
     installation.requirePrepared(prepared);
@@ -72,7 +74,8 @@ public record InstallK3s(UpContext context, K3sRequest request, Predicate<Fleet>
         ShareNodeSettings.recordDefaults(context.seed().folder());
       }
     }
-    ServerStarts starts = installation.starts(hosts, commands);
+    ServerStarts starts =
+        hosts.isEmpty() ? ServerStarts.NONE : installation.starts(hosts, commands, downloads);
     List<HostChange> inTurn =
         isFirstInstallation(fleet) ? starts.founder().stream().toList() : starts.possible();
     Changes rest = installation.withAdvice(Changes.together(starts.without(inTurn)));
@@ -88,15 +91,16 @@ public record InstallK3s(UpContext context, K3sRequest request, Predicate<Fleet>
     return fleet.nodes().all().isEmpty() && !isRestored.test(fleet);
   }
 
-  /** In any other cluster, the owner's pods may need the memory that a reservation would take. */
+  /** In any other cluster, the owner's pods may depend on K3s' defaults, or need all memory. */
   private boolean isNewCluster(Fleet fleet) {
     return isFirstInstallation(fleet)
         && fleet.hosts().stream().noneMatch(host -> host.report().k3s().isInstalled());
   }
 
   /** Prepares the hosts, and again those whose deployments the owner then gives up. */
-  private List<HostResult> prepare(ServerInstallation installation, List<ReachedHost> hosts) {
-    List<HostResult> first = installation.prepare(hosts, request.agreed(hosts));
+  private List<HostResult> prepare(
+      ServerInstallation installation, List<ReachedHost> hosts, Runnable meanwhile) {
+    List<HostResult> first = installation.prepare(hosts, request.agreed(hosts), meanwhile);
 
     List<ReachedHost> refused =
         first.stream().filter(end -> end.exit() == ExitCode.REFUSED).map(HostResult::host).toList();
@@ -105,16 +109,24 @@ public record InstallK3s(UpContext context, K3sRequest request, Predicate<Fleet>
     }
     List<HostResult> again =
         installation.prepare(
-            first.stream().filter(end -> !end.succeeded()).map(HostResult::host).toList(), refused);
+            first.stream().filter(end -> !end.succeeded()).map(HostResult::host).toList(),
+            refused,
+            meanwhile);
 
     return Stream.concat(first.stream().filter(HostResult::succeeded), again.stream()).toList();
+  }
+
+  /** Returns whether the owner has agreed already. Nothing is asked here. */
+  private boolean isAgreed() {
+    Progress view = context.view();
+    return request.agreed() || view.hasAsked(QUESTION) && view.confirmOnce(QUESTION);
   }
 
   /** Prints each command, unless the question at the start of this run has shown it. */
   private void show(Map<ReachedHost, String> commands, boolean areAllReady) {
     Progress view = context.view();
     boolean isAnswered = view.hasAsked(QUESTION);
-    boolean isAgreed = request.agreed() || isAnswered && view.confirmOnce(QUESTION);
+    boolean isAgreed = isAgreed();
     Map<String, List<String>> hosts = new LinkedHashMap<>();
     commands.forEach(
         (host, line) -> hosts.computeIfAbsent(line, any -> new ArrayList<>()).add(host.label()));

@@ -76,20 +76,23 @@ public record K3sDownloads(Progress progress) {
 
   /** Downloads a version on all hosts that lack it, and returns the failures by host. */
   public Map<ReachedHost, HostFailure> fetch(List<ReachedHost> hosts, K3sVersion version) {
+    progress.end();
+    Map<ReachedHost, HostFailure> failures = fetchBesideOtherWork(hosts, version);
+    progress.end();
+    return failures;
+  }
+
+  /** Does the same, and leaves the lines of all hosts on the screen. */
+  Map<ReachedHost, HostFailure> fetchBesideOtherWork(List<ReachedHost> hosts, K3sVersion version) {
     List<ReachedHost> lacking =
         hosts.stream().filter(host -> !host.report().k3s().hasDownloaded(version)).toList();
     Map<ReachedHost, HostFailure> failures = new ConcurrentHashMap<>();
-    if (lacking.isEmpty()) {
-      return failures;
-    }
-    progress.resume(lacking);
     lacking.forEach(host -> progress.idle(host.destination(), "queued"));
     for (int first = 0; first < lacking.size(); first += BATCH_SIZE) {
       HostTasks.forEach(
           lacking.subList(first, Math.min(first + BATCH_SIZE, lacking.size())),
           host -> attempt(host, version).ifPresent(failure -> failures.put(host, failure)));
     }
-    progress.end();
     return failures;
   }
 
@@ -127,7 +130,9 @@ public record K3sDownloads(Progress progress) {
   private void showSize(ReachedHost host, String line) {
     Matcher size = SIZE.matcher(line);
     if (size.matches()) {
-      progress.output(host.destination(), size.group(1) + " MB of K3s downloaded");
+      // Other work on the host may have ended with an idle line, which would show no output.
+      progress.detail(host.destination(), "downloading K3s");
+      progress.output(host.destination(), size.group(1) + " MB downloaded");
     }
   }
 

@@ -68,13 +68,16 @@ record ServerInstallation(UpContext context, K3sRequest request, Fleet fleet) {
    * problems, and each warning once.
    *
    * @param agreed the hosts on which K3s may start without its old deployments
+   * @param meanwhile other work on these hosts, which runs at the same time
    */
-  List<HostResult> prepare(List<ReachedHost> hosts, List<ReachedHost> agreed) {
+  List<HostResult> prepare(List<ReachedHost> hosts, List<ReachedHost> agreed, Runnable meanwhile) {
     Progress view = context.view();
     view.resume(hosts);
-    List<HostResult> prepared =
-        new K3sPreparation(context, lines()::of, AgentToken.ofAny(fleet.hosts()))
-            .run(hosts, agreed);
+    K3sPreparation preparation =
+        new K3sPreparation(context, lines()::of, AgentToken.ofAny(fleet.hosts()));
+    List<HostResult> prepared = new ArrayList<>();
+    Runnable prepare = () -> prepared.addAll(preparation.run(hosts, agreed));
+    HostTasks.forEach(List.of(prepare, meanwhile), Runnable::run);
     view.end();
     context.outcome(HostSurvey.NONE, prepared).showProblems(view);
     Map<String, List<ReachedHost>> warnings = new LinkedHashMap<>();
@@ -138,50 +141,27 @@ record ServerInstallation(UpContext context, K3sRequest request, Fleet fleet) {
     return !words.isEmpty() && !words.subList(1, words.size()).equals(lines().of(host).arguments());
   }
 
-  /** Lets the hosts download K3s, and returns the change for each. */
-  ServerStarts starts(List<ReachedHost> hosts, Map<ReachedHost, String> commands) {
-    List<ReachedHost> lacking =
-        hosts.stream().filter(host -> needsDownload(host, commands)).toList();
-    if (lacking.isEmpty()) {
-      return new ServerStarts(
-          hosts.stream().map(host -> change(host, commands, Optional.empty())).toList(), List.of());
-    }
-    K3sVersion version = version(hosts, lacking);
-    Map<ReachedHost, HostFailure> failures =
-        new K3sDownloads(context.view()).fetch(lacking, version);
-    List<HostChange> possible = new ArrayList<>();
-    for (ReachedHost host : hosts) {
-      if (!failures.containsKey(host)) {
-        possible.add(
-            change(
-                host, commands, lacking.contains(host) ? Optional.of(version) : Optional.empty()));
-      }
-    }
-    return new ServerStarts(possible, K3sDownloads.failing(hosts, failures).toList());
+  /** Returns the download for those of these hosts on which K3s' installer has to run. */
+  ServerDownloads downloads(List<ReachedHost> hosts) {
+    List<ReachedHost> lacking = hosts.stream().filter(this::needsDownload).toList();
+    return new ServerDownloads(hosts, lacking, lines(), context.view());
   }
 
-  private boolean needsDownload(ReachedHost host, Map<ReachedHost, String> commands) {
+  private boolean needsDownload(ReachedHost host) {
     return request.files().isEmpty()
-        && commands.getOrDefault(host, "").contains(lines().of(host).toString());
+        && (!host.report().k3s().isInstalled() || hasRefusedOtherOptions(host));
   }
 
-  /**
-   * Chooses one version for all. A server of an interrupted run decides, even if K3s does not list
-   * it yet.
-   */
-  private K3sVersion version(List<ReachedHost> hosts, List<ReachedHost> lacking) {
-    InstallLine line = lines().of(lacking.get(0));
-    for (ReachedHost host : hosts) {
-      if (line.version().isEmpty()
-          && host.report().k3s().isInstalled()
-          && !lacking.contains(host)) {
-        Optional<K3sVersion> installed = K3sFiles.versionOf(host, K3sFiles.PROGRAM);
-        if (installed.isPresent()) {
-          return installed.get();
-        }
-      }
-    }
-    return K3sDownloads.versionOf(line, lacking);
+  /** Waits for the downloads, and returns the change for each host. */
+  ServerStarts starts(
+      List<ReachedHost> hosts, Map<ReachedHost, String> commands, ServerDownloads downloads) {
+    Map<ReachedHost, HostFailure> failures = downloads.failures();
+    List<HostChange> possible =
+        hosts.stream()
+            .filter(host -> !failures.containsKey(host))
+            .map(host -> change(host, commands, downloads.on(host)))
+            .toList();
+    return new ServerStarts(possible, K3sDownloads.failing(hosts, failures).toList());
   }
 
   /** Runs the command of a host, or only waits for its node if it needs none. */

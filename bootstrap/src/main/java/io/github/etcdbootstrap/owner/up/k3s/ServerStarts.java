@@ -11,6 +11,8 @@ import java.util.stream.Stream;
  * @param failed for the hosts whose download has failed: these only report that
  */
 record ServerStarts(List<HostChange> possible, List<HostChange> failed) {
+  static final ServerStarts NONE = new ServerStarts(List.of(), List.of());
+
   Stream<HostChange> all() {
     return Stream.concat(possible.stream(), failed.stream());
   }

@@ -59,6 +59,15 @@ class K3sDownloadsTest {
   }
 
   @Test
+  void aFirstInstallationDownloadsWhileThePisArePreparedOnceTheOwnerHasAgreed() {
+    fleet = ModelFleets.etcd(3);
+    assertThat(fleet.type("up --k3s").pisOf(DOWNLOADS)).isEmpty();
+
+    fleet.pi(3).answer("program k3s.*", ExitCode.FAILED, "it is not ready");
+    assertThat(fleet.type(K3sFleets.INSTALL).expect(ExitCode.FAILED).pisOf(DOWNLOADS)).hasSize(3);
+  }
+
+  @Test
   void allServersGetOneVersionAlthoughTheChannelMoves() {
     fleet = ModelFleets.etcd(3);
     fleet.pi(1).k3sFault = pi -> ModelK3s.Fault.WAITS;
