@@ -96,6 +96,7 @@ public final class Phrases {
   public static final String HAS_BEEN_IN_USE_SINCE = "and has been in use since";
   public static final String HAS_DIED = "has died";
   public static final String HAS_LEFT = "has left";
+  public static final String HAS_LOST_ITS_QUORUM_FOR_GOOD = "has lost its quorum for good";
   public static final String HAS_NOT_ISSUED_CERTIFICATES = "has not issued the certificates";
   public static final String HAS_RUN_AS_MEMBER = "has run as member";
   public static final String HAS_RUN_BEFORE = "has run before";
@@ -251,8 +252,6 @@ public final class Phrases {
       "The old keys open the cluster until then";
   public static final String ONCE_MORE_AND_READING_COPIES = "once more, and reading the copies";
   public static final String ONE_PI_AT_A_TIME = ", one at a time. Continue";
-  public static final String ONLY_IF_OTHER_PIS_ARE_GONE =
-      "Only if the other Pis are gone for good, restore the data that is left";
   public static final String ONLY_YOU_CAN_DO_REST = "Only you can do the rest";
   public static final String ON_ALL_PIS = "on all Pis";
   public static final String ON_ANOTHER_DISK = "on another disk, which is not mounted";

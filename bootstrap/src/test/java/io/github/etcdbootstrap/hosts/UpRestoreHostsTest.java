@@ -217,7 +217,7 @@ class UpRestoreHostsTest {
     Result plain = laptop.up();
     assertThat(plain.exit()).isNotZero();
     assertThat(plain.out())
-        .contains(Phrases.ONLY_IF_OTHER_PIS_ARE_GONE + ":\n  java ")
+        .contains(Phrases.HAS_LOST_ITS_QUORUM_FOR_GOOD)
         .contains("cluster restore");
 
     assertThat(laptop.up("--restore", "--yes").expect(0).out())

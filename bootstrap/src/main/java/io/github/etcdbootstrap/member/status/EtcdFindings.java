@@ -248,9 +248,14 @@ record EtcdFindings(
       String card = "card " + (off == 1 ? names.get(0) : "NAME");
       newCards += " (%s)".formatted(commands.of(ReaderRemedy.needingUp(card)));
     }
-    return "check power, cable and whether the address has changed, or put in %s; then: %s"
-        .formatted(
-            spares.size() >= off ? Enumeration.and(spares.subList(0, off)) : newCards, repair);
+    String cards = spares.size() >= off ? Enumeration.and(spares.subList(0, off)) : newCards;
+    String check = "check power, cable and whether the address has changed";
+    boolean needsRestore = !members.quorum().isReachedBy(members.quorum().size() - off);
+    if (needsRestore && !commands.isOnPi()) {
+      return "%s; then: %s\nonly if too many cards are dead for a quorum, put in %s; then: %s"
+          .formatted(check, repair, cards, commands.of(ReaderRemedy.needingUp("cluster restore")));
+    }
+    return "%s, or put in %s; then: %s".formatted(check, cards, repair);
   }
 
   /** Returns the advice for silent members whose Pis have only shown that they are on. */

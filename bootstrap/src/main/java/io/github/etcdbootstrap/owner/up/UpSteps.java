@@ -71,6 +71,7 @@ import io.github.etcdbootstrap.owner.up.restore.DropOutdatedRestore;
 import io.github.etcdbootstrap.owner.up.restore.FinishRestore;
 import io.github.etcdbootstrap.owner.up.restore.ForgetRestore;
 import io.github.etcdbootstrap.owner.up.restore.ReadBackup;
+import io.github.etcdbootstrap.owner.up.restore.RequireRepairableQuorum;
 import io.github.etcdbootstrap.owner.up.restore.RestoreDecision;
 import io.github.etcdbootstrap.owner.up.restore.RestoreFinisher;
 import io.github.etcdbootstrap.owner.up.restore.RestoreOnFirstHost;
@@ -140,7 +141,8 @@ record UpSteps(
             .flatMap(List::stream)
             .map(stage -> stage.when(Fleet::isLastPass));
     return Stream.concat(
-            Stream.of(chooseHosts(restore), check(restore), etcd()).flatMap(List::stream), last)
+            Stream.of(chooseHosts(restore), check(restore), etcd(restore)).flatMap(List::stream),
+            last)
         .toList();
   }
 
@@ -203,7 +205,7 @@ record UpSteps(
             new ConfirmRestore(context, restore, options.yes())));
   }
 
-  private List<Stage> etcd() {
+  private List<Stage> etcd(RestoreDecision restore) {
     return List.of(
         Stage.essential(
             new DownloadEtcd(context),
@@ -215,6 +217,7 @@ record UpSteps(
         Stage.essential(new RestoreSettings(context, MEMBER)).when(Fleet::isFirstPass),
         Stage.essential(
             new RestoreOnFirstHost(context),
+            new RequireRepairableQuorum(context, restore),
             new ApplyOnHosts(context),
             new FindLeader(context),
             new ShrinkDatabases(context, options.job(Job.DefragJob.class).isPresent()),

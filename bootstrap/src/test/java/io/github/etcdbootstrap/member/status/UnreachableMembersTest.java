@@ -46,6 +46,19 @@ class UnreachableMembersTest {
   }
 
   @Test
+  void newCardsForAMajorityNeedARestore() {
+    cluster.switchOff(3);
+    assertThat(remedy()).doesNotContain("restore");
+
+    cluster.switchOff(2);
+    assertThat(remedy().lines())
+        .satisfiesExactly(
+            power -> assertThat(power).endsWith("etcd-bootstrap up").doesNotContain("card"),
+            cards ->
+                assertThat(cards).contains("new cards").endsWith("etcd-bootstrap cluster restore"));
+  }
+
+  @Test
   void aPiAsksThePeerPortsOfSilentMembers() {
     List.of(1, 2, 3).forEach(cluster::stopEtcd);
     for (MemberStatus status : cluster.members) {

@@ -2,11 +2,16 @@ package io.github.etcdbootstrap.owner.up.restore;
 
 import io.github.etcdbootstrap.core.model.Birth;
 import io.github.etcdbootstrap.core.model.ClusterSpec;
+import io.github.etcdbootstrap.core.model.Mark;
 import io.github.etcdbootstrap.core.model.Quorum;
 import io.github.etcdbootstrap.core.port.Refusal;
+import io.github.etcdbootstrap.core.port.Voter;
+import io.github.etcdbootstrap.core.seed.MemberIdentity;
 import io.github.etcdbootstrap.core.text.Age;
+import io.github.etcdbootstrap.core.text.Enumeration;
 import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.core.text.TimeFormat;
+import io.github.etcdbootstrap.owner.up.host.HostFiles;
 import io.github.etcdbootstrap.owner.up.host.HostSnapshot;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.Job.RestoreJob;
@@ -34,6 +39,47 @@ public record LostClusterAdvice(UpSeed seed, SuggestedCommand next, Instant now)
       return Optional.empty();
     }
     return newest().map(this::withSnapshot).or(() -> withoutSnapshot(survey));
+  }
+
+  /** Refuses if the voters that may still have their data can never be a quorum. */
+  Optional<Refusal> forLostQuorum(List<ReachedHost> hosts) {
+    List<String> lost = withNewCards(hosts);
+    List<ReachedHost> survivors = hosts.stream().filter(RestoreChoice::hasData).toList();
+    if (lost.isEmpty() || survivors.isEmpty() || RestoreChoice.runs(hosts)) {
+      return Optional.empty();
+    }
+    OldVoters voters = new OldVoters(seed.spec().orElseThrow(), hosts, seed.history());
+    List<String> left =
+        Voter.names(voters.all()).stream().filter(name -> !lost.contains(name)).toList();
+    if (voters.mayBeMajority(left)) {
+      return Optional.empty();
+    }
+    String cards = lost.size() == 1 ? "has a new card" : "have new cards";
+    return Optional.of(
+        Refusal.stands(
+            "%s has lost its quorum for good: %s %s"
+                .formatted(cluster(), Enumeration.and(lost), cards),
+            "restore the newest data that is left; it asks first: " + next.of(RestoreJob.NEWEST),
+            "or, if the old cards still work, put them back, then: " + next));
+  }
+
+  /** Returns the members that have run in this cluster, and whose cards know nothing of it. */
+  private List<String> withNewCards(List<ReachedHost> hosts) {
+    Optional<Birth> birth = seed.history().birth();
+    if (birth.isEmpty() || seed.spec().isEmpty()) {
+      return List.of();
+    }
+    List<String> started =
+        Mark.all(HostFiles.marks(seed.history().seed())).stream()
+            .filter(mark -> mark.state() == Mark.State.STARTED && mark.belongsTo(birth.get()))
+            .map(Mark::name)
+            .toList();
+    return hosts.stream()
+        .filter(host -> !RestoreChoice.hasData(host))
+        .flatMap(host -> MemberIdentity.likeliest(seed.spec().get(), host.identity()).stream())
+        .map(member -> member.name().value())
+        .filter(started::contains)
+        .toList();
   }
 
   private Refusal withSnapshot(Instant newest) {
