@@ -125,6 +125,11 @@ public record RestoreCheck(Facts facts, NodeConfig config) implements Evidence {
         .anyMatch(lineage -> lineage.replaces(cluster));
   }
 
+  /** A restore takes a stopped member for a lost one, unless the owner gives it up. */
+  private List<String> otherNames() {
+    return config.others().stream().map(member -> member.name().value()).toList();
+  }
+
   private Optional<Refusal> majorityAnswers() {
     // If this member is healthy, its peers were not asked.
     if (facts.health().healthy() || facts.peers().flatMap(Facts.Peers::list).isPresent()) {
@@ -134,7 +139,7 @@ public record RestoreCheck(Facts facts, NodeConfig config) implements Evidence {
               describePeers(),
               "if one member is not healthy, run etcd-bootstrap there",
               "to go back to a snapshot, type on every host: rc-service etcd stop",
-              "then, on one of them: etcd-bootstrap restore FILE",
+              "then, on this one: " + DisasterRecovery.restore(" FILE", otherNames()),
               Refusal.SEE_STATUS));
     }
     if (isMajorityRunning()

@@ -8,6 +8,7 @@ import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.port.Voter;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.core.text.Shell;
+import io.github.etcdbootstrap.member.facts.PeerFault;
 import io.github.etcdbootstrap.member.facts.Voters;
 import io.github.etcdbootstrap.member.membership.DisasterRecovery;
 import io.github.etcdbootstrap.member.membership.Evidence;
@@ -125,12 +126,31 @@ public final class OtherVoters {
               "if that lasts, type there: rc-service etcd stop; then run again"));
     }
     String argument = file.map(path -> " " + Shell.quote(path.value())).orElse("");
+    String restore = DisasterRecovery.restore(argument, names);
+    if (areOnlyStopped()) {
+      return Optional.of(
+          Refusal.stands(
+              "etcd seems to be stopped on %s, whose data may be newer"
+                  .formatted(String.join(", ", names)),
+              seen,
+              "if you have stopped it for this restore, or the cards are new: " + restore,
+              "otherwise check their firewalls, and run etcd-bootstrap on each"));
+    }
     return Optional.of(
         Refusal.stands(
             reason,
             seen,
             "check their power, cables, firewalls and cards, and run etcd-bootstrap on each",
-            "only if they are gone for good: " + DisasterRecovery.restore(argument, names)));
+            "only if they are gone for good: " + restore));
+  }
+
+  /** A Pi that refuses the connection is on. It runs no etcd, unless its firewall has refused. */
+  private boolean areOnlyStopped() {
+    return unlisted.isEmpty()
+        && evidence()
+            .otherPages()
+            .filter(page -> !page.readable())
+            .allMatch(page -> PeerFault.isRefusal(page.reason()));
   }
 
   private List<Voter> runningWithoutLine() {

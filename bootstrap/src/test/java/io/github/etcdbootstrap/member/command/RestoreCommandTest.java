@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.HostPath;
+import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.port.Cluster.PeerPage;
 import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.LocalMember.OwnHealth;
@@ -110,6 +111,27 @@ class RestoreCommandTest extends RestoreFixture {
     assertThat(world.host.files).isEqualTo(files);
     assertThat(birth()).isEqualTo(before);
     assertThat(isUp()).isTrue();
+  }
+
+  @Test
+  void membersThatWereStoppedForTheRestoreAreNotTakenForDeadPis() {
+    for (Member other : world.config.others()) {
+      String refused = "no connection: Connection refused";
+      world.cluster.pages.put(
+          other, () -> new PeerPage(other, PeerPage.Answer.SILENT, Optional.empty(), refused));
+    }
+
+    assertThat(sessions.run("restore", "--yes").err())
+        .containsPattern("do: if you have stopped it .*restore --lost x-k3s-m-2 --lost x-k3s-m-3\n")
+        .doesNotContain("power");
+  }
+
+  @Test
+  void aClusterWithAQuorumGetsTheWholeCommandForASnapshot() {
+    world.cluster.health = () -> new OwnHealth(true, true, "");
+
+    assertThat(sessions.run("restore", "--yes").err())
+        .contains("restore FILE --lost x-k3s-m-2 --lost x-k3s-m-3\n");
   }
 
   @Test
