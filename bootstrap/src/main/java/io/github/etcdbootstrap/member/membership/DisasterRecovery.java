@@ -28,6 +28,9 @@ public record DisasterRecovery(Facts facts, NodeConfig config) implements Eviden
   /** The words before a command that changes the seed. */
   static final String IN_EACH_SEED = "in the seed (in each copy, if hosts have their own): ";
 
+  private static final String ASKS_FIRST =
+      "It shows what would be lost, and asks before it changes anything.";
+
   Refusal refusal(String reason) {
     if (Renumbering.of(config, facts.identity(), pages().toList()).isPresent()) {
       return Refusal.mayPass(
@@ -100,9 +103,9 @@ public record DisasterRecovery(Facts facts, NodeConfig config) implements Eviden
   }
 
   /**
-   * Returns the commands that restore the cluster on one host, or start over without data. Only one
-   * host may restore, and the others join it: so there is no second cluster. It is this host if its
-   * data is valid, and otherwise one that runs.
+   * Returns the commands that restore the cluster on one host, or start over if no data is seen.
+   * Only one host may restore, and the others join it: so there is no second cluster. It is this
+   * host if its data is valid, and otherwise one that runs.
    */
   private List<CharSequence> lastResort() {
     Optional<Member> other =
@@ -118,28 +121,24 @@ public record DisasterRecovery(Facts facts, NodeConfig config) implements Eviden
         .map(member -> SafeText.text(member.name()))
         .distinct()
         .forEach(lost::add);
-    List<CharSequence> lines = new ArrayList<>();
     if (other.isEmpty() && !canRestore()) {
-      lines.add("This host has no valid data from which the cluster could be restored.");
-      lines.add("Only if too many members are gone for good, restore a snapshot from elsewhere:");
-      lines.add("  " + restore(" FILE", lost));
-    } else {
-      lines.add(
-          "Only if too many members are gone for good: restore the cluster on the host that was"
-              + " up");
-      String name = other.orElse(config.self()).name().value();
-      lines.add("last. On %s:".formatted(name));
-      lines.add(Remedy.on(name, "  ", restore("", lost)));
+      return List.of(
+          "This host has no valid data from which the cluster could be restored.",
+          "Only if too many members are gone for good, restore a snapshot from elsewhere:",
+          "  " + restore(" FILE", lost),
+          ASKS_FIRST,
+          "To start over without any data instead, type on every host:",
+          "  rc-service etcd stop",
+          "then, " + IN_EACH_SEED.strip(),
+          "  " + putBirthAside(),
+          "and then run etcd-bootstrap on each host.");
     }
-    lines.addAll(
-        List.of(
-            "It shows what would be lost, and asks before it changes anything.",
-            "To start over without any data instead, type on every host:",
-            "  rc-service etcd stop",
-            "then, " + IN_EACH_SEED.strip(),
-            "  " + putBirthAside(),
-            "and then run etcd-bootstrap on each host."));
-    return lines;
+    String name = other.orElse(config.self()).name().value();
+    return List.of(
+        "Only if too many members are gone for good: restore the cluster on the host that was up",
+        "last. On %s:".formatted(name),
+        Remedy.on(name, "  ", restore("", lost)),
+        ASKS_FIRST);
   }
 
   /** This host has valid data, or a snapshot. */
