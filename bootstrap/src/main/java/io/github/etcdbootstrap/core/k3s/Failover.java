@@ -24,8 +24,10 @@ public record Failover(int corednsPods, int tolerationSeconds) {
   /** The file from which K3s reads the toleration. */
   public static final HostPath DROP_IN = ServerSettings.MORE.child("zz-toleration.yaml");
 
-  /** docs/performance.md has the measurements. */
-  static final Failover FOR_NEW_CLUSTERS = new Failover(5, 60);
+  /**
+   * A defragmentation has kept a node not ready for over 60 s; docs/performance.md has the figures.
+   */
+  static final Failover FOR_NEW_CLUSTERS = new Failover(5, 90);
 
   private static final Failover NONE = new Failover(0, 0);
 
@@ -54,7 +56,7 @@ public record Failover(int corednsPods, int tolerationSeconds) {
             "toleration",
             text -> number(text, "\\d{1,5} ?s?"),
             "a time in seconds",
-            "write one such as 60s, or 0 for Kubernetes' five minutes");
+            "write one such as 90s, or 0 for Kubernetes' five minutes");
     fields.throwIfBad();
     return new Failover(pods.orElse(0), seconds.orElse(0));
   }

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Which nodes reserve memory for etcd and K3s, and which get the settings for failover. */
 class UpNodeSettingsTest {
-  private static final String USUAL = "coredns-pods 5\ntoleration 60";
+  private static final String USUAL = "coredns-pods 5\ntoleration 90";
   private static final String SPREAD = "k3s-needs coredns";
 
   private final ModelFleet fleet = ModelFleets.complete();
@@ -73,7 +73,7 @@ class UpNodeSettingsTest {
 
   @Test
   void theOwnersTolerationReachesANewCardEvenIfItIsTheSame() {
-    String own = "--kube-apiserver-arg=default-unreachable-toleration-seconds=60";
+    String own = "--kube-apiserver-arg=default-unreachable-toleration-seconds=90";
     fleet.type(K3sFleets.INSTALL + " --k3s-extra-args '%s'".formatted(own)).expect(0);
     replaceCards();
 
@@ -129,10 +129,10 @@ class UpNodeSettingsTest {
   void aChangeRestartsNoK3s() {
     K3sFleets.saveInSeed(fleet, ReservedMemory.FILE, "\uFEFFserver: 900Mi\r\nagent: 0\r\n");
 
-    K3sFleets.saveInSeed(fleet, Failover.FILE, "\uFEFFtoleration: 90\r\n");
+    K3sFleets.saveInSeed(fleet, Failover.FILE, "\uFEFFtoleration: 45\r\n");
 
     assertThat(fleet.type("up").expect(0).pisOf(K3sFleets.STARTS)).isEmpty();
-    assertThat(failover().limit(3)).containsOnly("coredns-pods 0\ntoleration 90");
+    assertThat(failover().limit(3)).containsOnly("coredns-pods 0\ntoleration 45");
     assertThat(reserved()).containsExactly("900", "900", "900", "");
   }
 
