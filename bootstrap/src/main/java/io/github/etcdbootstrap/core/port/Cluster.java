@@ -7,8 +7,11 @@ import io.github.etcdbootstrap.core.model.IpAddress;
 import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.model.MemberName;
 import io.github.etcdbootstrap.core.model.Quorum;
+import io.github.etcdbootstrap.core.text.NetworkErrors;
 import io.github.etcdbootstrap.core.text.Parse;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.TlsFault;
+import java.io.IOException;
 import java.net.URI;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -136,9 +139,34 @@ public interface Cluster extends LocalMember, ChangeLock, MembershipChanges, Fou
       Answer answer,
       Optional<MemberList> list,
       String reason,
-      Optional<Instant> date) {
+      Optional<Instant> date,
+      Optional<TlsFault> tlsFault) {
+    public PeerPage(
+        Member peer,
+        Answer answer,
+        Optional<MemberList> list,
+        String reason,
+        Optional<Instant> date) {
+      this(peer, answer, list, reason, date, Optional.empty());
+    }
+
     public PeerPage(Member peer, Answer answer, Optional<MemberList> list, String reason) {
       this(peer, answer, list, reason, Optional.empty());
+    }
+
+    /** Returns the page of a peer whose connection has failed. */
+    public static PeerPage failed(Member peer, Answer answer, IOException failure) {
+      return new PeerPage(
+          peer,
+          answer,
+          Optional.empty(),
+          NetworkErrors.describe(failure),
+          Optional.empty(),
+          TlsFault.of(failure));
+    }
+
+    public boolean has(TlsFault fault) {
+      return tlsFault.equals(Optional.of(fault));
     }
 
     public enum Answer {

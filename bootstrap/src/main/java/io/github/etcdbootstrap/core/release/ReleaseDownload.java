@@ -80,6 +80,7 @@ public final class ReleaseDownload implements Releases {
   public void fetch(Release release, Staging staging, String remedy) {
     ChecksumMismatch mismatch = mismatch(release);
     List<Map.Entry<URI, String>> failures = new ArrayList<>();
+    List<IOException> errors = new ArrayList<>();
     for (URI uri : release.sources()) {
       try {
         fetch(uri, release.tarball(), release.sum(), staging);
@@ -88,6 +89,7 @@ public final class ReleaseDownload implements Releases {
           staging.remove(release.tarball());
           URI source = NetworkErrors.withoutLogin(uri);
           failures.add(Map.entry(source, source + ": " + NetworkErrors.describe(e)));
+          errors.add(e);
           continue;
         }
       }
@@ -107,7 +109,8 @@ public final class ReleaseDownload implements Releases {
                 hasBadCopy ? "get an intact copy of" : "download",
                 release.name(),
                 String.join("; ", failures.stream().map(Map.Entry::getValue).toList()));
-    throw new HostFailure(mismatch.explain(new Problem(cause, remedy)));
+    throw new HostFailure(
+        mismatch.explain(new Problem(cause, NetworkErrors.remedy(errors, remedy))));
   }
 
   /**

@@ -7,6 +7,8 @@ import java.net.NoRouteToHostException;
 import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.net.UnknownHostException;
+import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
 
@@ -14,10 +16,6 @@ import javax.net.ssl.SSLException;
 public final class NetworkErrors {
   private static final int LONGEST = 300;
 
-  private static final String OTHER_CA = "its certificate is from a CA that is not trusted here";
-  private static final Pattern UNKNOWN_ISSUER =
-      Pattern.compile(
-          "does not chain|unable to find valid certification path|signature check failed|Signature does not match");
   private static final Pattern CLASS_NAME =
       Pattern.compile("\\b(?:[a-z]\\w*\\.)+[\\w$]*(?:Exception|Error)\\b(?:: )?");
 
@@ -28,15 +26,26 @@ public final class NetworkErrors {
    * unknown.
    */
   public static boolean isOtherCa(String described) {
-    return described.contains(OTHER_CA);
+    return described.contains(TlsFault.OTHER_CA.words());
   }
 
   /** Returns the message of a library without the names of its classes. */
   public static String inPlainWords(String message) {
-    if (UNKNOWN_ISSUER.matcher(message).find()) {
-      return OTHER_CA;
-    }
-    return CLASS_NAME.matcher(message).replaceAll("");
+    return TlsFault.in(message)
+        .map(TlsFault::words)
+        .orElseGet(() -> CLASS_NAME.matcher(message).replaceAll(""));
+  }
+
+  /**
+   * Puts the clock before the usual remedy for a download, if a certificate's dates were refused.
+   */
+  public static String remedy(List<IOException> failures, String usual) {
+    boolean mayBeClock =
+        failures.stream().map(TlsFault::of).anyMatch(Optional.of(TlsFault.VALIDITY)::equals);
+    return mayBeClock
+        ? "check this machine's clock with `date`. If it is wrong, set it (on Alpine: setup-ntp chrony), then run again; otherwise "
+            + usual
+        : usual;
   }
 
   /** Returns the URI without its user name and password. */
@@ -58,7 +67,9 @@ public final class NetworkErrors {
     } else if (failure instanceof ConnectException || failure instanceof NoRouteToHostException) {
       return "no connection: " + message;
     } else if (failure instanceof SSLException) {
-      return "TLS: " + message;
+      return TlsFault.of(failure).equals(Optional.of(TlsFault.NO_TLS))
+          ? message
+          : "TLS: " + message;
     }
     return failure instanceof FileNotFoundException ? "cannot be read: " + message : message;
   }

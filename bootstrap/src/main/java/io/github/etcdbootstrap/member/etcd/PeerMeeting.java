@@ -11,7 +11,6 @@ import io.github.etcdbootstrap.core.port.Cluster.PeerPage;
 import io.github.etcdbootstrap.core.port.Founders.Meeting;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Json;
-import io.github.etcdbootstrap.core.text.NetworkErrors;
 import io.github.etcdbootstrap.core.text.SafeText;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -166,9 +165,7 @@ final class PeerMeeting implements Meeting, AutoCloseable {
     } catch (IOException e) {
       PeerPage.Answer answer =
           e instanceof SSLException ? PeerPage.Answer.UNREADABLE : PeerPage.Answer.SILENT;
-      failures.put(
-          member.get(),
-          new PeerPage(member.get(), answer, Optional.empty(), NetworkErrors.describe(e)));
+      failures.put(member.get(), PeerPage.failed(member.get(), answer, e));
       return Presence.ABSENT;
     } catch (BadInput | IllegalArgumentException e) {
       return Presence.ABSENT;

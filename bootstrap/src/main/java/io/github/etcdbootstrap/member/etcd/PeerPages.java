@@ -10,7 +10,6 @@ import io.github.etcdbootstrap.core.port.Cluster.PeerPage;
 import io.github.etcdbootstrap.core.port.Cluster.PeerPage.Answer;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Json;
-import io.github.etcdbootstrap.core.text.NetworkErrors;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -139,7 +138,7 @@ final class PeerPages {
           Optional.of(page.date()).filter(d -> d > 0).map(Instant::ofEpochMilli));
     } catch (IOException e) {
       boolean silent = port.neverConnected() && !wasReset(e);
-      return without(peer, silent ? Answer.SILENT : Answer.UNREADABLE, NetworkErrors.describe(e));
+      return PeerPage.failed(peer, silent ? Answer.SILENT : Answer.UNREADABLE, e);
     } catch (IllegalArgumentException e) {
       return without(peer, Answer.UNREADABLE, "its page " + e.getMessage());
     }

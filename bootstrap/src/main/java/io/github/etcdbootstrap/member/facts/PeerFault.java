@@ -4,6 +4,7 @@ import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.port.Cluster.PeerPage;
 import io.github.etcdbootstrap.core.port.Host;
 import io.github.etcdbootstrap.core.port.Layout;
+import io.github.etcdbootstrap.core.text.TlsFault;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -24,6 +25,7 @@ public record PeerFault(Member peer, Kind kind, String seen) {
     REFUSED("its Pi is on, so etcd is down there, or a firewall rejects the port"),
     EXPIRED("its certificate has expired, unless this host's clock is wrong"),
     UNTRUSTED("one of the two does not accept the other's certificate"),
+    NO_TLS("this program has not set up the etcd that runs there"),
     BUSY("its etcd may be starting, or hang");
 
     private final String causes;
@@ -47,8 +49,10 @@ public record PeerFault(Member peer, Kind kind, String seen) {
   }
 
   private static Kind kind(PeerPage page, Host host, Member self) {
-    if (page.reason().contains("validity check failed")) {
+    if (page.has(TlsFault.VALIDITY)) {
       return Kind.EXPIRED;
+    } else if (page.has(TlsFault.NO_TLS)) {
+      return Kind.NO_TLS;
     } else if (page.answer() == PeerPage.Answer.UNREADABLE) {
       return page.reason().matches("TLS: .*(PKIX|certific|unknown_ca|subject alternative).*")
           ? Kind.UNTRUSTED
@@ -106,6 +110,7 @@ public record PeerFault(Member peer, Kind kind, String seen) {
           isForUp ? "check `date` on each Pi" : run + ", with renewed certificates in the seed";
       case UNTRUSTED ->
           "check `date` on each Pi" + (isForUp ? "" : ", then " + run + " with the same seed");
+      case NO_TLS -> "see \"A cluster without TLS\" in docs/each-pi.md";
       case BUSY -> "if that lasts, look at %s on %s".formatted(Layout.LOG, names);
     };
   }

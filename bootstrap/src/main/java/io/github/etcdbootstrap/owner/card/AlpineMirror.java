@@ -23,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -94,7 +95,9 @@ public final class AlpineMirror {
     } catch (IOException e) {
       String why = NetworkErrors.withoutLogin(source) + ": " + NetworkErrors.describe(e);
       String remedy = OTHER_SOURCE.formatted(release.map(number -> number + ".…").orElse("…"));
-      Path cached = cached(release).orElseThrow(() -> new HostFailure(why, remedy, e));
+      Path cached =
+          cached(release)
+              .orElseThrow(() -> new HostFailure(why, NetworkErrors.remedy(List.of(e), remedy), e));
       report.warning(why + "; using " + cached + ", which was downloaded before");
       return AlpineTarball.read(cached);
     }

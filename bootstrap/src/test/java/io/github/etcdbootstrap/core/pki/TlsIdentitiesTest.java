@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.etcdbootstrap.core.model.TlsIdentity;
 import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.core.text.TlsFault;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -115,7 +116,7 @@ class TlsIdentitiesTest {
     TlsIdentity client = identity(CA, request(CA).issue());
     assertThatThrownBy(() -> connect(identity(CA, ended), client, "TLSv1.2"))
         .isInstanceOf(SSLException.class)
-        .hasMessageContaining("validity check failed");
+        .satisfies(failure -> assertThat(TlsFault.of(failure)).contains(TlsFault.VALIDITY));
   }
 
   @Test

@@ -86,7 +86,7 @@ class RoutedDownloadTest extends HostileDownloads {
               });
       thread.start();
       String url = "https://127.0.0.1:" + plain.getLocalPort() + "/x";
-      assertThat(failure(URI.create(url))).contains(url + ": TLS: ");
+      assertThat(failure(URI.create(url))).contains(url + ": it does not use TLS");
     }
   }
 
