@@ -13,6 +13,7 @@ import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.Shell;
+import io.github.etcdbootstrap.core.text.TlsFault;
 import io.github.etcdbootstrap.member.facts.Facts;
 import io.github.etcdbootstrap.member.facts.Facts.Data;
 import io.github.etcdbootstrap.member.facts.Voters;
@@ -45,6 +46,9 @@ record DefaultRefusal(Facts facts, NodeConfig config) implements Evidence {
 
   private static final String START_OTHERS =
       "start the other members, so that they form a quorum, then run again";
+
+  private static final String IF_WITHOUT_TLS =
+      "if it does not use TLS, see \"A cluster without TLS\" in docs/each-pi.md";
 
   Refusal refusal() {
     return seed()
@@ -318,6 +322,9 @@ record DefaultRefusal(Facts facts, NodeConfig config) implements Evidence {
   }
 
   private Refusal ofUnknownCluster() {
+    if (facts.peers().filter(peers -> peers.own().has(TlsFault.NO_TLS)).isPresent()) {
+      return withoutTls();
+    }
     List<PeerPage> up = pages().filter(p -> p.answer() == PeerPage.Answer.FORMED).toList();
     if (Voters.of(config, up.stream()).quorum().isReachedBy(up.size())) {
       // The peers' pages are read with this host's own certificate, but the list with client.pem.
@@ -326,6 +333,7 @@ record DefaultRefusal(Facts facts, NodeConfig config) implements Evidence {
           describePeers(),
           "if this cluster does not accept client.pem, put a certificate that it accepts into the"
               + " seed, with its key, then run again",
+          IF_WITHOUT_TLS,
           "otherwise the cluster may be busy: run again; " + Refusal.SEE_STATUS);
     }
     return Refusal.mayPass(
@@ -337,6 +345,33 @@ record DefaultRefusal(Facts facts, NodeConfig config) implements Evidence {
         "a cluster that was made by hand must be healthy before it is taken over: start etcd on"
             + " each of its members: rc-service etcd start",
         "then run again",
+        IF_WITHOUT_TLS,
         giveUp());
+  }
+
+  /** A snapshot carries the data into a new cluster. The old data stays on each card. */
+  private Refusal withoutTls() {
+    String snapshot = "/root/without-tls.db";
+    String save =
+        "etcdctl --endpoints http://%s:2379 snapshot save %s"
+            .formatted(config.self().address().inUrl(), snapshot);
+    String setAside = "rc-service etcd stop; " + new DisasterRecovery(facts, config).giveUpData();
+    List<String> others = config.others().stream().map(member -> member.name().value()).toList();
+    List<CharSequence> steps = new ArrayList<>();
+    steps.add(
+        Remedy.here(
+            "to move its data into a new cluster, stop its clients, such as K3s; then here: ",
+            save));
+    steps.add(Remedy.here("once that is saved, on each Pi: ", setAside));
+    steps.add(
+        Remedy.on(
+            config.self().name().value(),
+            "then here: ",
+            DisasterRecovery.restore(" " + snapshot, others)));
+    if (!others.isEmpty()) {
+      steps.add("then run etcd-bootstrap on " + String.join(", ", others));
+    }
+    return Refusal.stands(
+        "this cluster does not use TLS, so it cannot be taken over", describePeers(), steps);
   }
 }
