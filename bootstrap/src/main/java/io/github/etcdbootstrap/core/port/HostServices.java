@@ -85,6 +85,14 @@ public interface HostServices {
       INACTIVE,
       CRASHED
     }
+
+    /**
+     * Returns whether the supervisor is about to start the service's program. One that keeps
+     * exiting may appear at any moment.
+     */
+    public boolean isBetweenStarts() {
+      return pids.isEmpty() && (status == Status.STARTED || status == Status.STARTING);
+    }
   }
 
   /**

@@ -34,11 +34,19 @@ public record HostEnvironment(
   }
 
   static HostEnvironment look(Host host, NodeConfig config, Host.ServiceState service) {
-    boolean runs = !service.pids().isEmpty();
     return new HostEnvironment(
-        names(host, config),
-        runs ? List.of() : host.listeners(PortConflicts.of(config.endpoints())),
-        mounts(host, config));
+        names(host, config), listeners(host, config, service), mounts(host, config));
+  }
+
+  private static List<Host.Listener> listeners(
+      Host host, NodeConfig config, Host.ServiceState service) {
+    if (!service.pids().isEmpty()) {
+      return List.of();
+    }
+    // An etcd that keeps exiting may be gone before the owner of its socket is looked up.
+    return host.listeners(PortConflicts.of(config.endpoints())).stream()
+        .filter(listener -> listener.process().isPresent() || !service.isBetweenStarts())
+        .toList();
   }
 
   /** Resolves the members' names, unless there is no domain or the hosts file will have them. */

@@ -41,7 +41,7 @@ record DataLocation(Facts facts, NodeConfig config) implements Evidence {
           "%s is in use by %s (PID %d), which the service etcd did not start"
               .formatted(dir, stranger.program(), stranger.pid()),
           "stop it the way it was started, then run again");
-    } else if (facts.service().pids().isEmpty() && unexpectedListener().isPresent()) {
+    } else if (isServiceOff() && unexpectedListener().isPresent()) {
       return Optional.of(
           Refusal.mayPass(
               unexpectedListener().get() + " of this host, but the service etcd is not running",
@@ -49,6 +49,11 @@ record DataLocation(Facts facts, NodeConfig config) implements Evidence {
               "if this etcd was started by hand, stop it the same way, then run again"));
     }
     return data().otherFolder().map(other -> elsewhere(other, dir));
+  }
+
+  /** Between two starts, an etcd on its ports is the service's own, which has started since. */
+  private boolean isServiceOff() {
+    return facts.service().pids().isEmpty() && !facts.service().isBetweenStarts();
   }
 
   /**
