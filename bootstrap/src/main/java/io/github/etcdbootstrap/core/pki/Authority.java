@@ -96,7 +96,8 @@ record Authority(PemFile file, X509Certificate certificate, PrivateKey key) {
   Authority validAt(Instant now) {
     BadInput.throwIfAny(
         CertificateFinding.problems(
-            CertificateFinding.errors(CertificateFinding.ofTime(link(), now))));
+            CertificateFinding.errors(
+                CertificateFinding.ofTime(link(), now, "with `etcd-bootstrap certs renew`"))));
     return this;
   }
 

@@ -8,6 +8,7 @@ import io.github.etcdbootstrap.core.model.NodeConfig;
 import io.github.etcdbootstrap.core.model.Sha256;
 import io.github.etcdbootstrap.core.port.Certificates;
 import io.github.etcdbootstrap.core.port.Clock;
+import io.github.etcdbootstrap.core.port.IssueCommands;
 import io.github.etcdbootstrap.core.port.SmallFiles;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Problem;
@@ -75,8 +76,8 @@ public record CertificateCheck(SmallFiles seed, Clock clock) implements Certific
           CertificateFinding.fault(
               seed.nameOf(keyOf(name)),
               "is not the key of " + file,
-              "copy the certificate and its own key again; or move both away and create new ones:"
-                  + " etcd-bootstrap seed init, or cfssl gencert"));
+              "copy the certificate and its own key again; or move both away, and create new ones with cfssl, or "
+                  + IssueCommands.beside(file).init()));
     }
     SubjectNames names = SubjectNames.of(leaf);
     config.requiredHosts(options.role()).entrySet().stream()
@@ -116,8 +117,8 @@ public record CertificateCheck(SmallFiles seed, Clock clock) implements Certific
     String what =
         "does not cover the service name %s, so clients that use that name cannot connect. "
                 .formatted(service)
-            + "Issue it again: etcd-bootstrap seed init on the machine with the CA key, or cfssl"
-            + " with that name in `hosts`";
+            + "Issue it again with that name in cfssl's `hosts`, or "
+            + IssueCommands.beside(file).init();
     return CertificateFinding.of(CertificateFinding.Kind.WARNING, file, what, "");
   }
 
@@ -127,13 +128,13 @@ public record CertificateCheck(SmallFiles seed, Clock clock) implements Certific
         ? CertificateFinding.fault(
             file,
             "has " + host + " as a DNS name, but clients look for it as an IP address",
-            "issue it again with IP:%1$s in place of DNS:%1$s: ".formatted(host)
-                + "etcd-bootstrap seed init on the machine with the CA key, or openssl")
+            "issue it again with IP:%1$s in place of DNS:%1$s, or ".formatted(host)
+                + IssueCommands.beside(file).init())
         : CertificateFinding.fault(
             file,
             "does not cover " + host + " (" + names.summary() + "): " + why,
-            "issue it again: etcd-bootstrap seed init on the machine with the CA key, or "
-                + "cfssl with \"%s\" in `hosts`".formatted(host));
+            "issue it again with \"%s\" in cfssl's `hosts`, or ".formatted(host)
+                + IssueCommands.beside(file).init());
   }
 
   Verdict verdict(List<Chain.Path> paths) {
@@ -206,8 +207,8 @@ public record CertificateCheck(SmallFiles seed, Clock clock) implements Certific
                 CertificateFinding.fault(
                     seed.nameOf(name),
                     what,
-                    "issue it again (etcd-bootstrap seed init on the machine with the CA key), then"
-                        + " run etcd-bootstrap on its host before you upgrade etcd here"));
+                    "before you upgrade etcd here, its host needs a new one. Issue that "
+                        + IssueCommands.beside(seed.nameOf(name)).init()));
   }
 
   @Override

@@ -27,8 +27,12 @@ record CertificateFinding(Kind kind, String file, Problem problem) {
     EXPIRES_SOON
   }
 
-  /** Returns the finding about the validity of a certificate, if there is one. */
-  static List<CertificateFinding> ofTime(Chain.Link link, Instant now) {
+  /**
+   * Returns the finding about the validity of a certificate, if there is one.
+   *
+   * @param renew the words after "renew it"
+   */
+  static List<CertificateFinding> ofTime(Chain.Link link, Instant now, String renew) {
     Instant from = link.certificate().getNotBefore().toInstant();
     Instant to = link.certificate().getNotAfter().toInstant();
     String bounds =
@@ -38,15 +42,12 @@ record CertificateFinding(Kind kind, String file, Problem problem) {
       String remedy = "set the clock: start chronyd or ntpd, or use `date -u -s`";
       return List.of(of(Kind.NOT_YET_VALID, link.file(), bounds, remedy));
     } else if (now.isAfter(to)) {
-      String remedy =
-          "renew it (etcd-bootstrap certs renew, or cfssl gencert); if the clock is wrong, set it"
-              + " instead";
+      String remedy = "if the clock is wrong, set it; otherwise renew it with cfssl, or " + renew;
       return List.of(of(Kind.EXPIRED, link.file(), bounds, remedy));
     } else if (now.isAfter(to.minus(Certificates.NOTICE))) {
       String text =
-          "expires on %s, in %d days: renew it on the machine with the CA key"
-                  .formatted(TimeFormat.day(to), Duration.between(now, to).toDays())
-              + " (etcd-bootstrap certs renew, or cfssl gencert), then run again on each host";
+          "expires on %s, in %d days, so each host needs a run with a new one: renew it with cfssl, or %s"
+              .formatted(TimeFormat.day(to), Duration.between(now, to).toDays(), renew);
       return List.of(of(Kind.EXPIRES_SOON, link.file(), text, ""));
     }
     return List.of();

@@ -1,5 +1,6 @@
 package io.github.etcdbootstrap.core.pki;
 
+import io.github.etcdbootstrap.core.port.IssueCommands;
 import io.github.etcdbootstrap.core.text.SafeText;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
@@ -125,8 +126,7 @@ final class Chain {
                 + ", though both CAs have the same name"
             : "was issued by %s, which is not in %s"
                 .formatted(SafeText.text(last.getIssuerX500Principal().getName()), caFile),
-        "replace that file with the ca.pem of its CA; or move it and its key away and issue both"
-            + " again: etcd-bootstrap seed init on the machine with the CA key, or cfssl gencert"
-            + " -ca ca.pem -ca-key ca-key.pem");
+        "replace that file with the ca.pem of its CA; or move it and its key away, and issue both again with cfssl, or "
+            + IssueCommands.beside(caFile).init());
   }
 }

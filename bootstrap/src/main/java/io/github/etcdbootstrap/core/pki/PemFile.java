@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.core.pki;
 
 import io.github.etcdbootstrap.core.model.CertificateFiles;
 import io.github.etcdbootstrap.core.model.Content;
+import io.github.etcdbootstrap.core.port.IssueCommands;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.port.SmallFiles;
 import io.github.etcdbootstrap.core.text.BadInput;
@@ -27,8 +28,6 @@ import org.bouncycastle.util.io.pem.PemObject;
  * @param name its full name, for messages
  */
 public record PemFile(String name, Content content) {
-  private static final String ISSUE =
-      "copy it into the seed, or create it: etcd-bootstrap seed init on the machine with the CA key";
 
   private static final String CERTIFICATE = "CERTIFICATE";
   private static final String ORIGINAL = ".orig";
@@ -66,7 +65,10 @@ public record PemFile(String name, Content content) {
             () ->
                 new BadInput(
                     seed.nameOf(name) + " is missing",
-                    seed.read(CertificateFiles.CA).isEmpty() ? Seed.FETCH_CERTIFICATES : ISSUE));
+                    seed.read(CertificateFiles.CA).isEmpty()
+                        ? Seed.FETCH_CERTIFICATES
+                        : "copy it into the seed, or create it "
+                            + IssueCommands.beside(seed.nameOf(name)).init()));
   }
 
   /** Returns the text of a PEM file (RFC 7468). */

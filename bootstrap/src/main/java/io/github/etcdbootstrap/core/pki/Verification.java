@@ -1,5 +1,6 @@
 package io.github.etcdbootstrap.core.pki;
 
+import io.github.etcdbootstrap.core.port.IssueCommands;
 import io.github.etcdbootstrap.core.text.SafeText;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
@@ -22,18 +23,6 @@ record Verification(
   private static final String CLIENT_AUTH = "1.3.6.1.5.5.7.3.2";
   private static final String ANY_USAGE = "2.5.29.37.0";
 
-  /** The remedy where a new certificate for the same key does not help. */
-  private static final String NEW_KEY =
-      "create a new key too: etcd-bootstrap certs renew --new-keys on the machine with the CA key,"
-          + " or cfssl gencert";
-
-  private static final String ISSUE_AGAIN =
-      "issue it again: etcd-bootstrap seed init on the machine with the CA key, or cfssl gencert";
-  private static final String WITH_USAGES =
-      "issue it again: etcd-bootstrap seed init on the machine with the CA key, or cfssl with a"
-          + " profile whose `usages` include ";
-  private static final String ISSUE_AUTHORITY_AGAIN =
-      "issue it again for the same key: etcd-bootstrap certs renew on the machine with the CA key";
   private static final String ANOTHER_AUTHORITY =
       "create a new certificate authority, and all certificates with it: etcd-bootstrap seed init"
           + " in an empty folder, or cfssl gencert -initca";
@@ -46,8 +35,10 @@ record Verification(
   static List<CertificateFinding> of(
       List<Chain.Link> links, List<Chain.Link> read, VerifyOptions options) {
     Verification verification = new Verification(options, links, new LinkedHashSet<>());
+    String renew = verification.commands().renew();
     links.forEach(
-        link -> verification.findings.addAll(CertificateFinding.ofTime(link, options.now())));
+        link ->
+            verification.findings.addAll(CertificateFinding.ofTime(link, options.now(), renew)));
     for (Chain.Link link : read) {
       Flaw.ofSerialNumber(link.certificate()).ifPresent(flaw -> verification.flaw(link, flaw));
     }
@@ -82,7 +73,7 @@ record Verification(
           link,
           // Go does not check this usage.
           "lacks the usage digitalSignature, which Java and openssl require",
-          WITH_USAGES + "\"signing\"");
+          withUsages("\"signing\""));
     } else {
       checkAuthority(link, links.subList(0, position), trusted);
     }
@@ -99,8 +90,8 @@ record Verification(
             certificate.getSubjectX500Principal().getEncoded()),
         link,
         "writes its name in another encoding than the certificates that it has issued",
-        "replace it with the CA certificate that issued them, or issue all again:"
-            + " etcd-bootstrap certs renew on the machine with the CA key");
+        "replace it with the CA certificate that issued them, or issue all again "
+            + commands().renew());
     int length = certificate.getBasicConstraints();
     refuse(
         // Version 1 certificates lack this field; a trusted one counts as an authority.
@@ -124,8 +115,9 @@ record Verification(
 
   private void unusableKey(Chain.Link link, String text) {
     if (isLeaf(link)) {
+      String remedy = "create a new key too, with cfssl or " + commands().renewKeys();
       findings.add(
-          CertificateFinding.of(CertificateFinding.Kind.UNUSABLE_KEY, link.file(), text, NEW_KEY));
+          CertificateFinding.of(CertificateFinding.Kind.UNUSABLE_KEY, link.file(), text, remedy));
     } else {
       fault(link, text, ANOTHER_AUTHORITY);
     }
@@ -158,7 +150,18 @@ record Verification(
   }
 
   private String issueAgain(Chain.Link link) {
-    return isLeaf(link) ? ISSUE_AGAIN : ISSUE_AUTHORITY_AGAIN;
+    return isLeaf(link)
+        ? "issue it again with cfssl, or " + commands().init()
+        : "issue it again for the same key " + commands().renew();
+  }
+
+  private String withUsages(String usages) {
+    return "issue it again with a profile of cfssl whose `usages` include %s, or %s"
+        .formatted(usages, commands().init());
+  }
+
+  private IssueCommands commands() {
+    return IssueCommands.beside(links.get(0).file());
   }
 
   /**
@@ -182,11 +185,11 @@ record Verification(
           options.role().acceptsConnections()
               ? "\"server auth\" and \"client auth\""
               : "\"client auth\"";
-      refuse(!isAllowed, link, "lacks the usage " + name + ": " + why, WITH_USAGES + own);
+      refuse(!isAllowed, link, "lacks the usage " + name + ": " + why, withUsages(own));
     } else {
       String text =
           "may not issue certificates with the usage " + name + " (extendedKeyUsage): " + why;
-      refuse(!isAllowed, link, text, ISSUE_AUTHORITY_AGAIN);
+      refuse(!isAllowed, link, text, issueAgain(link));
     }
   }
 
@@ -213,8 +216,7 @@ record Verification(
           issued,
           "covers %s, but %s may not issue certificates for it".formatted(name, subject(issuer))
               + " (nameConstraints)",
-          "issue it again without that name: etcd-bootstrap seed init on the machine with"
-              + " the CA key, or cfssl with other `hosts`");
+          "issue it again without that name in cfssl's `hosts`, or " + commands().init());
     }
   }
 }

@@ -15,7 +15,7 @@ public record ReaderRemedy(String laptop, String managedPi, String stick, String
   static final String SEED = "\0";
 
   private static final String NAME = "etcd-bootstrap ";
-  private static final String ELSEWHERE = "on your own machine: " + NAME;
+  static final String ELSEWHERE = "on your own machine: " + NAME;
   private static final String STICK_SEED = " --seed /media/usb/seed";
   private static final String APPLY_STICK = NAME + "apply --seed /media/usb";
 
@@ -108,7 +108,12 @@ public record ReaderRemedy(String laptop, String managedPi, String stick, String
     String aside = "mv %s %s && ".formatted(Shell.quote(place), Shell.quote(place + "-unused"));
     String fromCards = lost + "copy it from the Pis: see \"The stick is lost\" in docs/stick.md";
     return new ReaderRemedy(
-        lost + "fetch it from the Pis: " + aside + NAME + fetch + SEED,
+        lost
+            + "and `up` has never run, see \"The stick is lost\" in docs/stick.md; otherwise fetch it from the Pis: "
+            + aside
+            + NAME
+            + fetch
+            + SEED,
         lost + "fetch it into an empty folder " + ELSEWHERE + fetch,
         fromCards,
         fromCards);

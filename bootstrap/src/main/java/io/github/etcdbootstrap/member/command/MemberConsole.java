@@ -9,6 +9,7 @@ import io.github.etcdbootstrap.core.model.NodeConfig;
 import io.github.etcdbootstrap.core.port.Cluster.MemberStatus;
 import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.Host;
+import io.github.etcdbootstrap.core.port.IssueCommands;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.MessageText;
 import io.github.etcdbootstrap.core.port.OwnersCommands;
@@ -38,8 +39,6 @@ import java.util.stream.Collectors;
 
 /** Prints what a command finds and does on a member's host. */
 public class MemberConsole extends Console {
-  /** The place of the seed in docs/each-pi.md. */
-  private static final String USUAL_SEED = "/media/usb/seed";
 
   private static final Set<Message.Kind> LOGGED =
       Set.of(Message.Kind.PROBLEM, Message.Kind.WARNING, Message.Kind.ADVICE);
@@ -147,7 +146,7 @@ public class MemberConsole extends Console {
     } else if (session.commands().usesUp()) {
       toDo("to see the way back, " + session.commands().of(ReaderRemedy.UP));
     } else {
-      String place = seed.isOnCard() ? USUAL_SEED : Shell.quote(seed.place());
+      String place = seed.isOnCard() ? IssueCommands.USUAL_SEED : Shell.quote(seed.place());
       String issue =
           "on your own machine: etcd-bootstrap seed init --seed %s --ca-dir seed-ca"
               .formatted(place);
