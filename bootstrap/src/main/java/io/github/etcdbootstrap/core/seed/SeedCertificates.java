@@ -15,9 +15,14 @@ import io.github.etcdbootstrap.core.model.MemberName;
 import io.github.etcdbootstrap.core.pki.CertificateSearch;
 import io.github.etcdbootstrap.core.pki.PackedFile;
 import io.github.etcdbootstrap.core.pki.PemFile;
+import io.github.etcdbootstrap.core.port.IssueCommands;
+import io.github.etcdbootstrap.core.port.OwnersCommands;
+import io.github.etcdbootstrap.core.port.Reader;
+import io.github.etcdbootstrap.core.port.ReaderRemedy;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.SafeText;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -32,7 +37,7 @@ import java.util.stream.Stream;
 /** Finds the certificates of one host in a seed. */
 public record SeedCertificates(
     Seed seed, ClusterSpec spec, MemberName self, Set<String> existing, List<Problem> problems) {
-  private static final int MAX_NAMES = 5;
+  private static final int MAX_NAMES = 4;
 
   private SeedCertificates(Seed seed, ClusterSpec spec, MemberName self) {
     this(seed, spec, self, Set.copyOf(seed.names()), new ArrayList<>());
@@ -184,29 +189,56 @@ public record SeedCertificates(
   }
 
   private void missing(String file, String what) {
-    problems.add(new Problem(file + " is missing (the " + what + ")", similarFiles() + remedy()));
+    List<String> owners = membersWithCertificate();
+    boolean isCardOfAnother =
+        seed.isOnCard() && owners.size() == 1 && !owners.contains(self.value());
+    if (isCardOfAnother) {
+      problems.add(cardOf(owners.get(0)));
+    } else {
+      problems.add(new Problem(file + " is missing (the " + what + ")" + ofOtherHosts(), remedy()));
+    }
+  }
+
+  private List<String> membersWithCertificate() {
+    return spec.members().stream()
+        .map(Member::name)
+        .filter(name -> first(peers(namesOf(spec, name))).isPresent())
+        .map(MemberName::value)
+        .toList();
+  }
+
+  /** A card has the keys of only one member, so a copy of it cannot become another. */
+  private Problem cardOf(String owner) {
+    String cause = "this card was %s for " + owner + ", and has no certificates for " + self;
+    if (seed.missingSeed().isPresent()) {
+      return new Problem(cause.formatted("set up"), "plug in the seed, then run again");
+    } else if (existing.contains(Seed.REVISION)) {
+      return new Problem(
+          cause.formatted("set up"),
+          "give this Pi a card of its own, "
+              + new OwnersCommands("", Reader.MANAGED_PI)
+                  .of(ReaderRemedy.needingUp("card " + self)));
+    }
+    return new Problem(
+        cause.formatted("baked"),
+        "bake a fresh image for each Pi, this one with --name %s; or see \"One card for any member\" in docs/bake.md"
+            .formatted(self));
   }
 
   private String remedy() {
     if (seed.missingSeed().isPresent()) {
-      return "the copy of the seed on this card is incomplete, or is for another member: plug in the seed, then run again";
+      return "the copy of the seed on this card is incomplete: plug in the seed, then run again";
     } else if (!existing.contains(CA)) {
       return Seed.FETCH_CERTIFICATES;
     }
-    return "copy it into the seed, or create it: etcd-bootstrap seed init on the machine with the CA key (with cfssl, `cfssljson -bare NAME` sets the name)";
+    return "copy it into the seed, or create it " + new IssueCommands(seed.place()).init();
   }
 
-  private String similarFiles() {
-    List<String> others = unassigned();
-    return others.isEmpty()
-        ? ""
-        : "is it there under the name "
-            + others.stream().limit(MAX_NAMES).collect(Collectors.joining(" or "))
-            + "? Then rename it; otherwise ";
-  }
-
-  /** Returns the certificates whose names belong to no member. */
-  private List<String> unassigned() {
+  /**
+   * Says whose the certificates are that no member uses. {@link CertificateSearch} has found that
+   * none of them fits this one.
+   */
+  private String ofOtherHosts() {
     Set<String> known = new HashSet<>(Set.of(CA, CLIENT, CertificateFiles.STORE));
     for (Member member : spec.members()) {
       List<String> names = namesOf(spec, member.name());
@@ -216,9 +248,18 @@ public record SeedCertificates(
     return existing.stream()
         .filter(name -> name.endsWith(".pem") && !name.endsWith("-key.pem"))
         .filter(name -> !name.startsWith(".") && !known.contains(name))
-        .map(this::shortName)
         .sorted()
-        .toList();
+        .limit(MAX_NAMES)
+        .map(this::whose)
+        .collect(Collectors.joining());
+  }
+
+  private String whose(String file) {
+    List<String> hosts =
+        seed.read(file).map(pem -> new PemFile(file, pem).hosts()).orElse(List.of());
+    return hosts.isEmpty()
+        ? ""
+        : SafeText.text("; %s is for %s".formatted(shortName(file), hosts.get(0)));
   }
 
   private static List<String> namesOf(ClusterSpec spec, MemberName self) {

@@ -12,6 +12,7 @@ import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.pki.CertificateCheck;
 import io.github.etcdbootstrap.core.pki.HostCertificates;
 import io.github.etcdbootstrap.core.port.Certificates;
+import io.github.etcdbootstrap.core.port.IssueCommands;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Json;
 import io.github.etcdbootstrap.core.text.Problem;
@@ -21,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -170,5 +172,38 @@ class CertificatesUnderOtherNamesTest extends SeedMakerFixture {
     assertThat(check())
         .contains(
             "secret.yaml has a CA certificate: it is YAML with Base64 of PEM in the field .data.\"ca.crt\"");
+  }
+
+  @Test
+  void offersNoCertificateOfADeadPiToItsSuccessor() {
+    spec =
+        ClusterFile.read(
+            ClusterSpec.FILE,
+            clusterYml(List.of(Map.entry("x-k3s-m-4", "192.168.7.14"), TWO.get(1))));
+
+    assertThatThrownBy(this::find)
+        .hasMessageContaining("; x-k3s-m-1.pem is for 192.168.7.11")
+        .hasMessageNotContaining("rename")
+        .hasMessageEndingWith("etcd-bootstrap seed init --seed " + seed);
+  }
+
+  @Test
+  void theCommandThatIssuesACertificateAgainNamesTheSeed() {
+    spec =
+        ClusterFile.read(
+            ClusterSpec.FILE,
+            clusterYml(List.of(Map.entry("x-k3s-m-1", "192.168.7.111"), TWO.get(1))));
+
+    assertThat(check()).contains("on your own machine: etcd-bootstrap seed init --seed " + seed);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "/media/usb/seed, ' --seed /media/usb/seed --ca-dir seed-ca'",
+    "/var/lib/etcd-bootstrap/seed, ' --seed /media/usb/seed --ca-dir seed-ca'",
+    "/etc/etcd-bootstrap/seed, ''"
+  })
+  void certificatesAreIssuedIntoTheSeedThatTheOwnerEdits(String place, String options) {
+    assertThat(new IssueCommands(place).init()).endsWith("seed init" + options);
   }
 }

@@ -7,12 +7,15 @@ import io.github.etcdbootstrap.core.model.CertificateFiles;
 import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.MemberName;
+import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.member.plan.FakeSeed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -58,17 +61,23 @@ class SeedCertificatesTest {
   }
 
   @Test
-  void suggestsFilesWithOtherNames() throws IOException {
-    put("x-1", "server", "client");
-    Files.move(folder.resolve("ca.pem"), folder.resolve("rootCA.crt"));
-    BadInput missing = catchThrowableOfType(BadInput.class, () -> files("x-1, x-2", "x-1"));
+  void namesTheMemberForWhichACardWasBaked() {
+    FakeSeed baked = new FakeSeed();
+    baked.folder = Layout.PRIVATE_SEED;
+    for (String name : List.of("ca", "client", "client-key", "x-1", "x-1-key", "x-1-server")) {
+      baked.files.put(name + ".pem", Content.of(""));
+    }
+
+    BadInput missing =
+        catchThrowableOfType(
+            BadInput.class,
+            () -> SeedCertificates.of(baked, spec("x-1, x-2"), new MemberName("x-2")));
+
     assertThat(missing.problems())
         .singleElement()
-        .satisfies(
-            problem ->
-                assertThat(problem.remedy())
-                    .startsWith(
-                        "is it there under the name rootCA.crt? Then rename it; otherwise copy"));
+        .asString()
+        .startsWith("this card was baked for x-1")
+        .contains("--name x-2");
   }
 
   @Test
@@ -116,10 +125,9 @@ class SeedCertificatesTest {
             () -> SeedCertificates.of(kept, spec("x-1, x-2"), new MemberName("x-2")));
 
     assertThat(missing.problems())
-        .extracting(Problem::remedy)
+        .extracting(Problem::toString)
         .containsExactly(
-            "the copy of the seed on this card is incomplete, or is for another member: plug in the"
-                + " seed, then run again");
+            "this card was set up for x-1, and has no certificates for x-2\n  plug in the seed, then run again");
   }
 
   private void put(String... names) throws IOException {
