@@ -1,6 +1,8 @@
 package io.github.etcdbootstrap.core.model;
 
+import io.github.etcdbootstrap.core.text.Shell;
 import java.util.Locale;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -8,6 +10,9 @@ import java.util.stream.Stream;
 public record MemberName(String value) implements Comparable<MemberName> {
   private static final Pattern LABEL = Pattern.compile("[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?");
   private static final Pattern CERTIFICATE = Pattern.compile("ca|server|client|.*-server|.*-key");
+
+  private static final Set<String> DEFAULTS =
+      Set.of("", "localhost", "localhost.localdomain", "alpine", "raspberrypi", "(none)");
 
   public MemberName {
     value = value.toLowerCase(Locale.ROOT);
@@ -19,6 +24,16 @@ public record MemberName(String value) implements Comparable<MemberName> {
     if (CERTIFICATE.matcher(value).matches()) {
       throw new IllegalArgumentException("is the name of a certificate file: " + value);
     }
+  }
+
+  /** Returns whether this is the name of a host that was never given one. */
+  public static boolean isDefault(String hostname) {
+    return DEFAULTS.contains(hostname);
+  }
+
+  /** Returns the command that gives a host this name. */
+  public static String renameCommand(String name) {
+    return "echo %1$s >/etc/hostname && hostname %1$s".formatted(Shell.quote(name));
   }
 
   /** Returns whether the text is a host name in lower case. */

@@ -103,6 +103,7 @@ public final class K3sCommand extends MemberCommand implements Callable<Integer>
     show(console, alpine.left());
     FilesForUp.warning(session.world().seed()).ifPresent(console::warning);
     OpenToken.warning(session.world().host()).ifPresent(console::warning);
+    setup.sharedNode().ifPresent(shared -> warn(console, shared));
     MemberName self = session.config().self().name();
     Optional<String> aside = own.flatMap(any -> setup.aside());
     if (!setup.isInstalled()) {
@@ -128,6 +129,11 @@ public final class K3sCommand extends MemberCommand implements Callable<Integer>
       console.result("%sK3s runs on %s and uses the cluster\n".formatted(state, self));
     }
     return ExitCode.OK;
+  }
+
+  private static void warn(MemberConsole console, Problem problem) {
+    console.warning(problem.cause());
+    console.tell(Message.Kind.WARNING, problem.fix().between(MessageText.TO_DO, ""));
   }
 
   private static void show(MemberConsole console, K3sNeeds needs) {

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  *
  * @param options the options that the server will have
  */
-record ServerNeeds(Host host, PlannedOptions options) {
+record ServerNeeds(Host host, PlannedOptions options, NodeName name) {
   private static final HostPath OPENRC = HostPath.of("/etc/rc.conf");
 
   /** The ports of Traefik, which K3s opens on every host. */
@@ -42,6 +42,7 @@ record ServerNeeds(Host host, PlannedOptions options) {
                   options.typed(),
                   !options.servers().isEmpty())
               .missing());
+      name.beforeInstallation().ifPresent(problems::add);
     }
     return problems;
   }

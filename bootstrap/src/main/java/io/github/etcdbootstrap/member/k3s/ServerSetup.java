@@ -58,7 +58,10 @@ public final class ServerSetup {
     this.settings = new ServerSettings(host);
     // Uses the same address and certificate as K3s.
     this.keys = world.cluster().keys(URI.create(endpoint));
-    this.needs = new ServerNeeds(host, PlannedOptions.of(install, settings, nodes()));
+    List<K3sNode> nodes = nodes();
+    PlannedOptions options = PlannedOptions.of(install, settings, nodes);
+    this.needs =
+        new ServerNeeds(host, options, new NodeName(host.identity(), config, options, nodes));
   }
 
   private List<K3sNode> nodes() {
@@ -72,6 +75,11 @@ public final class ServerSetup {
   /** Returns warnings about what does not keep K3s from starting now. */
   public List<String> warnings() {
     return needs.warnings();
+  }
+
+  /** Returns the problem of an installed server that shares its node with another host. */
+  public Optional<Problem> sharedNode() {
+    return needs.name().ofInstalled();
   }
 
   /** K3s has a service that does not run. */

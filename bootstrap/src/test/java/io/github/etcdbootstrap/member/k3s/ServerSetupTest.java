@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.etcdbootstrap.Phrases;
+import io.github.etcdbootstrap.core.k3s.K3sNode;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.model.IpAddress;
@@ -14,7 +15,9 @@ import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.member.plan.ExampleCluster;
 import io.github.etcdbootstrap.member.plan.FakeWorld;
+import io.github.etcdbootstrap.member.status.KubernetesObjects;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -289,5 +292,53 @@ class ServerSetupTest {
         output_log=/var/log/k3s.log
         """
             .formatted(String.join(" \\\n\t", arguments)));
+  }
+
+  private void hostname(String name) {
+    Host.Identity old = world.host.identity;
+    world.host.identity =
+        new Host.Identity(name, old.addresses(), old.architecture(), old.machine(), true, true);
+  }
+
+  private void node(String name, String address) {
+    world.cluster.keys.put(
+        K3sNode.KEYS + name,
+        new String(KubernetesObjects.node(name, address, false, "Ready"), StandardCharsets.UTF_8));
+  }
+
+  @Test
+  void aServerIsNotInstalledUnderADefaultNameOrThatOfAnother() {
+    String rename =
+        "rename this Pi, then run again: echo x-k3s-m-1 >/etc/hostname && hostname x-k3s-m-1";
+    hostname("localhost");
+    refuses(
+        "K3s would register this server as localhost, a default name: servers with the same name become one node",
+        rename);
+
+    hostname("Pi");
+    assertThat(run()).as("no other node has this name").isTrue();
+    node("pi", "192.168.7.12");
+    refuses(
+        "K3s would register this server as pi, which is the name of the node of x-k3s-m-2", rename);
+
+    hostname("x-k3s-m-1");
+    file("/etc/rancher/k3s/config.yaml", "node-name: x-k3s-m-2\n");
+    refuses(
+        "K3s would register this server as x-k3s-m-2, which is the name of another member",
+        "set /etc/rancher/k3s/config.yaml:1: `node-name` to x-k3s-m-1, then run again");
+  }
+
+  @Test
+  void anInstalledServerKeepsItsName() {
+    hostname("localhost");
+    service("");
+    node("localhost", "192.168.7.11");
+    assertThat(run()).isTrue();
+    assertThat(new ServerSetup(world.world(), world.config, "server").sharedNode()).isEmpty();
+
+    node("localhost", "192.168.7.12");
+
+    assertThat(run()).isFalse();
+    assertThat(new ServerSetup(world.world(), world.config, "server").sharedNode()).isPresent();
   }
 }

@@ -28,7 +28,6 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -47,10 +46,6 @@ public record ReachedHost(Destination destination, RemoteHost remote, HostReport
   /** How far the clock of a host may seem to be behind, because its report takes some time. */
   private static final Duration SKEW = Duration.ofMinutes(2);
 
-  /** The names of hosts that were never given one. */
-  private static final Set<String> NO_NAME =
-      Set.of("", "localhost", "localhost.localdomain", "alpine", "raspberrypi", "(none)");
-
   /** Takes the name for messages from the host. One that contradicts the seed would mislead. */
   public ReachedHost {
     if (isUsableName(report.name())) {
@@ -62,7 +57,7 @@ public record ReachedHost(Destination destination, RemoteHost remote, HostReport
 
   /** Returns whether a member can have this name. */
   public static boolean isUsableName(String name) {
-    return !NO_NAME.contains(name) && Parse.of(MemberName::new, name).isPresent();
+    return !MemberName.isDefault(name) && Parse.of(MemberName::new, name).isPresent();
   }
 
   /**
