@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The options in a host's config.yaml and config.yaml.d (pkg/configfilearg in K3s). */
 public final class ConfigFiles {
@@ -70,6 +71,12 @@ public final class ConfigFiles {
     return values.entrySet().stream()
         .flatMap(key -> key.getValue().stream().map(value -> "--" + key.getKey() + "=" + value))
         .toList();
+  }
+
+  /** Returns the value of an option for a K3s with these arguments, which override the files. */
+  public Optional<String> value(String key, List<String> arguments) {
+    return ServerOptions.value(ServerOptions.joined(arguments), key)
+        .or(() -> ServerOptions.value(all(), key));
   }
 
   /**

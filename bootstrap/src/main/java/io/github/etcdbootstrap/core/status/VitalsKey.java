@@ -19,6 +19,7 @@ enum VitalsKey {
   FILE,
   FREE,
   HEAT,
+  HOSTNAME,
   IN_MEMORY,
   INSTALLED,
   INTERFACE,

@@ -88,7 +88,10 @@ record K3sFindings(
   private void judgeState(KnownPi pi, Findings findings) {
     String up = commands.of(ReaderRemedy.REPAIR_K3S);
     String service = pi.vitals().flatMap(Vitals::k3sService).orElse("k3s");
-    if (pi.isOff()) {
+    Optional<SharedNode> shared = SharedNode.of(pi, pis);
+    if (shared.isPresent()) {
+      findings.add(shared.get().finding());
+    } else if (pi.isOff()) {
       findings.add(
           FindingKind.K3S,
           Severity.FAILURE,
@@ -116,7 +119,8 @@ record K3sFindings(
       findings.add(
           FindingKind.ADVICE,
           Severity.NOTE,
-          "K3s has no node on %s",
+          "K3s has no node on %s"
+              + SharedNode.suspected(pi, pis).map(SharedNode::suspicion).orElse(""),
           pi,
           commands.of(ReaderRemedy.INSTALL_K3S));
     }

@@ -1,6 +1,7 @@
 package io.github.etcdbootstrap.member.status;
 
 import io.github.etcdbootstrap.core.k3s.K3sNode;
+import io.github.etcdbootstrap.core.model.MemberName;
 import io.github.etcdbootstrap.core.status.Finding;
 import io.github.etcdbootstrap.core.status.FindingKind;
 import io.github.etcdbootstrap.core.text.SafeText;
@@ -12,8 +13,9 @@ record SecondNode(KnownPi pi, K3sNode node) {
     String name = SafeText.text(node.name());
     if (node.isReady() && pi.k3s() == KnownPi.K3s.NOT_READY) {
       String rename =
-          "echo %1$s >/etc/hostname && hostname %1$s && rc-service %2$s restart"
-              .formatted(Shell.quote(pi.name()), pi.isK3sServer() ? "k3s" : "k3s-agent");
+          "%s && rc-service %s restart"
+              .formatted(
+                  MemberName.renameCommand(pi.name()), pi.isK3sServer() ? "k3s" : "k3s-agent");
       return new Finding(
               FindingKind.K3S,
               Finding.Severity.FAILURE,

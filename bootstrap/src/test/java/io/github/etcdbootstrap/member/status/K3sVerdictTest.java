@@ -142,4 +142,21 @@ class K3sVerdictTest {
     assertThat(screen()).startsWith(verdict);
     assertThat(screen().contains("rc-service k3s restart")).isEqualTo(advisesRestart);
   }
+
+  @ParameterizedTest
+  @CsvSource({
+    "hostname localhost, echo x-k3s-m-1 >/etc/hostname",
+    "k3s-argument --node-name=localhost, set `node-name` to x-k3s-m-1"
+  })
+  void serversWithOneNameShareANode(String reported, String remedy) {
+    cluster.nodes.subList(0, 2).clear();
+    cluster.nodes.add(node("localhost", 12, true, "server"));
+    cluster.answer("x-k3s-m-1", reported);
+    assertThat(screen())
+        .contains("x-k3s-m-1 and x-k3s-m-2 share one node", remedy)
+        .doesNotContain("K3s is down");
+
+    cluster.readings.remove("x-k3s-m-1");
+    assertThat(screen()).contains("unless it is also called localhost");
+  }
 }
