@@ -124,7 +124,10 @@ public final class SeedInitCommand extends Subcommand implements Callable<Intege
         imported.isPresent() || from == null
             ? "cluster.yml as these options make it"
             : "--from " + SafeText.uri(from);
-    Optional<Content> said = clusterYml(file.filter(text -> imported.isEmpty()), imported, folder);
+    Optional<Content> whole = file.filter(text -> imported.isEmpty());
+    // A file that is no valid cluster.yml must not be said to define the cluster.
+    whole.ifPresent(text -> ClusterFile.read(source, text));
+    Optional<Content> said = clusterYml(whole, imported, folder);
     imported.ifPresent(hosts -> hosts.notes().forEach(line -> console.result(line + "\n")));
     said.ifPresent(text -> ClusterFile.read(source, text));
     Optional<Content> clusterYml = said.map(text -> etcd.in(source, text));

@@ -12,7 +12,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Chooses the members among the hosts of an Ansible inventory. A member gets the keys to all of the
+ * Chooses the members among the hosts of Ansible or k0sctl. A member gets the keys to all of the
  * cluster's data, so this stops where the inventory leaves a doubt.
  *
  * @param command `seed init` as it was typed, without `--from`

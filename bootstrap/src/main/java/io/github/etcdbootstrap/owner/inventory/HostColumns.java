@@ -36,8 +36,8 @@ record HostColumns(int name, int address) {
             .or(() -> neighbour.filter(column -> hasNamesOnly(table, column)));
     if (name.isEmpty()) {
       throw new BadInput(
-          source + " has no column that is known to have host names",
-          "call that column `hostname`, or write it like this: " + table.example());
+          source + " does not show the names of its hosts",
+          "call their column or key `hostname`, or write each host like this: " + table.example());
     }
     return new HostColumns(name.get(), address);
   }

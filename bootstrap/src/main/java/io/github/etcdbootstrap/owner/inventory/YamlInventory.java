@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Reads hosts from YAML and JSON: an Ansible inventory, or any list of hosts with their names and
- * addresses, such as those of k0sctl and `k3sup plan`.
+ * Reads hosts from YAML and JSON: those of Ansible or k0sctl, or any list of hosts with their names
+ * and addresses, such as that of `k3sup plan`.
  */
 final class YamlInventory {
   private static final List<String> GROUP = List.of("hosts", "children");
@@ -32,7 +32,7 @@ final class YamlInventory {
   YamlInventory(String source, String text) {
     this.source = source;
     this.name = source.toLowerCase(Locale.ROOT);
-    this.top = read(source, text);
+    this.top = read(source, K0sctlHosts.withoutOtherDocuments(text));
   }
 
   private Optional<Yaml> read(String source, String text) {
@@ -56,7 +56,8 @@ final class YamlInventory {
     if (isAnsible && !entries.containsKey("members")) {
       return false;
     }
-    return hasItsKeys || name.matches(".*\\.ya?ml(\\.txt)?") && hosts().isEmpty();
+    return hasItsKeys
+        || name.matches(".*\\.ya?ml(\\.txt)?") && hosts().isEmpty() && ansible().isEmpty();
   }
 
   /** Returns the hosts of a list; empty if this is another kind of file. */
@@ -64,11 +65,11 @@ final class YamlInventory {
     return top.flatMap(YamlInventory::list).or(() -> top.flatMap(YamlInventory::addresses));
   }
 
-  /** Returns the hosts of an Ansible inventory; empty if this is another kind of file. */
+  /** Returns the hosts of Ansible or k0sctl; empty if this is another kind of file. */
   Optional<List<AnsibleHost>> ansible() {
     Map<String, Yaml> groups = top.map(YamlInventory::entries).orElse(Map.of());
     if (groups.values().stream().noneMatch(YamlInventory::isGroup)) {
-      return Optional.empty();
+      return top.flatMap(K0sctlHosts::in);
     }
     AnsibleGroups found = new AnsibleGroups(source);
     groups.forEach((group, below) -> addGroup(found, group, below));
@@ -85,7 +86,7 @@ final class YamlInventory {
   }
 
   /** Returns the entries of a mapping below this key; none if there is no such mapping. */
-  private static Map<String, Yaml> entries(Yaml node, String key) {
+  static Map<String, Yaml> entries(Yaml node, String key) {
     return entries(node).get(key) instanceof Yaml.Mapping inner ? inner.entries() : Map.of();
   }
 
@@ -152,7 +153,7 @@ final class YamlInventory {
    * Returns all texts in a mapping and below it, by their own keys: the address of `ssh` is that of
    * its host, unless the host has one itself.
    */
-  private static Map<String, String> flat(Yaml node) {
+  static Map<String, String> flat(Yaml node) {
     Map<String, String> values = variables(entries(node));
     entries(node).values().forEach(below -> flat(below).forEach(values::putIfAbsent));
     return values;

@@ -109,6 +109,16 @@ class SeedInitCommandTest {
   }
 
   @Test
+  void aDamagedInventoryIsNotSaidToDefineTheCluster() throws IOException {
+    Path file =
+        Files.writeString(top.resolve("hosts.yml"), "all:\n  hosts:\n\tpi1: {ip: 10.0.0.1}\n");
+
+    assertThat(init("--cluster", "x", "--from", file.toString()).err())
+        .contains("hosts.yml:3", "tab")
+        .doesNotContain("whole cluster");
+  }
+
+  @Test
   void copiesAClusterYmlUnchanged() throws IOException {
     Path example = Path.of("../conf/cluster.example.yml");
     FakeSessions.Ran ran = init("--from", example.toString());

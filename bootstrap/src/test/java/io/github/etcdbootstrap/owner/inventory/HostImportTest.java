@@ -273,7 +273,7 @@ class HostImportTest {
   void takesNothingElseForAName(String text) {
     assertThatThrownBy(() -> read("hosts", Content.of(text)))
         .isInstanceOf(BadInput.class)
-        .hasMessageStartingWith("hosts has no column that is known to have host names\n");
+        .hasMessageStartingWith("hosts does not show the names of its hosts\n");
   }
 
   @ParameterizedTest
@@ -411,5 +411,39 @@ class HostImportTest {
 
     assertThatThrownBy(() -> read("f", text))
         .hasMessageContainingAll(cause, "--member NAME=ADDRESS");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "ssh: {address: 10.0.0.1} | has no host name for 10.0.0.1 | --member NAME=10.0.0.1;",
+        "openSSH: {address: shelf-1} | has no address for shelf-1 | --member shelf-1=ADDRESS"
+      })
+  void namesWhatTheHostsOfK0sctlLack(String login, String cause, String remedy) {
+    assertThatThrownBy(() -> read("k0sctl.yaml", k0sctl(login)))
+        .hasMessageContainingAll(cause, remedy);
+  }
+
+  @Test
+  void takesTheNameOfAHostOfK0sctlFromItsLogin() {
+    assertThat(
+            read("k0sctl.yaml", k0sctl("privateAddress: 10.0.0.1, ssh: {address: shelf-1}"))
+                .hosts())
+        .containsExactly(Map.entry("shelf-1", "10.0.0.1"));
+  }
+
+  private static Content k0sctl(String controller) {
+    return Content.of(
+        """
+        apiVersion: k0sctl.k0sproject.io/v1beta1
+        spec:
+          hosts:
+          - {role: controller+worker, %s}
+          - {role: worker, ssh: {address: 10.0.0.2}}
+        ---
+        apiVersion: k0s.k0sproject.io/v1beta1
+        """
+            .formatted(controller));
   }
 }
