@@ -10,6 +10,7 @@ import io.github.etcdbootstrap.core.text.Enumeration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Compares the owner's seed with the running cluster, for a run on a Pi, `up` and `status`. Where a
@@ -43,34 +44,47 @@ public record SeedComparison(ClusterSpec spec, String place, OwnersCommands comm
   /**
    * Names the members that are healthy at another address than cluster.yml says. That is a typo, or
    * the first step of a move.
+   *
+   * @param suspects the healthy members whose lines are compared
+   * @param healthy returns all members that are known to be healthy, with the addresses that they
+   *     have
    */
-  public Optional<Refusal> ofAddresses(List<Member> healthy) {
+  public Optional<Refusal> ofAddresses(List<Member> suspects, Supplier<List<Member>> healthy) {
+    List<Member> misplaced =
+        suspects.stream().filter(member -> otherLineOf(member).isPresent()).toList();
+    if (misplaced.isEmpty()) {
+      return Optional.empty();
+    }
     List<String> differences = new ArrayList<>();
     List<String> lines = new ArrayList<>();
-    List<String> moves = new ArrayList<>();
-    for (Member running : healthy) {
-      Optional<Member> written = otherLineOf(running);
-      if (written.isPresent()) {
-        IpAddress wanted = written.get().address();
-        differences.add(
-            "cluster.yml says %s, but %s is healthy at %s"
-                .formatted(wanted, running.name(), running.address()));
-        lines.add("%s: %s".formatted(running.name(), running.address()));
-        moves.add(
-            "if %s is to move, first give its Pi the address %s and reboot it; then: %s"
-                .formatted(
-                    running.name(),
-                    wanted,
-                    commands.of(ReaderRemedy.rollOutTo(running.name().value()))));
-      }
-    }
-    if (differences.isEmpty()) {
-      return Optional.empty();
+    for (Member running : misplaced) {
+      differences.add(
+          "cluster.yml says %s, but %s is healthy at %s"
+              .formatted(
+                  otherLineOf(running).orElseThrow().address(), running.name(), running.address()));
+      lines.add("%s: %s".formatted(running.name(), running.address()));
     }
     String correct =
         "if that is a typo, correct it in %s/%s: %s"
             .formatted(place, ClusterSpec.FILE, String.join(", ", lines));
-    return Optional.of(Refusal.stands(String.join("; ", differences), correct, moves.get(0)));
+    return Optional.of(
+        Refusal.stands(
+            String.join("; ", differences), correct, move(misplaced.get(0), healthy.get())));
+  }
+
+  /** A member is down while it moves, so all others have to be healthy where cluster.yml says. */
+  private String move(Member running, List<Member> healthy) {
+    Member written = otherLineOf(running).orElseThrow();
+    boolean areOthersInPlace =
+        spec.members().stream().allMatch(line -> line.equals(written) || healthy.contains(line));
+    if (!areOthersInPlace) {
+      return "otherwise put the old address back for now, and run again. Change one line at a time, and only while all other members are healthy";
+    }
+    return "if %s is to move, first give its Pi the address %s and reboot it; then: %s"
+        .formatted(
+            running.name(),
+            written.address(),
+            commands.of(ReaderRemedy.rollOutTo(running.name().value())));
   }
 
   /** Says that the certificates of these members are from a CA that the seed does not trust. */

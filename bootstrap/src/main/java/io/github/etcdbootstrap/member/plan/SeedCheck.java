@@ -54,7 +54,8 @@ record SeedCheck(World world, NodeConfig config, Facts facts) {
             .map(address -> new Member(config.self().name(), address))
             .limit(1)
             .toList();
-    return comparison(world, config).ofAddresses(running);
+    return comparison(world, config)
+        .ofAddresses(running, () -> SeedComparison.healthyAmong(world.cluster().statusesOfAll()));
   }
 
   private static SeedComparison comparison(World world, NodeConfig config) {
@@ -77,12 +78,11 @@ record SeedCheck(World world, NodeConfig config, Facts facts) {
         wasNobodyAsked || hasSilentMember
             ? world.cluster().statusesOfAll()
             : facts.statuses().toList();
+    List<Member> healthy = SeedComparison.healthyAmong(statuses);
     // This host has the address in its own line, so its member is really moving.
-    return comparison(world, config)
-        .ofAddresses(
-            SeedComparison.healthyAmong(statuses).stream()
-                .filter(member -> !member.name().equals(config.self().name()))
-                .toList());
+    List<Member> others =
+        healthy.stream().filter(member -> !member.name().equals(config.self().name())).toList();
+    return comparison(world, config).ofAddresses(others, () -> healthy);
   }
 
   /**

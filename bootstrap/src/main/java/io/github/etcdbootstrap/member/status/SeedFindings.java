@@ -63,8 +63,8 @@ record SeedFindings(
 
   /** Puts a wrong address in the place of its effects. */
   List<Finding> withWrongAddress(List<Finding> findings) {
-    Optional<Refusal> difference =
-        comparison().ofAddresses(SeedComparison.healthyAmong(members.all()));
+    List<Member> healthy = SeedComparison.healthyAmong(members.all());
+    Optional<Refusal> difference = comparison().ofAddresses(healthy, () -> healthy);
     if (difference.isEmpty()) {
       return findings;
     }

@@ -41,7 +41,7 @@ public record CompareSeed(UpContext context, List<FleetStep> shutdown) implement
     }
     requireSameAuthority(fleet.hosts());
     List<MisplacedMember> misplaced = MisplacedMember.find(context, fleet.hosts());
-    Optional<Refusal> difference = MisplacedMember.difference(misplaced, context);
+    Optional<Refusal> difference = MisplacedMember.difference(misplaced, context, fleet.hosts());
     if (difference.isEmpty()) {
       return Changes.NONE;
     } else if (shutdown.isEmpty()) {

@@ -49,13 +49,20 @@ public record MisplacedMember(Member written, Member running, ReachedHost host) 
   }
 
   /** Returns the difference with its ways out; empty if there is none. */
-  public static Optional<Refusal> difference(List<MisplacedMember> members, UpContext context) {
+  public static Optional<Refusal> difference(
+      List<MisplacedMember> members, UpContext context, List<ReachedHost> reached) {
     if (members.isEmpty()) {
       return Optional.empty();
     }
-    return context
-        .comparison()
-        .ofAddresses(members.stream().map(MisplacedMember::running).toList());
+    List<Member> running = members.stream().map(MisplacedMember::running).toList();
+    List<Member> healthy =
+        context.members().stream()
+            .filter(
+                member ->
+                    reached.stream()
+                        .anyMatch(host -> isExactly(host, member) && host.report().isHealthy()))
+            .toList();
+    return context.comparison().ofAddresses(running, () -> healthy);
   }
 
   private static boolean isExactly(ReachedHost host, Member member) {

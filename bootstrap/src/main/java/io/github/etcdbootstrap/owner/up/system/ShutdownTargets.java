@@ -70,7 +70,7 @@ record ShutdownTargets(List<Machine> machines, List<Problem> leftOut) {
       List<MisplacedMember> members =
           HostTasks.within(LIST_TIMEOUT, () -> MisplacedMember.find(context, reached))
               .orElse(List.of());
-      MisplacedMember.difference(members, context)
+      MisplacedMember.difference(members, context, reached)
           .ifPresent(found -> context.view().warning(MessageText.body(found).stripTrailing()));
       members.forEach(
           member ->

@@ -118,4 +118,17 @@ class CompareSeedTest {
 
     fleet.type("up").expect(2).says("this seed has another CA than the cluster");
   }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void noMoveIsOfferedWhileAnotherMemberIsMovingOrDown(boolean hasMoved) {
+    edit("7.13", "7.23");
+    if (hasMoved) {
+      edit("7.12", "7.22");
+      fleet.pi(2).address = "192.168.7.22";
+    }
+    fleet.pi(2).member().stop();
+
+    fleet.type("up").expect(4).says("put the old address back for now").neverSays("is to move");
+  }
 }
