@@ -136,7 +136,7 @@ public interface Seed extends SmallFiles {
    * runs.
    */
   String FETCH_CERTIFICATES =
-      "copy the certificates from your cluster's seed. If you have ssh, this fetches them from the Pis, or starts a new cluster, on your own machine: etcd-bootstrap up. Without ssh, see docs/stick.md for a lost stick, and docs/each-pi.md for a new cluster";
+      "copy the certificates from your cluster's seed. If `up` has set up the Pis, it can fetch them; run it on your own machine: etcd-bootstrap up. Otherwise see \"The stick is lost\" in docs/stick.md, or docs/each-pi.md for a new cluster";
 
   /**
    * Returns which seed is missing, if this is only the copy that is kept on the host's card; empty

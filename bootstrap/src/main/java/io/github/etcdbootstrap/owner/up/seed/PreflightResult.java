@@ -1,6 +1,7 @@
 package io.github.etcdbootstrap.owner.up.seed;
 
 import io.github.etcdbootstrap.core.model.Birth;
+import io.github.etcdbootstrap.core.model.CertificateFiles;
 import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.IpAddress;
@@ -91,6 +92,13 @@ public record PreflightResult(
   }
 
   private static Problem ofAnotherSeed(ReachedHost host, String token, UpSeed seed) {
+    boolean hasSeedFromUp = host.report().revision().isPresent();
+    if (!hasSeedFromUp && seed.folder().read(CertificateFiles.CA).isEmpty()) {
+      return host.problem(
+          "was set up from a stick or a baked card, so `up` cannot fetch the seed of its cluster (%s)"
+              .formatted(token),
+          "name the folder of that seed: --seed FOLDER. If it is lost, see \"The stick is lost\" in docs/stick.md");
+    }
     return host.problem(
         "belongs to another cluster (%s) than the seed in %s".formatted(token, seed.place()),
         "name the folder of its seed: --seed FOLDER");
