@@ -352,9 +352,16 @@ record EtcdFindings(
                 Enumeration.and(KnownPi.names(absent)),
                 spec().members().size() - absent.size(),
                 spec().members().size());
+    String name = absent.size() == 1 ? absent.get(0).name() : "NAME";
+    ReaderRemedy remove =
+        ReaderRemedy.of("host remove " + name, "delete its line from cluster.yml on the stick");
+    Remedy ways =
+        Remedy.of(repair(absent))
+            .then(
+                "\nor, to do without %s: %s"
+                    .formatted(absent.size() == 1 ? "it" : "one", commands.of(remove)));
     return Optional.of(
-        asCause(
-            new Finding(FindingKind.ETCD_DOWN, Severity.FAILURE, text, repair(absent)), absent));
+        asCause(new Finding(FindingKind.ETCD_DOWN, Severity.FAILURE, text, ways), absent));
   }
 
   /**

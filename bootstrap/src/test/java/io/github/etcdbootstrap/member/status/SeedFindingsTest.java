@@ -52,4 +52,11 @@ class SeedFindingsTest {
         .filteredOn(finding -> finding.toString().contains("x-k3s-m-2"))
         .hasSize(1);
   }
+
+  @Test
+  void aLineWithoutAMemberCanBeRemoved() {
+    cluster.members.remove(2);
+
+    assertThat(cluster.overview().findings().toString()).contains("host remove x-k3s-m-3");
+  }
 }

@@ -1,5 +1,6 @@
 package io.github.etcdbootstrap.owner.up.agent;
 
+import io.github.etcdbootstrap.core.k3s.K3sNode;
 import io.github.etcdbootstrap.core.message.CardAdvice;
 import io.github.etcdbootstrap.core.message.SilentMembers;
 import io.github.etcdbootstrap.core.port.ExitCode;
@@ -13,6 +14,7 @@ import io.github.etcdbootstrap.owner.up.step.FleetStep;
 import io.github.etcdbootstrap.owner.up.step.HostRole;
 import io.github.etcdbootstrap.owner.up.step.Subject;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -46,7 +48,31 @@ public record NameMissingAgents(UpContext context, List<Destination> typed) impl
     if (!names.isEmpty()) {
       context.view().say(advice(names));
     }
+    notJoined(fleet).forEach(name -> context.view().say(context.next().giveUp(name)));
     return Changes.found(fleet);
+  }
+
+  /** Returns the listed agents that have failed, and have no node. */
+  private List<String> notJoined(Fleet fleet) {
+    HostSurvey agents = fleet.survey(HostRole.AGENT);
+    List<Destination> failed = new ArrayList<>();
+    agents.missing().forEach(agent -> failed.add(agent.destination()));
+    agents.hosts().stream()
+        .filter(fleet::hasK3sFailed)
+        .forEach(host -> failed.add(host.destination()));
+    if (failed.isEmpty() || fleet.nodes().all().isEmpty()) {
+      return List.of();
+    }
+    return new AgentList(context.seed().folder())
+        .all().entrySet().stream()
+            .filter(
+                agent -> failed.stream().anyMatch(to -> to.host().equals(agent.getValue().host())))
+            .filter(
+                agent ->
+                    K3sNode.find(fleet.nodes().all(), agent.getKey(), agent.getValue().host())
+                        .isEmpty())
+            .map(Map.Entry::getKey)
+            .toList();
   }
 
   /**

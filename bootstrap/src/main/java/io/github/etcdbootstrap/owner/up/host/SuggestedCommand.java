@@ -74,6 +74,12 @@ public record SuggestedCommand(String seed, Optional<Job> job, List<String> unfi
     return first(restore, " --yes");
   }
 
+  /** Returns the way out for a host that the seed lists, but that has not joined. */
+  public String giveUp(String name) {
+    return "%s has not joined the cluster. To do without it:\n  %s"
+        .formatted(name, of(new Job.RemovalJob(name)));
+  }
+
   /** Returns the ways to bring silent members back. */
   public String remedies(SilentMembers silent, CardAdvice cards) {
     String again = again(Stream.of());

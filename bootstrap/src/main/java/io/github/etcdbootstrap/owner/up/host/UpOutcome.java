@@ -9,6 +9,7 @@ import io.github.etcdbootstrap.core.message.WaysBack;
 import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.port.ExitCode;
+import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.MessageText;
 import io.github.etcdbootstrap.core.port.Renumbering;
@@ -93,7 +94,11 @@ public record UpOutcome(
     if (moved.isPresent()) {
       return waysBack(moved.get(), next);
     }
-    String repair = repair(next, cards);
+    List<Member> notJoined = notJoined();
+    String repair = repair(next, cards, notJoined.isEmpty());
+    for (Member member : notJoined) {
+      repair += "\n" + next.giveUp(member.name().value());
+    }
     List<String> alive =
         missing.stream()
             .filter(HostSurvey.Missing::isAlive)
@@ -106,14 +111,39 @@ public record UpOutcome(
     return alive.isEmpty() ? repair : repair + "\n" + String.join("\n", alive);
   }
 
-  private String repair(SuggestedCommand next, CardAdvice cards) {
+  /** Returns the lines of cluster.yml whose Pis have failed, and that etcd does not list. */
+  private List<Member> notJoined() {
+    List<ReachedHost> working =
+        results.stream().filter(HostResult::succeeded).map(HostResult::host).toList();
+    ListedMembers listed;
+    try {
+      listed = ListedMembers.of(working);
+    } catch (HostFailure e) {
+      return List.of();
+    }
+    return members.stream()
+        .filter(member -> listed.areKnown() && !listed.has(member))
+        .filter(
+            member ->
+                working.stream().noneMatch(host -> member.name().matchesHostname(host.name())))
+        .toList();
+  }
+
+  /**
+   * @param haveAllJoined false if the lines of cluster.yml do not tell how many members may fail
+   */
+  private String repair(SuggestedCommand next, CardAdvice cards, boolean haveAllJoined) {
     Stream<Destination> unknown =
         missing.stream()
             .map(HostSurvey.Missing::destination)
             .filter(host -> members.stream().noneMatch(host::leadsTo));
     return silent()
         .filter(SilentMembers::hasMajority)
-        .map(off -> off.state() + "\n" + next.remedies(off, cards))
+        .map(
+            off ->
+                (haveAllJoined ? off.state() : off.silence() + ".")
+                    + "\n"
+                    + next.remedies(off, cards))
         .orElseGet(
             () ->
                 "Some hosts need attention, see above. Once that is fixed:\n  "
@@ -176,6 +206,9 @@ public record UpOutcome(
     Commands.Outcome sent = from.run(HostScript.ALERT.call("try").within(ALERT_TIMEOUT));
     if (sent.succeeded()) {
       view.say("A first message was sent: check that it has arrived");
+      results.stream()
+          .filter(HostResult::succeeded)
+          .forEach(end -> view.summary().done("set up alerts", end.host()));
     } else {
       view.say(
           from.problem(
