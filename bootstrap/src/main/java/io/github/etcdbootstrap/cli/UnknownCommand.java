@@ -23,6 +23,9 @@ record UnknownCommand(CommandSpec program, TypedLine line) {
 
   private static final Set<String> TO_TRY = Set.of("test", "try", "send");
 
+  private static final String UPGRADE =
+      "on your own machine, `etcd-bootstrap host update` updates Alpine, `etcd-bootstrap up --k3s --k3s-channel stable` upgrades K3s, and `etcd-bootstrap up --etcd VERSION` upgrades etcd";
+
   private static final String UNINSTALL =
       "on your own machine, `sh install.sh --uninstall` removes this program,"
           + " `etcd-bootstrap host remove HOST` takes one Pi out, and"
@@ -69,6 +72,8 @@ record UnknownCommand(CommandSpec program, TypedLine line) {
               + AlertState.TRY);
     } else if (line.words().equals(List.of("uninstall"))) {
       throw new BadInput(cause, UNINSTALL);
+    } else if (line.words().equals(List.of("upgrade"))) {
+      throw new BadInput(cause, UPGRADE);
     }
     Optional<Meaning> meaning = CommandSynonyms.ofPair(line.words()).or(this::ofFirstWord);
     if (meaning.isPresent()) {

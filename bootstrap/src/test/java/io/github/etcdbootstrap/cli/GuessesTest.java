@@ -133,6 +133,11 @@ class GuessesTest {
   }
 
   @Test
+  void upgradeGetsEachOfItsMeanings() {
+    assertThat(run("upgrade").err()).contains("host update", "--k3s-channel", "--etcd VERSION");
+  }
+
+  @Test
   void uninstallGetsEachOfItsMeanings() {
     assertThat(run("uninstall").err())
         .contains("install.sh --uninstall", "host remove HOST", "cluster destroy");

@@ -96,10 +96,18 @@ public record TypedHost(MemberName name, Optional<IpAddress> address, Optional<I
             "%s=%s: in %s %s has %s"
                 .formatted(
                     name, address.get(), other.file(), other.host().name(), other.host().address()),
-            "name that host alone, as `etcd-bootstrap card %s`, or change the file first"
-                .formatted(other.host().name()));
+            remedy(other.host(), typed));
       }
     }
     return typed;
+  }
+
+  private static String remedy(Member listed, Member typed) {
+    if (listed.name().equals(typed.name())) {
+      return "name that host alone, as `etcd-bootstrap card %s`, or change the file first"
+          .formatted(listed.name());
+    }
+    return "choose a free address of your network: etcd-bootstrap card %s=ADDRESS"
+        .formatted(typed.name());
   }
 }

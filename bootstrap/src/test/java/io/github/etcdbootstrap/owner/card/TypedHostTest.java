@@ -54,6 +54,7 @@ class TypedHostTest {
     "pi-4=192.168.7.22, in agents.yml pi-4 has 192.168.7.21",
     "pi-1=192.168.7.13, in cluster.yml pi-1 has 192.168.7.11",
     "pi-3=192.168.7.12, in cluster.yml pi-2 has 192.168.7.12",
+    "pi-3=192.168.7.12, etcd-bootstrap card pi-3=ADDRESS",
     "pi_3=192.168.7.13, is not a host name",
     "pi-3=192.168.7.333, not an IPv4 or IPv6 address",
     "pi-3=pi@192.168.7.13, is not a name with an address",

@@ -1,10 +1,13 @@
 package io.github.etcdbootstrap.owner.up.restore;
 
 import io.github.etcdbootstrap.core.model.ClusterSpec;
+import io.github.etcdbootstrap.core.model.Member;
+import io.github.etcdbootstrap.core.port.MessageText;
 import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.port.Voter;
 import io.github.etcdbootstrap.core.seed.MemberIdentity;
 import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.Job.RestoreJob;
@@ -24,9 +27,14 @@ import java.util.stream.Stream;
  * @param all the members that were not reached, with or without a line in cluster.yml
  * @param gone the members that the owner has named with `--lost`
  * @param reasons why they were not reached, where that is known
+ * @param locked why the members that are on cannot be used, such as a changed host key
  */
 record UnreachedMembers(
-    OldVoters voters, List<Voter> all, List<Voter> gone, Map<Voter, String> reasons) {
+    OldVoters voters,
+    List<Voter> all,
+    List<Voter> gone,
+    Map<Voter, String> reasons,
+    Map<Voter, Problem> locked) {
   /**
    * Finds the silent members. A member that answers is never gone, whatever was typed.
    *
@@ -46,12 +54,16 @@ record UnreachedMembers(
             voter ->
                 reasons.put(
                     voter, "it is not in cluster.yml, but deleting a line removes no member"));
+    Map<Voter, Problem> locked = new HashMap<>();
     for (HostSurvey.Missing host : survey.missing()) {
-      spec.members().stream()
-          .filter(host.destination()::leadsTo)
-          .forEach(member -> reasons.putIfAbsent(Voter.of(member), host.problem().cause()));
+      for (Member member : spec.members().stream().filter(host.destination()::leadsTo).toList()) {
+        reasons.putIfAbsent(Voter.of(member), host.problem().cause());
+        if (host.isAlive()) {
+          locked.put(Voter.of(member), host.problem());
+        }
+      }
     }
-    return new UnreachedMembers(voters, silent, gone, reasons);
+    return new UnreachedMembers(voters, silent, gone, reasons, locked);
   }
 
   static List<Voter> membersOn(ClusterSpec spec, List<ReachedHost> hosts) {
@@ -86,14 +98,17 @@ record UnreachedMembers(
 
   /** Returns a line for each silent member. */
   List<String> lines() {
-    return all.stream()
-        .map(
-            member ->
-                gone.contains(member)
-                    ? "%s is gone, so its data is not used.".formatted(member.name())
-                    : "%s does not answer, and may have newer data%s"
-                        .formatted(member.name(), reason(member)))
-        .toList();
+    return all.stream().map(this::line).toList();
+  }
+
+  private String line(Voter member) {
+    if (gone.contains(member)) {
+      return "%s is gone, so its data is not used.".formatted(member.name());
+    } else if (locked.containsKey(member)) {
+      return "%s is on, but cannot be used yet, and may have newer data%s\n%s"
+          .formatted(member.name(), reason(member), MessageText.toDo(locked.get(member).remedy()));
+    }
+    return "%s does not answer, and may have newer data%s".formatted(member.name(), reason(member));
   }
 
   private String reason(Voter member) {
@@ -111,6 +126,10 @@ record UnreachedMembers(
 
   /** Returns the advice that loses no data. */
   String switchOn() {
+    if (locked.keySet().containsAll(expected())) {
+      return "fix the login to %s as shown above, then run the same command again"
+          .formatted(expectedNames());
+    }
     return "switch on and connect %s, then run the same command again".formatted(expectedNames());
   }
 

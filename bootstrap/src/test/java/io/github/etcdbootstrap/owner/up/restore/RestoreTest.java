@@ -10,10 +10,13 @@ import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.NodeConfig;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.model.ModelPi;
 import io.github.etcdbootstrap.owner.up.seed.PreflightResult;
 import io.github.etcdbootstrap.owner.up.seed.SeedChanges;
 import io.github.etcdbootstrap.owner.up.seed.SeedSnapshots;
+import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
@@ -60,6 +63,20 @@ class RestoreTest extends RestoreDecisionFixture {
     assertThat(confirmed(NEWEST, survey(2), false)).as("another member is silent").isEmpty();
     gone.add(hasSurvivor ? "X-K3S-M-3" : "root@192.168.7.13");
     assertThat(confirmed(NEWEST, survey(2), false)).isPresent();
+  }
+
+  @Test
+  void aMemberWithAnotherHostKeyIsNotCalledSilent() {
+    saveMark();
+    Problem changed = new Problem("its host key has changed", "ssh-keygen -R 192.168.7.13");
+    Destination third = survey(2).missing().get(0).destination();
+    HostSurvey.Missing on = new HostSurvey.Missing(third, changed, false, false, false, true);
+
+    assertThat(confirmed(NEWEST, new HostSurvey(survey(2).hosts(), List.of(on)), true)).isEmpty();
+
+    assertThat(String.join("\n", said()))
+        .contains("do: ssh-keygen -R")
+        .doesNotContain("does not answer", "switch on");
   }
 
   @Test
