@@ -137,7 +137,7 @@ public abstract class FleetCommand extends Subcommand implements Callable<Intege
     }
     Progress view = here.view();
     warn(seed, view);
-    if (named.isEmpty()) {
+    if (named.isEmpty() && jobs().isEmpty()) {
       showPreparedHosts(prepared, seed, view);
     }
     return run(seed, destinations, work, here);

@@ -48,6 +48,9 @@ record ShowSummary(UpContext context, List<Job> jobs, Supplier<OverviewScreen> s
     UpOutcome outcome = context.outcome(fleet.survey(), fleet.results());
     CompletableFuture<List<String>> suggestions =
         HostTasks.start(() -> fleet.failures().isEmpty() ? suggestions(fleet) : List.of());
+    if (fleet.hasDone(jobs) && jobs.stream().anyMatch(Job.LockoutJob.class::isInstance)) {
+      fleet.hosts().forEach(host -> view.summary().done("locked out the stolen keys", host));
+    }
     boolean isUp = view.isTerminal() ? showStatus(fleet, outcome) : logMembers(fleet, outcome);
     view.summary().show(view::say);
     String restart =

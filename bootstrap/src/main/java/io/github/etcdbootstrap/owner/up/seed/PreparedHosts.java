@@ -37,7 +37,7 @@ public record PreparedHosts(UpSeed seed) {
         .filter(isAgent.negate())
         .map(
             host ->
-                "The card for %s is prepared. To add it as a member:\n  %s\nTo run only pods there:\n  %s"
+                "To add the prepared card of %s: %s\nOr to run only pods there: %s"
                     .formatted(
                         host.label(),
                         next.with(host.login()),

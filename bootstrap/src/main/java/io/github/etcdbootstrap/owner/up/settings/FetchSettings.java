@@ -251,13 +251,13 @@ public record FetchSettings(UpContext context) implements FleetStep {
     ReachedHost host = found.host();
     Summary.list(
             "%s: these are left out of your listed folders:".formatted(host.label()),
-            SettingsText.shortened(lines.stream().filter(FileCollector::isNoLoss).toList()))
+            SettingsText.fitted(lines.stream().filter(FileCollector::isNoLoss).toList()))
         .ifPresent(context.view()::say);
     lines.removeIf(FileCollector::isNoLoss);
     if (lines.isEmpty()) {
       return;
     }
-    List<String> shown = new ArrayList<>(SettingsText.shortened(lines));
+    List<String> shown = new ArrayList<>(SettingsText.fitted(lines));
     if (lines.stream().anyMatch(line -> line.endsWith(UnkeptChanges.NOT_LISTED))) {
       shown.add(
           "do: to keep a path, add it as a line to "

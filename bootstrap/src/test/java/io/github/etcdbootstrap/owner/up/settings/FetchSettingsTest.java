@@ -49,6 +49,10 @@ class FetchSettingsTest extends OnFolderPi {
     String said = owner.up();
 
     assertThat(lacking(said))
+        .contains("do: to keep a path, add it as a line to seed/pi-files")
+        .hasLineCount(10);
+    assertThat(owner.copy("current/not-kept"))
+        .content()
         .contains(
             "/etc/motd: it is not listed in pi-files",
             "/usr/share/data: it is not listed",
@@ -58,17 +62,16 @@ class FetchSettingsTest extends OnFolderPi {
             "/etc/network/interfaces: the network",
             "/usr/bin/own: it belongs to the system",
             "/etc/protocols: you have deleted it",
-            "/var/lib/etcd: this link to /mnt never comes back",
+            "/var/lib/etcd: this link to /mnt is never restored",
             "the account pi",
             "m-1.home in /etc/hosts: it names a member",
             "HTTP_PROXY in /etc/rancher/k3s/k3s.env: ",
             "the package nftables",
             "none in /etc/fstab",
             "your options for / in /etc/fstab",
-            "gpu_mem=16 in config.txt",
-            "do: to keep a path, add it as a line to seed/pi-files")
+            "gpu_mem=16 in config.txt")
         .doesNotContain("k3s-needs", "chrony", "awk", "arm_64bit", "registries", "K3S_TOKEN");
-    assertThat(owner.copy("current/not-kept")).content().contains("/etc/motd");
+
     assertThat(owner.up()).isEmpty();
     assertThat(owner.plan()).isEmpty();
     pi.shell("echo 1 >etc/exports");
