@@ -47,7 +47,7 @@ public final class Phrases {
   public static final String CHECK_THAT_IT_IS_ON = "check that it is on";
   public static final String CLOCK_SAYS = "clock says";
   public static final String CLOCK_WAS_WRONG = "the clock was wrong";
-  public static final String CLUSTER_CANNOT_BE_WRITTEN_TO = "the cluster cannot be written to";
+  public static final String CLUSTER_ACCEPTS_NO_WRITES = "the cluster accepts no writes";
   public static final String CLUSTER_IS_DOWN = "cluster is down";
   public static final String COMPLETED_INTERRUPTED_REPLACEMENT_OF =
       "completed the interrupted replacement of";
@@ -151,7 +151,7 @@ public final class Phrases {
   public static final String ITS_NODE_IS_READY = "its node is ready";
   public static final String ITS_PACKAGE_MIRROR_HAS_NO_JAVA = "its package mirror has no Java";
   public static final String ITS_PODS_CANNOT_BE_FROZEN = "its pods cannot be frozen";
-  public static final String IT_HAS_HAD_NONE_ON = "it has had none on";
+  public static final String HAS_NOT_BEEN_UPDATED_ON = "has not been updated on";
   public static final String IT_HAS_NOT_COME_BACK = "it has not come back after the restart";
   public static final String IT_HAS_NO_CHECKSUM = "it has no checksum";
   public static final String IT_IS_ALREADY_IN_USE = "it is already in use by another machine";

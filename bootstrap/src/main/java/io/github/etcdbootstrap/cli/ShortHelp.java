@@ -29,7 +29,7 @@ final class ShortHelp {
   static final Map<String, List<String>> GROUPS = new LinkedHashMap<>();
 
   static {
-    GROUPS.put("A new cluster", List.of("--cluster", "--etcd", "--install"));
+    GROUPS.put("The cluster", List.of("--cluster", "--etcd", "--install"));
     GROUPS.put(
         "K3s",
         List.of(
@@ -42,7 +42,7 @@ final class ShortHelp {
             "--k3s-extra-args",
             "--k3s-airgap",
             "--begin-empty"));
-    GROUPS.put("Before and on the bad day", List.of("--alert", "--alert-file", "--spare"));
+    GROUPS.put("Alerts and spare cards", List.of("--alert", "--alert-file", "--spare"));
     GROUPS.put("Each run", List.of("--plan", "--yes", "--wait"));
   }
 

@@ -70,7 +70,7 @@ class SmallRestartHostsTest {
     Result run = cluster.run(1).expect(FAILED);
 
     assertThat(run.out()).contains(TUNED);
-    assertThat(run.err()).contains(Phrases.CLUSTER_CANNOT_BE_WRITTEN_TO + ": 1 of 2 members up");
+    assertThat(run.err()).contains(Phrases.CLUSTER_ACCEPTS_NO_WRITES + ": 1 of 2 members up");
     assertThat(cluster.etcdPid(1)).isNotEmpty().isNotEqualTo(before);
     cluster.hosts.exec(2, "rc-service", "etcd", "start").expect(0);
     cluster.awaitHealthy(1, 2);

@@ -145,7 +145,8 @@ class UpdateHostsTest {
     laptop.onTerminal("no", "up", "--update").expect(0);
     assertThat(kernels()).isEqualTo(all("6.1-rpi"));
     assertThat(laptop.run("status").expect(0).out())
-        .containsPattern(Phrases.IT_HAS_HAD_NONE_ON + " .*" + TestHosts.name(AGENT) + " since ");
+        .containsPattern(
+            Phrases.HAS_NOT_BEEN_UPDATED_ON + " .*" + TestHosts.name(AGENT) + " since ");
 
     WriteLoad.Acknowledged written;
     WriteLoad.Acknowledged byKubectl;

@@ -59,7 +59,9 @@ public record UpdateReminder(List<SystemNote> notes, LocalDate today, OwnersComm
 
   private Optional<Finding> outdated() {
     List<String> names = names(note -> note.state() == SystemNote.State.OUTDATED);
-    String text = "%s runs older programs than are installed".formatted(String.join(", ", names));
+    String text =
+        "%s %s a restart to use the updated packages"
+            .formatted(Enumeration.and(names), names.size() == 1 ? "needs" : "need");
     return names.isEmpty()
         ? Optional.empty()
         : Optional.of(Finding.note(text, commands.of(ReaderRemedy.UPDATE_ALPINE)));
@@ -80,8 +82,7 @@ public record UpdateReminder(List<SystemNote> notes, LocalDate today, OwnersComm
         .max(Comparator.naturalOrder())
         .map(
             day ->
-                "Alpine lacks updates: it has had none on %s since %s"
-                    .formatted(Enumeration.and(names), day))
+                "Alpine has not been updated on %s since %s".formatted(Enumeration.and(names), day))
         .map(
             text ->
                 new Finding(

@@ -208,7 +208,7 @@ public final class RestoreCommand extends MemberCommand implements Callable<Inte
     }
     return newer
             .map(
-                "While it is the only member, a power cut can lose writes. A newer etcd %s\n"
+                "While it is the only member, a power cut can lose writes. Note that etcd %s\n"
                     ::formatted)
             .orElse("")
         + (config.others().isEmpty() ? "" : others.formatted(MemberConsole.names(config.others())))

@@ -112,9 +112,9 @@ public record Outage(
 
   public String words() {
     if (renumbering.isEmpty() && unresolved.areAny()) {
-      return "the cluster cannot be written to: " + unresolved.cause();
+      return "the cluster accepts no writes: " + unresolved.cause();
     }
-    return "the cluster cannot be written to: "
+    return "the cluster accepts no writes: "
         + (renumbering.isPresent() ? Renumbering.CAUSE : count());
   }
 
@@ -123,7 +123,7 @@ public record Outage(
     faults.forEach(fault -> silent.add(fault.peer().name() + " (" + fault.peer().address() + ")"));
     unlisted.forEach(member -> silent.add(member.name() + " (not in cluster.yml)"));
     neverStarted.forEach(member -> silent.add(member.label() + " (added, and never started)"));
-    return "%d of %d members up, silent: %s"
+    return "%d of %d members up; no answer from %s"
         .formatted(
             members - faults.size() - unlisted.size(),
             members + neverStarted.size(),

@@ -192,7 +192,7 @@ public record ImageSession(
                 .flatMap(self -> configs.of(self, wrongs));
     FilesForUp.warning(seed).ifPresent(warnings::add);
     configs.leftOut().ifPresent(warnings::add);
-    configs.versionNotes().summary().ifPresent(words -> warnings.add("a newer etcd " + words));
+    configs.versionNotes().summary().ifPresent(words -> warnings.add("etcd " + words));
     return config;
   }
 

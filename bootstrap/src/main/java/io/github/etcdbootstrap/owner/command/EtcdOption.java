@@ -21,7 +21,7 @@ final class EtcdOption {
   @Option(
       names = "--etcd",
       paramLabel = "VERSION",
-      description = "The version of etcd; 3.6 is its newest known one.")
+      description = "Install or upgrade etcd; 3.6 is the newest 3.6.x.")
   private Optional<String> version = Optional.empty();
 
   /** Returns the inventory with the chosen version, if there is one. */

@@ -35,7 +35,7 @@ final class K3sOptions {
   @Option(
       names = "--k3s-channel",
       paramLabel = "CHANNEL",
-      description = "Or to the newest of stable, latest or v1.34.")
+      description = "Take the version from stable, latest or v1.34.")
   private Optional<String> channel = Optional.empty();
 
   @Option(

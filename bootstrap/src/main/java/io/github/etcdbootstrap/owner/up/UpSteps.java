@@ -269,7 +269,7 @@ record UpSteps(
             Subject.K3S_SERVERS, "checking registries.yaml", new ShareRegistries(context, MEMBER)),
         Stage.of(
                 Subject.K3S_SERVERS,
-                "changing K3s",
+                "setting up K3s",
                 new UpgradeK3s(context, k3s(), upgradeAgents),
                 new ChangeK3sOptions(context, k3s()),
                 new InstallK3s(

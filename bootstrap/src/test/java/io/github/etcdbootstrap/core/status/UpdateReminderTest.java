@@ -26,12 +26,13 @@ class UpdateReminderTest {
     assertThat(words("2026-12-01 current")).isEmpty();
     assertThat(words("2026-11-30 current"))
         .isEqualTo(
-            "note: Alpine lacks updates: "
-                + Phrases.IT_HAS_HAD_NONE_ON
+            "note: Alpine "
+                + Phrases.HAS_NOT_BEEN_UPDATED_ON
                 + " pi since 2026-11-30\n  do: etcd-bootstrap host update");
-    assertThat(words("2026-10-31 current")).startsWith("warning: Alpine lacks updates");
+    assertThat(words("2026-10-31 current"))
+        .startsWith("warning: Alpine " + Phrases.HAS_NOT_BEEN_UPDATED_ON);
     assertThat(words("2026-12-30 outdated"))
-        .startsWith("note: pi runs older programs than are installed\n");
+        .startsWith("note: pi needs a restart to use the updated packages\n");
     assertThat(words("2026-12-30 updating 3.23"))
         .isEqualTo("warning: An update or restart was interrupted on pi\n  do: etcd-bootstrap up");
     assertThat(words("2026-12-30 awaiting-card"))

@@ -21,12 +21,14 @@ import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.LocalMember.OwnHealth;
 import io.github.etcdbootstrap.core.port.Seed;
+import io.github.etcdbootstrap.core.text.NetworkErrors;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.member.command.FakeSessions.Ran;
 import io.github.etcdbootstrap.member.plan.ExampleCluster;
 import io.github.etcdbootstrap.member.plan.FakeCluster;
 import io.github.etcdbootstrap.member.plan.FakeEtcd;
 import io.github.etcdbootstrap.member.plan.FakeWorld;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -282,7 +284,7 @@ class ApplyCommandTest {
     assertThat(ran.out()).doesNotContain(Phrases.ON_THE_NEXT);
     assertThat(ran.err())
         .contains(
-            "error: the cluster cannot be written to: 1 of 3 members up, silent: x-k3s-m-2"
+            "error: the cluster accepts no writes: 1 of 3 members up; no answer from x-k3s-m-2"
                 + " (192.168.7.12), x-k3s-m-3 (192.168.7.13)\n",
             "  do: check power, cable, address and card of x-k3s-m-2, x-k3s-m-3; then run")
         .doesNotContain("/var/log/etcd/etcd.log");
@@ -296,6 +298,7 @@ class ApplyCommandTest {
     "SILENT, no connection: No route to host, do: let TCP ports 2379 and 2380",
     "SILENT, no connection: Connection refused, a firewall rejects the port",
     "UNREADABLE, TLS: PKIX path validation failed: validity check failed, do: run etcd-bootstrap on x-k3s-m-2",
+    "UNREADABLE, Unsupported or unrecognized SSL message, A cluster without TLS",
     "UNREADABLE, TLS: Received fatal alert: bad_certificate, do: check `date`"
   })
   void pisThatAreOnNeedNoRestore(PeerPage.Answer answer, String seen, String advice) {
@@ -305,13 +308,15 @@ class ApplyCommandTest {
     for (Member other : sessions.world.config.others()) {
       sessions.world.host.neighbours.add(other.address());
       sessions.world.cluster.pages.put(
-          other, () -> new PeerPage(other, answer, Optional.empty(), seen));
+          other, () -> PeerPage.failed(other, answer, new IOException(seen)));
     }
 
     Ran ran = sessions.run();
 
     assertThat(ran.exit()).isOne();
-    assertThat(ran.err()).contains("port 2380: " + seen, advice).doesNotContain("restore");
+    assertThat(ran.err())
+        .contains("port 2380: " + NetworkErrors.inPlainWords(seen), advice)
+        .doesNotContain("restore");
   }
 
   @ParameterizedTest

@@ -145,8 +145,8 @@ class HealthCheckTest {
     assertThat(world.clock.sinceStart()).isLessThan(Duration.ofSeconds(20));
     assertThat(Outage.look(world.world(), world.config, List.of()).orElseThrow().words())
         .isEqualTo(
-            Phrases.CLUSTER_CANNOT_BE_WRITTEN_TO
-                + ": 2 of 4 members up, silent: x-k3s-m-3 (192.168.7.13),"
+            Phrases.CLUSTER_ACCEPTS_NO_WRITES
+                + ": 2 of 4 members up; no answer from x-k3s-m-3 (192.168.7.13),"
                 + " https://192.168.7.14:2380 (added, and never started)");
   }
 

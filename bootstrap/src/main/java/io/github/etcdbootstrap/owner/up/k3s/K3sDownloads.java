@@ -65,9 +65,12 @@ public record K3sDownloads(Progress progress) {
     Optional<K3sVersion> version = K3sVersion.read(release);
     if (version.isEmpty()) {
       String usualRemedy = remedyFor(answer);
+      boolean isBareHttpError = answer.exit() == HTTP_ERROR && answer.err().isEmpty();
+      String reason =
+          isBareHttpError ? "HTTP error" : SafeText.text(answer.reason(), LONGEST_REASON);
       throw new HostFailure(
           "%s cannot find the newest K3s of the channel %s: %s"
-              .formatted(host.label(), channel, SafeText.text(answer.reason(), LONGEST_REASON)),
+              .formatted(host.label(), channel, reason),
           KnownReasons.remedy(answer.reason()).orElse(usualRemedy)
               + "; or name a version: --k3s-version; or install it without Internet: --k3s-airgap FOLDER");
     }

@@ -247,7 +247,7 @@ final class FileCollector {
     if (!PathRules.isStorableText(target)) {
       refused.put(path, ODD_NAME);
     } else if (forbidden.isPresent()) {
-      refused.put(path, "it leads to " + forbidden.get() + ", which never comes back");
+      refused.put(path, "it leads to " + forbidden.get() + ", which is never restored");
     } else if (end.isEmpty()) {
       refused.put(path, "it leads to " + tree.real(path) + ", which is not there");
     } else if (seen.size() > MOST_NODES) {

@@ -116,7 +116,7 @@ final class FileRestorer {
     if (disk.isPresent()) {
       card.note(name, TargetCard.Fate.PENDING, "it needs " + disk.get());
     } else if (!rules.mayKeep(here.path()) || node.isLink() && !mayLeadTo(here)) {
-      card.note(name, TargetCard.Fate.FAILED, "a link leads to what never comes back");
+      card.note(name, TargetCard.Fate.FAILED, "a link leads to what is never restored");
     } else if (now.way(here.path()).stream().anyMatch(unreadable::contains)) {
       card.note(name, TargetCard.Fate.PENDING, FileCollector.UNREADABLE);
     } else if (missing.isPresent()) {

@@ -95,7 +95,7 @@ final class LeftOut {
     for (FileNode node : tree.nodes()) {
       String path = node.path();
       if (!PathRules.PLAIN.mayKeep(path)) {
-        reasons.put(path, "it never comes back");
+        reasons.put(path, "it is never restored");
       } else if (node.isFile() && ids.stream().anyMatch(tree.text(path).orElse("")::contains)) {
         reasons.put(path, "it names a partition of the old card");
       } else if (!node.isFolder()

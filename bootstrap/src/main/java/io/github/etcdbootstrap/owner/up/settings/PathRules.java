@@ -79,12 +79,12 @@ record PathRules(Map<String, String> aliases) {
         "(boot|bin|sbin|lib|usr/(bin|sbin|lib))",
         "etc/(fstab|mtab|inittab|rc[.]conf|runlevels|mkinitfs|crypttab|alpine-release|os-release|apk/(world|repositories|arch|cache|keys/alpine-devel.*))"),
     LOGINS(
-        "accounts and logins never come back",
+        "accounts and logins are never restored",
         "etc/((passwd|shadow|group|gshadow)-?|doas[.].*|sudoers.*|pam[.]d|security|ssh|dropbear)",
         "etc/(conf|init)[.]d/(sshd|dropbear)",
         "(.*/)?authorized_keys2?"),
     NETWORK(
-        "the network and its firewall never come back",
+        "the network and its firewall are never restored",
         "etc/(hostname|hosts|resolv[.]conf|network|udhcpc|dhcpcd[.]conf|wpa_supplicant|iwd|NetworkManager|iptables|nftables.*|ufw|awall|keepalived)",
         "etc/(conf|init)[.]d/(networking|ip6?tables|nftables|wpa_supplicant|keepalived)");
 

@@ -199,14 +199,15 @@ public record RestoreSettings(UpContext context, HostRole role) implements Fleet
     Map<String, List<String>> lists = new LinkedHashMap<>();
     lists.put("%s: %s are back:".formatted(name, settings), card.back());
     lists.put("%s: the new card has its own, which stay:".formatted(name), card.own());
-    lists.put("warning: %s: these settings are not back yet:".formatted(name), card.pendingLines());
+    lists.put(
+        "warning: %s: these settings are not restored yet:".formatted(name), card.pendingLines());
     lists.replaceAll((title, lines) -> lines.stream().map(SettingsText::safe).toList());
     lists.forEach(this::list);
     if (!card.pending().isEmpty()) {
       view.say(MessageText.toDo(tryAgain(host)));
     }
     List<String> lost = card.lost();
-    lists.put("%s: these settings are not back:".formatted(name), lost);
+    lists.put("%s: these settings were not restored:".formatted(name), lost);
     StringBuilder whole = new StringBuilder();
     lists.forEach(
         (title, lines) ->
@@ -214,7 +215,8 @@ public record RestoreSettings(UpContext context, HostRole role) implements Fleet
     String place = folder(host).saveReport(file, whole.toString());
     if (!lost.isEmpty()) {
       view.say(
-          "warning: %s: some settings are not back; all are named in %s".formatted(name, place));
+          "warning: %s: some settings were not restored; they are listed in %s"
+              .formatted(name, place));
     } else if (lists.values().stream()
         .anyMatch(lines -> SettingsText.fitted(lines).size() < lines.size())) {
       view.say("The whole list is in " + place);

@@ -99,7 +99,7 @@ final class UnkeptChanges {
             link ->
                 unkept.put(
                     link.path(),
-                    "this link to %s never comes back; a line in %s with the option bind would"
+                    "this link to %s is never restored; a line in %s with the option bind would"
                         .formatted(tree.real(link.path()), FstabLine.FILE)));
   }
 

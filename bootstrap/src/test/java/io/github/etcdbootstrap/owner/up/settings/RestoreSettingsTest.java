@@ -241,7 +241,7 @@ class RestoreSettingsTest extends OnFolderPi {
     pi.insertNewCard();
     pi.shell("ln -s /etc/ssh opt/own");
 
-    assertThat(owner.up()).contains("/opt/own/sshd_config: a link leads to what never comes back");
+    assertThat(owner.up()).contains("/opt/own/sshd_config: a link leads to what is never restored");
     assertThat(pi.path("etc/ssh/sshd_config")).doesNotExist();
   }
 
