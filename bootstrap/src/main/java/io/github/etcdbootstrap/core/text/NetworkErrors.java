@@ -33,7 +33,12 @@ public final class NetworkErrors {
   public static String inPlainWords(String message) {
     return TlsFault.in(message)
         .map(TlsFault::words)
-        .orElseGet(() -> CLASS_NAME.matcher(message).replaceAll(""));
+        .orElseGet(
+            () ->
+                CLASS_NAME
+                    .matcher(message)
+                    .replaceAll("")
+                    .replaceFirst("\\s*Channel Pipeline: .*", ""));
   }
 
   /**

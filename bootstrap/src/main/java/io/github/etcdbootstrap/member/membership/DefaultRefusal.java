@@ -13,7 +13,6 @@ import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.Shell;
-import io.github.etcdbootstrap.core.text.TlsFault;
 import io.github.etcdbootstrap.member.facts.Facts;
 import io.github.etcdbootstrap.member.facts.Facts.Data;
 import io.github.etcdbootstrap.member.facts.Voters;
@@ -322,9 +321,7 @@ record DefaultRefusal(Facts facts, NodeConfig config) implements Evidence {
   }
 
   private Refusal ofUnknownCluster() {
-    if (facts.peers().filter(peers -> peers.own().has(TlsFault.NO_TLS)).isPresent()) {
-      return withoutTls();
-    }
+
     List<PeerPage> up = pages().filter(p -> p.answer() == PeerPage.Answer.FORMED).toList();
     if (Voters.of(config, up.stream()).quorum().isReachedBy(up.size())) {
       // The peers' pages are read with this host's own certificate, but the list with client.pem.
@@ -347,31 +344,5 @@ record DefaultRefusal(Facts facts, NodeConfig config) implements Evidence {
         "then run again",
         IF_WITHOUT_TLS,
         giveUp());
-  }
-
-  /** A snapshot carries the data into a new cluster. The old data stays on each card. */
-  private Refusal withoutTls() {
-    String snapshot = "/root/without-tls.db";
-    String save =
-        "etcdctl --endpoints http://%s:2379 snapshot save %s"
-            .formatted(config.self().address().inUrl(), snapshot);
-    String setAside = "rc-service etcd stop; " + new DisasterRecovery(facts, config).giveUpData();
-    List<String> others = config.others().stream().map(member -> member.name().value()).toList();
-    List<CharSequence> steps = new ArrayList<>();
-    steps.add(
-        Remedy.here(
-            "to move its data into a new cluster, stop its clients, such as K3s; then here: ",
-            save));
-    steps.add(Remedy.here("once that is saved, on each Pi: ", setAside));
-    steps.add(
-        Remedy.on(
-            config.self().name().value(),
-            "then here: ",
-            DisasterRecovery.restore(" " + snapshot, others)));
-    if (!others.isEmpty()) {
-      steps.add("then run etcd-bootstrap on " + String.join(", ", others));
-    }
-    return Refusal.stands(
-        "this cluster does not use TLS, so it cannot be taken over", describePeers(), steps);
   }
 }

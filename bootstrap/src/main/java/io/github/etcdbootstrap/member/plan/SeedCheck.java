@@ -31,6 +31,13 @@ record SeedCheck(World world, NodeConfig config, Facts facts) {
         || facts.options().leave()) {
       return plan;
     }
+    // The rules of membership take such an etcd for another cluster, or for one without a quorum.
+    ClusterWithoutTls plain = new ClusterWithoutTls(facts, config);
+    boolean isRefusedAsUnknown =
+        plan.refusal().isPresent() && plan.row().filter(row -> row > 1).isPresent();
+    if (isRefusedAsUnknown && plain.runsHere()) {
+      return plan.refusedInstead(plain.refusal());
+    }
     Optional<Refusal> refusal =
         plan.refusal().isPresent() ? otherAuthority(plan) : mistypedAddress();
     return refusal.map(plan::refusedInstead).orElse(plan);

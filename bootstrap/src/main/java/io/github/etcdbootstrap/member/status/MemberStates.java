@@ -12,6 +12,7 @@ import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.status.PiReading;
 import io.github.etcdbootstrap.core.text.NetworkErrors;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.TlsFault;
 import io.github.etcdbootstrap.member.facts.PeerFault;
 import io.github.etcdbootstrap.member.facts.UnresolvedNames;
 import io.github.etcdbootstrap.member.plan.Session;
@@ -29,12 +30,14 @@ import java.util.function.Predicate;
  * @param forbidden why etcd refuses its clients, if it does
  * @param conflict what to do about two clusters, if there are two
  * @param unresolved only looked up if a member has no leader
+ * @param withoutTls the silent members whose peer ports answer without TLS
  */
 public record MemberStates(
     List<MemberStatus> all,
     Optional<Problem> forbidden,
     Optional<Refusal> conflict,
-    UnresolvedNames unresolved) {
+    UnresolvedNames unresolved,
+    List<Member> withoutTls) {
   public static MemberStates read(Session session) {
     MemberStates answers =
         of(session.statuses(session.world().display()::statuses)).withPeerPorts(session);
@@ -45,7 +48,8 @@ public record MemberStates(
         forbidden.isEmpty()
             ? answers.all
             : answers.all.stream().map(status -> status.withError("refuses client.pem")).toList();
-    return new MemberStates(all, forbidden, session.twoClusters(all), answers.lookUpNames(session));
+    return new MemberStates(
+        all, forbidden, session.twoClusters(all), answers.lookUpNames(session), answers.withoutTls);
   }
 
   UnresolvedNames lookUpNames(Session session) {
@@ -61,7 +65,8 @@ public record MemberStates(
 
   /** Returns the members' answers without further checks, which take seconds if one is silent. */
   static MemberStates of(List<MemberStatus> all) {
-    return new MemberStates(all, Optional.empty(), Optional.empty(), UnresolvedNames.NONE);
+    return new MemberStates(
+        all, Optional.empty(), Optional.empty(), UnresolvedNames.NONE, List.of());
   }
 
   /**
@@ -97,13 +102,16 @@ public record MemberStates(
             .toList();
     boolean isLeaderKnown = all.stream().anyMatch(MemberStatus::hasLeader);
     MemberStates states = this;
-    for (PeerPage page : cluster.pages(switchedOn)) {
+    List<PeerPage> pages = cluster.pages(switchedOn);
+    for (PeerPage page : pages) {
       if (!PeerFault.isRefusal(page.reason())) {
         Contact found = page.readable() && !isLeaderKnown ? Contact.NO_LEADER : Contact.HOST_ONLY;
         states = states.with(status -> status.isAt(page.peer().address()), found);
       }
     }
-    return states;
+    List<Member> plain =
+        pages.stream().filter(page -> page.has(TlsFault.NO_TLS)).map(PeerPage::peer).toList();
+    return new MemberStates(states.all, forbidden, conflict, unresolved, plain);
   }
 
   /** Takes a Pi's word for it that its silent etcd runs, and only lacks a leader. */
@@ -130,7 +138,7 @@ public record MemberStates(
                 ? status.with(
                     found, found == Contact.NO_LEADER ? List.of("has no leader") : status.errors())
                 : status);
-    return new MemberStates(corrected, forbidden, conflict, unresolved);
+    return new MemberStates(corrected, forbidden, conflict, unresolved, withoutTls);
   }
 
   List<MemberStatus> voters() {

@@ -9,6 +9,7 @@ import io.github.etcdbootstrap.core.port.SeedComparison;
 import io.github.etcdbootstrap.core.status.Finding;
 import io.github.etcdbootstrap.core.status.Finding.Severity;
 import io.github.etcdbootstrap.core.status.FindingKind;
+import io.github.etcdbootstrap.core.text.Enumeration;
 import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.member.plan.Session;
 import java.util.List;
@@ -59,6 +60,21 @@ record SeedFindings(
     }
     return Optional.of(
         new Finding(FindingKind.UNREAD, Severity.UNKNOWN, difference.reason(), ways));
+  }
+
+  /** Returns the only finding if no member answers, since their etcd does not use TLS. */
+  Optional<Finding> withoutTls() {
+    if (members.withoutTls().isEmpty() || members.isAnyAnswering()) {
+      return Optional.empty();
+    }
+    List<String> names =
+        members.withoutTls().stream().map(member -> member.name().value()).toList();
+    return Optional.of(
+        new Finding(
+            FindingKind.UNREAD,
+            Severity.UNKNOWN,
+            "etcd on %s does not use TLS, so it cannot be asked".formatted(Enumeration.and(names)),
+            "see \"A cluster without TLS\" in docs/each-pi.md"));
   }
 
   /** Puts a wrong address in the place of its effects. */

@@ -154,7 +154,9 @@ public final class StatusWatch {
           boolean isOld = last.value.vitals().isPresent() && isOlder(last, OLDEST_VITALS);
           present.put(name, isOld ? PiReading.SILENT : last.value);
         });
-    MemberStates states = new MemberStates(members.value.all(), forbidden, conflict, unresolved);
+    MemberStates states =
+        new MemberStates(
+            members.value.all(), forbidden, conflict, unresolved, members.value.withoutTls());
     try {
       StatusReader reader = readers.get();
       Optional<ClusterRecords> fresh =

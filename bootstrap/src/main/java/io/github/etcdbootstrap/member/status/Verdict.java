@@ -75,10 +75,10 @@ final class Verdict {
     facts.addAll(others.facts());
     facts.add(certificates.fact());
     SeedFindings seed = new SeedFindings(session, answers.members(), pis, commands);
-    Optional<Finding> otherCa = seed.otherAuthority();
-    if (otherCa.isPresent() || isCutOff()) {
+    Optional<Finding> misfit = seed.otherAuthority().or(seed::withoutTls);
+    if (misfit.isPresent() || isCutOff()) {
       return new Overview(
-          "", Optional.empty(), unknownRows(), facts, List.of(otherCa.orElseGet(this::cutOff)));
+          "", Optional.empty(), unknownRows(), facts, List.of(misfit.orElseGet(this::cutOff)));
     }
     Impact impact = new Impact(pis, answers.members());
     // Of findings that are equally grave the first is the verdict, so causes come before their

@@ -448,4 +448,31 @@ class ApplyCommandTest {
     new FakeEtcd().runsOn(world);
     return new FakeSessions(world, root);
   }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aClusterWithoutTlsGetsTheWayThatKeepsItsData(boolean hasBirth) {
+    FakeSessions sessions = on(3);
+    FakeWorld world = sessions.world;
+    if (hasBirth) {
+      world.seed.files.put(Birth.FILE, ExampleCluster.BIRTH.toContent());
+    }
+    world.writeLog();
+    world.host.pids = List.of(812L);
+    IOException plain = new IOException("Unsupported or unrecognized SSL message");
+    for (Member member : world.config.members()) {
+      world.cluster.pages.put(
+          member, () -> PeerPage.failed(member, PeerPage.Answer.UNREADABLE, plain));
+    }
+
+    Ran ran = sessions.run();
+
+    assertThat(ran.exit()).isEqualTo(4);
+    assertThat(ran.err())
+        .containsSubsequence(
+            "refused: this cluster does not use TLS",
+            "snapshot save",
+            "rc-service etcd stop",
+            "--lost x-k3s-m-3");
+  }
 }

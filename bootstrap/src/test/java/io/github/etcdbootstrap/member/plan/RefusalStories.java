@@ -245,10 +245,6 @@ final class RefusalStories {
                 .page(2, MemberLists.FOREIGN)
                 .page(3, MemberLists.FOREIGN)),
         new Story(
-            "row-17-cluster-without-tls",
-            "A cluster that was made by hand runs here, without TLS.",
-            aBareHost().data(Data.Kind.UNKNOWN).service(Status.STARTED, 812).withoutTls()),
-        new Story(
             "row-17-birth-lost",
             "The member runs, but its birth is missing in the seed.",
             aHealthyMember().withoutBirth().data(Data.Kind.UNKNOWN).silentPeers()),

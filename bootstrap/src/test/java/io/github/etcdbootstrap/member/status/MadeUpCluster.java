@@ -51,6 +51,7 @@ final class MadeUpCluster {
   final List<SystemNote> systems = new ArrayList<>();
   final List<DiskWarning> disks = new ArrayList<>();
   final List<VolumeStatus.Finding> ofVolumes = new ArrayList<>();
+  final List<Member> withoutTls = new ArrayList<>();
   final FakeWorld world;
   Optional<Problem> forbidden = Optional.empty();
   UnresolvedNames unresolved = UnresolvedNames.NONE;
@@ -168,7 +169,8 @@ final class MadeUpCluster {
             systems,
             new VolumeStatus(List.of(photos), ofVolumes, 0, now));
 
-    MemberStates states = new MemberStates(members, forbidden, Optional.empty(), unresolved);
+    MemberStates states =
+        new MemberStates(members, forbidden, Optional.empty(), unresolved, withoutTls);
     return new Answers(
         states,
         Optional.of(records).filter(any -> hasRecords && states.hasMajority()),

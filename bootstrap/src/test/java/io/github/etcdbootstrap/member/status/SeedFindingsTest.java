@@ -59,4 +59,15 @@ class SeedFindingsTest {
 
     assertThat(cluster.overview().findings().toString()).contains("host remove x-k3s-m-3");
   }
+
+  @Test
+  void anEtcdWithoutTlsIsNotCalledDown() {
+    List.of(1, 2, 3).forEach(cluster::stopEtcd);
+    cluster.withoutTls.addAll(cluster.world.config.members());
+
+    assertThat(cluster.overview().findings())
+        .singleElement()
+        .asString()
+        .contains("does not use TLS");
+  }
 }
