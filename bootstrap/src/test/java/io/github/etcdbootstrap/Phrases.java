@@ -105,7 +105,7 @@ public final class Phrases {
   public static final String HOST_KEY_WAS_REVOKED = "its host key was revoked by a lockout";
   public static final String HOW_THIS_CLUSTER_WAS_BORN = "How this cluster was born";
   public static final String IDENTITY_OF_CLUSTER = "identity of cluster";
-  public static final String IF_CLOCK_IS_WRONG = "if the clock is wrong, set it instead";
+  public static final String IF_CLOCK_IS_WRONG = "if the clock is wrong, set it";
   public static final String IF_ONLY_POWER_OR_NETWORK_FAILED =
       "If only power or network failed, or an address has changed, fix that, then run";
   public static final String INCOMPATIBLE_KEY_USAGE = "incompatible key usage";

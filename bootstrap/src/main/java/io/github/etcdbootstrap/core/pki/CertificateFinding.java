@@ -46,7 +46,7 @@ record CertificateFinding(Kind kind, String file, Problem problem) {
       return List.of(of(Kind.EXPIRED, link.file(), bounds, remedy));
     } else if (now.isAfter(to.minus(Certificates.NOTICE))) {
       String text =
-          "expires on %s, in %d days, so each host needs a run with a new one: renew it with cfssl, or %s"
+          "expires on %s, in %d days: renew it before the next run on each host, with cfssl or %s"
               .formatted(TimeFormat.day(to), Duration.between(now, to).toDays(), renew);
       return List.of(of(Kind.EXPIRES_SOON, link.file(), text, ""));
     }

@@ -73,7 +73,6 @@ record SharedNode(KnownPi pi, KnownPi holder) {
 
   /** Returns the end of the note that a Pi has no node. */
   String suspicion() {
-    return ", unless it is also called %s, and shares the node of %s"
-        .formatted(name(), holder.name());
+    return ". Any other server called %s shares the node of %s".formatted(name(), holder.name());
   }
 }

@@ -126,7 +126,8 @@ class IssuanceTest {
         .singleElement()
         .extracting(Problem::remedy)
         .asString()
-        .startsWith("create a new key too: etcd-bootstrap certs renew --new-keys");
+        .startsWith(
+            "create a new key too, with cfssl or on your own machine: etcd-bootstrap certs renew --new-keys");
 
     issuance().renew(SPEC, profiles(), true);
     assertThat(problems()).isEmpty();

@@ -51,8 +51,13 @@ class NetworkNeedsTest {
   }
 
   private ServerNeeds needs(String arguments) {
-    PlannedOptions options = PlannedOptions.of("curl https://get.k3s.io | sh -s - server" + arguments, new ServerSettings(host), nodes);
-    return new ServerNeeds(host, options, new NodeName(host.identity(), ExampleCluster.config(), options, nodes));
+    PlannedOptions options =
+        PlannedOptions.of(
+            "curl https://get.k3s.io | sh -s - server" + arguments,
+            new ServerSettings(host),
+            nodes);
+    return new ServerNeeds(
+        host, options, new NodeName(host.identity(), ExampleCluster.config(), options, nodes));
   }
 
   private List<String> causes(String arguments) {

@@ -157,6 +157,6 @@ class K3sVerdictTest {
         .doesNotContain("K3s is down");
 
     cluster.readings.remove("x-k3s-m-1");
-    assertThat(screen()).contains("unless it is also called localhost");
+    assertThat(screen()).contains("Any other server called localhost shares");
   }
 }
