@@ -1,10 +1,5 @@
 package io.github.etcdbootstrap.core.status;
 
-import io.github.etcdbootstrap.core.k3s.ConfigFiles;
-import io.github.etcdbootstrap.core.model.Content;
-import io.github.etcdbootstrap.core.model.HostPath;
-import io.github.etcdbootstrap.core.text.Parse;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -28,16 +23,6 @@ public record K3sVitals(Vitals vitals) {
   /** Returns the host name, which is that of its node unless an option names another. */
   public Optional<String> hostname() {
     return vitals.texts(VitalsKey.HOSTNAME).findFirst();
-  }
-
-  /**
-   * Returns the value of the option `node-name`. Files that cannot be read have a finding of their
-   * own.
-   */
-  public Optional<String> nodeName() {
-    Map<HostPath, Content> files = Parse.of(ConfigFiles::decode, encodedFiles()).orElse(Map.of());
-    return Parse.unlessBad(() -> new ConfigFiles(files))
-        .flatMap(settings -> settings.value("node-name", arguments().toList()));
   }
 
   public Stream<String> serverTokens() {

@@ -1,12 +1,17 @@
 package io.github.etcdbootstrap.member.status;
 
+import io.github.etcdbootstrap.core.k3s.ConfigFiles;
+import io.github.etcdbootstrap.core.model.Content;
+import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.model.MemberName;
 import io.github.etcdbootstrap.core.status.Finding;
 import io.github.etcdbootstrap.core.status.FindingKind;
 import io.github.etcdbootstrap.core.status.K3sVitals;
+import io.github.etcdbootstrap.core.text.Parse;
 import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.SafeText;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -23,7 +28,7 @@ record SharedNode(KnownPi pi, KnownPi holder) {
       return Optional.empty();
     }
     K3sVitals k3s = pi.vitals().get().k3s();
-    String name = k3s.nodeName().or(k3s::hostname).orElse("");
+    String name = option(k3s).or(k3s::hostname).orElse("");
     return pis.stream()
         .filter(
             other -> other.node().filter(node -> node.name().equalsIgnoreCase(name)).isPresent())
@@ -50,6 +55,14 @@ record SharedNode(KnownPi pi, KnownPi holder) {
         && !pi.member().get().name().matchesHostname(pi.node().get().name());
   }
 
+  /** Returns the value of `node-name`. Files that cannot be read have a finding of their own. */
+  private static Optional<String> option(K3sVitals k3s) {
+    Map<HostPath, Content> files =
+        Parse.of(ConfigFiles::decode, k3s.encodedFiles()).orElse(Map.of());
+    return Parse.unlessBad(() -> new ConfigFiles(files))
+        .flatMap(settings -> settings.value("node-name", k3s.arguments().toList()));
+  }
+
   private String name() {
     return SafeText.text(holder.node().orElseThrow().name());
   }
@@ -61,7 +74,7 @@ record SharedNode(KnownPi pi, KnownPi holder) {
             .formatted(pi.name(), holder.name(), name());
     KnownPi renamed = pi.name().equalsIgnoreCase(name()) ? holder : pi;
     String restart = "rc-service %s restart".formatted(renamed.isK3sServer() ? "k3s" : "k3s-agent");
-    boolean hasOption = renamed.says(vitals -> vitals.k3s().nodeName().isPresent());
+    boolean hasOption = renamed.says(vitals -> option(vitals.k3s()).isPresent());
     Remedy remedy =
         hasOption
             ? renamed.shell(
