@@ -68,6 +68,20 @@ class PreflightResultTest {
   }
 
   @Test
+  void pisFromAStickAreNotBlamedForALostSeed() throws IOException {
+    inventory("192.168.7.11", "192.168.7.12", "192.168.7.13");
+    hosts.forEach(pi -> pi.report("token k3s-fc49a684"));
+
+    assertThat(problems(survey()))
+        .hasSize(3)
+        .allSatisfy(
+            problem ->
+                assertThat(problem)
+                    .contains("The stick is lost")
+                    .doesNotContain("another cluster"));
+  }
+
+  @Test
   void anotherSourceAddressStopsANewClusterButNoRepair() throws IOException {
     hosts
         .get(1)

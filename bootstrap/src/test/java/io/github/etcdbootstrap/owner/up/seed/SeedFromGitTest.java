@@ -8,14 +8,11 @@ import io.github.etcdbootstrap.core.model.CertificateFiles;
 import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.port.Folder;
-import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.seed.ClusterFile;
 import io.github.etcdbootstrap.core.seed.SeedCertificates;
 import io.github.etcdbootstrap.owner.up.model.ModelFleet;
 import io.github.etcdbootstrap.owner.up.model.ModelFleets;
-import io.github.etcdbootstrap.owner.up.model.ModelPi;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** A clone from Git has only cluster.yml and the template. */
@@ -85,20 +82,5 @@ class SeedFromGitTest {
     assertThatThrownBy(() -> fleet.maker(fleet).renew(false))
         .hasMessageContaining("etcd-bootstrap up")
         .hasMessageNotContaining("seed init");
-  }
-
-  @Test
-  void pisFromAStickAreNotBlamedForALostSeed() {
-    for (ModelPi pi : fleet.pis.subList(0, 3)) {
-      List<String> fromUp =
-          fleet.seed().names().stream()
-              .filter(name -> !name.equals(Birth.FILE))
-              .map(name -> Layout.PRIVATE_SEED + "/" + name)
-              .toList();
-      pi.delete(fromUp.toArray(String[]::new));
-    }
-    cloneWith(current.text());
-
-    fleet.type("up").expect(2).says("The stick is lost").neverSays("belongs to another cluster");
   }
 }
