@@ -93,7 +93,7 @@ public enum SeedFile {
     OWNER
   }
 
-  /** The rule for a file that differs, if this machine and another have both changed the seed. */
+  /** The rule for a file that this machine and another may both have changed. */
   public enum OnConflict {
     /** The owner has to decide. */
     REFUSE,

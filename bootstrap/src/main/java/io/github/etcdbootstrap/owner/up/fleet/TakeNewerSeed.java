@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.owner.up.fleet;
 
 import io.github.etcdbootstrap.core.port.MessageText;
 import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.core.text.Enumeration;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.Summary;
 import io.github.etcdbootstrap.owner.up.seed.NewerSeed;
@@ -46,13 +47,30 @@ public record TakeNewerSeed(UpContext context, Runnable beforeOtherAuthority) im
   private Fleet take(NewerSeed newer, Fleet fleet) {
     Progress progress = context.view();
     progress.say(newer.description());
+    List<String> deleted = newer.missingFiles().stream().filter(this::isMeantToBeDeleted).toList();
     if (newer.hasOtherAuthority()) {
       beforeOtherAuthority.run();
     }
-    context.seed().intake().takeSeed(newer);
+    context.seed().intake().takeSeed(newer.without(deleted));
+    if (!newer.keptFiles().isEmpty()) {
+      progress.say("seed: kept this machine's changes in " + Enumeration.and(newer.keptFiles()));
+    }
     for (String host : newer.removedHosts()) {
       progress.say(host + " was removed on another machine, so it is left out");
     }
     return fleet.with(context.search().withoutRemoved(fleet.survey(), newer.spec()));
+  }
+
+  /** A missing file may only be lost, so it comes back unless the owner says otherwise. */
+  private boolean isMeantToBeDeleted(String name) {
+    String missing =
+        "%s is missing, but the Pis use it".formatted(context.seed().folder().nameOf(name));
+    if (context.view().confirm(missing + ". Delete it there too?")) {
+      return true;
+    }
+    String remedy =
+        "if you have deleted it on purpose, delete it again, then run: " + context.next();
+    context.view().warning(missing + ", so it is taken from them\n" + MessageText.toDo(remedy));
+    return false;
   }
 }

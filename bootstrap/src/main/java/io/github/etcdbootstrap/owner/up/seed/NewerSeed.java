@@ -2,13 +2,16 @@ package io.github.etcdbootstrap.owner.up.seed;
 
 import io.github.etcdbootstrap.core.model.CertificateFiles;
 import io.github.etcdbootstrap.core.model.ClusterSpec;
+import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.host.SeedRevision;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -49,8 +52,27 @@ public final class NewerSeed {
 
   /** Returns whether another machine has changed the CA, as a lockout does. */
   public boolean hasOtherAuthority() {
-    return !here.isToBeFetched()
-        && !here.file(CertificateFiles.CA).equals(merged.file(CertificateFiles.CA));
+    boolean isUsedSeed = !here.isToBeFetched() || here.file(CertificateFiles.CA).isPresent();
+    return isUsedSeed && !here.file(CertificateFiles.CA).equals(merged.file(CertificateFiles.CA));
+  }
+
+  /** Returns the files that only this machine has changed or added, so that they stay. */
+  public List<String> keptFiles() {
+    return result.changedHere().stream().filter(name -> here.file(name).isPresent()).toList();
+  }
+
+  /** Returns the files that were deleted or lost here, and that no other machine has changed. */
+  public List<String> missingFiles() {
+    return result.changedHere().stream().filter(name -> here.file(name).isEmpty()).toList();
+  }
+
+  /** Returns the same changes, except that these files are not taken. */
+  public NewerSeed without(List<String> names) {
+    Map<String, Content> files = new HashMap<>(merged.files());
+    files.keySet().removeAll(names);
+    SeedMerge.Merged fewer =
+        new SeedMerge.Merged(merged.with(files), result.changedHere(), warnings(), problem());
+    return new NewerSeed(here, fewer, hosts, copies, lacksBirth);
   }
 
   /** Names the damaged copies on the hosts. */

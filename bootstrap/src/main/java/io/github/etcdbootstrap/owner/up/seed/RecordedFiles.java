@@ -1,5 +1,6 @@
 package io.github.etcdbootstrap.owner.up.seed;
 
+import io.github.etcdbootstrap.core.model.CertificateFiles;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.owner.up.host.SeedRevision;
 import java.util.HashMap;
@@ -10,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The common files that this machine had when it recorded its revision. They show which side of a
@@ -63,11 +65,25 @@ record RecordedFiles(Map<String, Content> files) {
   }
 
   /**
-   * Returns whether the other copy has each change of this machine, as after an interrupted intake.
+   * Returns the files in which this machine wins. A change of the CA needs a seed that is up to
+   * date.
    */
-  boolean areAllChangesIn(SeedCopy other, SeedCopy here) {
+  List<String> changedOnlyIn(SeedCopy here, SeedCopy other) {
+    return changes(here, other)
+        .filter(name -> other.file(name).equals(file(name)) && !name.equals(CertificateFiles.CA))
+        .toList();
+  }
+
+  /** Returns the other files that this machine has changed. */
+  List<String> contested(SeedCopy here, SeedCopy other) {
+    List<String> won = changedOnlyIn(here, other);
+    return changes(here, other).filter(name -> !won.contains(name)).toList();
+  }
+
+  /** Leaves out the changes that the other copy has too, as after an interrupted intake. */
+  private Stream<String> changes(SeedCopy here, SeedCopy other) {
     return SeedRevision.TEXTS.stream()
         .filter(name -> !here.file(name).equals(file(name)))
-        .allMatch(name -> here.file(name).equals(other.file(name)));
+        .filter(name -> !here.file(name).equals(other.file(name)));
   }
 }

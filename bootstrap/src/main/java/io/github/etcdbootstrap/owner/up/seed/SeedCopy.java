@@ -129,22 +129,7 @@ record SeedCopy(String place, SeedRevision revision, Map<String, Content> files,
     return !revision.matches(files);
   }
 
-  /**
-   * Returns true if the copies only differ in which members they list. Members with the same name
-   * or address must be equal. Other settings, such as the address for alerts, may be missing in
-   * this copy.
-   */
-  boolean differsInMembersAlone(SeedCopy other) {
-    ClusterSpec spec = spec();
-    ClusterSpec theirs = other.spec();
-    return spec.with(List.of()).equals(theirs.with(List.of()))
-        && spec.members().stream()
-            .allMatch(
-                member ->
-                    theirs.members().stream().filter(member::clashesWith).allMatch(member::equals))
-        && conflictsWith(other).isEmpty();
-  }
-
+  /** Returns the files for which the owner has to decide, if both copies have changed them. */
   List<String> conflictsWith(SeedCopy other) {
     return SeedFile.names(file -> conflictsIn(file, other));
   }
@@ -155,7 +140,18 @@ record SeedCopy(String place, SeedRevision revision, Map<String, Content> files,
     return switch (file.onConflict()) {
       case REFUSE -> differs;
       case REFUSE_IF_SET -> differs && own.isPresent();
-      case JOIN, TAKE_VALID, FOLLOW_HISTORY, NONE -> false;
+      case JOIN -> file == SeedFile.INVENTORY && !differsInMembersAlone(other.spec());
+      case TAKE_VALID, FOLLOW_HISTORY, NONE -> false;
     };
+  }
+
+  /** Members with the same name or address must be equal. */
+  private boolean differsInMembersAlone(ClusterSpec theirs) {
+    ClusterSpec spec = spec();
+    return spec.with(List.of()).equals(theirs.with(List.of()))
+        && spec.members().stream()
+            .allMatch(
+                member ->
+                    theirs.members().stream().filter(member::clashesWith).allMatch(member::equals));
   }
 }

@@ -5,6 +5,7 @@ import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.port.Seed;
+import io.github.etcdbootstrap.core.port.SeedFile;
 import io.github.etcdbootstrap.core.seed.CardSettings;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Enumeration;
@@ -33,8 +34,9 @@ import java.util.stream.Stream;
  *
  * <ol>
  *   <li>Files that all hosts have in common come from this machine, unless a sound copy has a later
- *       revision: see {@link HostCopies}. If both were changed, in more than their members, the
- *       owner has to decide.
+ *       revision: see {@link HostCopies}. If both were changed, each file comes from the side that
+ *       has changed it. For one that both have changed, the owner has to decide, unless it is a
+ *       list.
  *   <li>Members that only another copy has are added, unless they were removed.
  *   <li>Of each certificate, the newest one that has its key is used: see {@link
  *       CertificateChoice}. Those of a CA that is no longer trusted are left out: a card that was
@@ -52,14 +54,20 @@ record SeedMerge(
     List<SeedCopy> usable,
     ClusterAnswers cluster,
     Function<String, List<Content>> replaced) {
+  private static final List<String> YIELD_IF_MISSING =
+      SeedFile.names(file -> file.onConflict() == SeedFile.OnConflict.REFUSE_IF_SET);
+
   /**
    * The result of a merge.
    *
    * @param seed the files that this machine should have; without an inventory if no copy has one
+   * @param changedHere the files that only this machine has changed, while another has changed
+   *     others. Those that are missing here may only be lost, so the merged seed has them
    * @param warnings the damage that was found on the hosts
    * @param problem why no host may be changed with this seed
    */
-  record Merged(SeedCopy seed, List<String> warnings, Optional<Problem> problem) {}
+  record Merged(
+      SeedCopy seed, List<String> changedHere, List<String> warnings, Optional<Problem> problem) {}
 
   /**
    * Merges the copies.
@@ -73,12 +81,14 @@ record SeedMerge(
       ClusterAnswers cluster,
       Function<String, List<Content>> replaced) {
     if (hosts.isEmpty()) {
-      return new Merged(here, List.of(), Optional.empty());
+      return new Merged(here, List.of(), List.of(), Optional.empty());
     }
     HostCopies copies = new HostCopies(here, hosts);
     List<String> warnings = new ArrayList<>(copies.warnings());
+    List<String> changedHere = new ArrayList<>();
     SeedCopy common =
-        new SeedMerge(here, copies.usable(), cluster, replaced).commonFiles(warnings::add);
+        new SeedMerge(here, copies.usable(), cluster, replaced)
+            .commonFiles(changedHere::add, warnings::add);
 
     Map<String, Content> files = new HashMap<>(common.files());
     TokenVote vote = new TokenVote(here, hosts, common.revision(), cluster);
@@ -90,11 +100,11 @@ record SeedMerge(
     SeedCopy seed =
         new CertificateChoice(here, hosts, common.revision())
             .addTo(common.with(files), warnings::add);
-    return new Merged(seed, warnings, copies.problem());
+    return new Merged(seed, changedHere, warnings, copies.problem());
   }
 
   /** Returns this machine's copy with the merged common files, and their revision. */
-  private SeedCopy commonFiles(Consumer<String> warnings) {
+  private SeedCopy commonFiles(Consumer<String> changedHere, Consumer<String> warnings) {
     if (usable.isEmpty()) {
       return here;
     }
@@ -116,35 +126,43 @@ record SeedMerge(
     // common one.
     Optional<RecordedFiles> recorded =
         ahead > 0 ? RecordedFiles.find(here, latest, replaced) : Optional.empty();
-    if (recorded.isPresent() && recorded.get().areAllChangesIn(latest, here)) {
-      return new SeedMerge(withCommonFiles(recorded.get().files()), usable, cluster, replaced)
-          .basedOn(latest);
-    } else if (!here.differsInMembersAlone(latest)) {
-      throw changedTwice(latest);
+    List<String> own = recorded.map(files -> files.changedOnlyIn(here, latest)).orElse(List.of());
+    List<String> contested =
+        recorded.map(files -> files.contested(here, latest)).orElse(SeedRevision.TEXTS);
+    List<String> conflicts =
+        here.conflictsWith(latest).stream().filter(contested::contains).toList();
+    if (!conflicts.isEmpty()) {
+      throw changedTwice(latest, conflicts);
     }
-    return withListsOfHere(basedOn(latest), new CardMerge(here.place(), recorded, warnings));
+    own.forEach(changedHere);
+    Map<String, Content> files = new HashMap<>(latest.files());
+    own.forEach(name -> here.file(name).ifPresent(ours -> files.put(name, ours)));
+    SeedCopy merged = basedOn(latest.with(files), contested.contains(ClusterSpec.FILE));
+    return withListsOfHere(merged, contested, new CardMerge(here.place(), recorded, warnings));
   }
 
-  /** Returns this machine's copy with the common files of another, and the members of all. */
   private SeedCopy basedOn(SeedCopy base) {
-    Map<String, Content> files = new HashMap<>(base.files());
-    files.put(ClusterSpec.FILE, inventory(base));
-    return withCommonFiles(files).with(base.revision());
+    return basedOn(base, here.isChanged());
   }
 
-  private SeedCopy withCommonFiles(Map<String, Content> others) {
+  /**
+   * Returns this machine's copy with the common files of another, and the members of all.
+   *
+   * @param mayHaveNewLines true if this machine may have added members since its revision
+   */
+  private SeedCopy basedOn(SeedCopy base, boolean mayHaveNewLines) {
     Map<String, Content> files = new HashMap<>(here.files());
     for (String name : SeedRevision.TEXTS) {
-      files.compute(name, (any, own) -> others.get(name));
+      files.compute(name, (any, own) -> base.files().get(name));
     }
-    return here.with(files);
+    files.put(ClusterSpec.FILE, inventory(base, mayHaveNewLines));
+    return here.with(files).with(base.revision());
   }
 
-  private Content inventory(SeedCopy base) {
+  private Content inventory(SeedCopy base, boolean mayHaveNewLines) {
     Map<String, Member> more = new TreeMap<>();
     if (!here.isToBeFetched()) {
-      boolean isOutdated = isOlder(here, base) && !here.isChanged();
-      addLacking(base, here, isOutdated, more);
+      addLacking(base, here, isOlder(here, base) && !mayHaveNewLines, more);
     }
     for (SeedCopy copy : usable) {
       // The owner may have deleted members from this revision on purpose.
@@ -192,15 +210,17 @@ record SeedMerge(
   }
 
   /** Adds the cards, the agents and the stolen ssh keys that only this machine has. */
-  private SeedCopy withListsOfHere(SeedCopy merged, CardMerge cards) {
+  private SeedCopy withListsOfHere(SeedCopy merged, List<String> contested, CardMerge cards) {
+    Function<String, Optional<Content>> own =
+        name -> here.file(name).filter(any -> contested.contains(name));
     Map<String, Content> files = new HashMap<>(merged.files());
-    here.file(CardSettings.FILE)
+    own.apply(CardSettings.FILE)
         .ifPresent(ours -> files.merge(CardSettings.FILE, ours, cards::join));
-    here.file(Seed.STOLEN_SSH_KEYS)
+    own.apply(Seed.STOLEN_SSH_KEYS)
         .ifPresent(ours -> files.merge(Seed.STOLEN_SSH_KEYS, ours, SeedMerge::withMissingLines));
     Map<String, Destination> theirs = AgentList.read(merged.file(Seed.AGENTS));
     Map<String, Destination> agents = new TreeMap<>(theirs);
-    AgentList.read(here.file(Seed.AGENTS))
+    AgentList.read(own.apply(Seed.AGENTS))
         .forEach(
             (name, login) -> {
               if (!theirs.containsKey(name) && !theirs.containsValue(login) && mayBeNode(name)) {
@@ -228,21 +248,30 @@ record SeedMerge(
             .collect(Collectors.joining()));
   }
 
-  private BadInput changedTwice(SeedCopy other) {
+  private BadInput changedTwice(SeedCopy other, List<String> conflicts) {
     String theirs = other.files().get(ClusterSpec.FILE).text();
     String difference =
-        theirs.equals(here.files().get(ClusterSpec.FILE).text())
-            ? "they differ in " + Enumeration.and(here.conflictsWith(other))
-            : "its cluster.yml says:\n" + SafeText.printable(theirs.stripTrailing());
+        conflicts.contains(ClusterSpec.FILE)
+            ? "its cluster.yml says:\n" + SafeText.printable(theirs.stripTrailing())
+            : "they differ in " + Enumeration.and(conflicts);
+    String remedy = fetchAgain(here);
+    if (YIELD_IF_MISSING.containsAll(conflicts)) {
+      remedy =
+          "move %s out of %s, run `up`, and repeat your change"
+              .formatted(Enumeration.and(conflicts), here.place());
+    }
     return new BadInput(
         "%s was changed, and another machine has changed the seed on %s as well; %s"
             .formatted(here.place(), other.place(), difference),
-        fetchAgain(here) + ", and repeat your change");
+        remedy);
   }
 
-  /** Returns the advice to give up this machine's seed for that of the hosts. */
+  /**
+   * Returns the advice to give up this machine's settings for those of the hosts. The folder has to
+   * stay, since it may have the only password of a dead card's copies.
+   */
   static String fetchAgain(SeedCopy here) {
-    return "move %s away, fetch the other seed with `up root@%s`"
+    return "move only cluster.yml out of %s, take the Pis' settings with `up root@%s`, and repeat your change"
         .formatted(here.place(), here.spec().members().get(0).address());
   }
 }

@@ -79,7 +79,9 @@ public record SeedSync(OwnersFolder folder) {
 
   SeedCopy here() {
     Map<String, Content> files = new HashMap<>();
-    List<String> names = isThere() ? folder.names() : SeedRevision.TEXTS;
+    // The keys of a seed that has been used also count if only its inventory is gone.
+    boolean hasKeys = isThere() || folder.read(SeedRevision.FILE).isPresent();
+    List<String> names = hasKeys ? folder.names() : SeedRevision.TEXTS;
     names.stream()
         .filter(SeedSync::isMerged)
         .forEach(name -> folder.read(name).ifPresent(content -> files.put(name, content)));

@@ -137,11 +137,11 @@ class SeedFileRulesTest {
   @Test
   void theOwnerDecidesBetweenTwoSettings() {
     assertHoldsOnlyFor(
-        name -> !copyWith(name, "a").differsInMembersAlone(copyWith(name, "b")),
+        name -> !copyWith(name, "a").conflictsWith(copyWith(name, "b")).isEmpty(),
         SETTINGS,
         "conf.yml.in ca.pem");
     assertHoldsOnlyFor(
-        name -> !copyWith("other", "").differsInMembersAlone(copyWith(name, "b")),
+        name -> !copyWith("other", "").conflictsWith(copyWith(name, "b")).isEmpty(),
         "conf.yml.in ca.pem");
   }
 

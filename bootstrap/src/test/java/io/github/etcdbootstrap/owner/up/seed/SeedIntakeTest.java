@@ -30,8 +30,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests what a second machine takes from the Pis, what it says, and what it keeps. */
@@ -131,9 +133,69 @@ class SeedIntakeTest {
     takeUpTo(ClusterSpec.FILE);
     write(Seed.ALERT, "https://example.org/mine");
 
-    up(2).expect(2).says("another machine has changed the seed");
-
+    up(2).expect(2).says("another machine has changed the seed", "move alert out of");
     assertThat(inSeed(Seed.ALERT)).endsWith("mine");
+
+    fleet.seed().remove(Seed.ALERT);
+    up(2).expect(0);
+    assertThat(inSeed(Seed.ALERT)).endsWith("new");
+  }
+
+  @Test
+  void eachFileComesFromTheMachineThatHasChangedIt() {
+    write(Seed.REGISTRIES, "mirrors: {}");
+    prepareCard(3, 24);
+    changeOnFirstMachine();
+    fleet.seed().remove(Seed.REGISTRIES);
+    up(1).expect(0);
+    fleet.onMachine(2);
+    prepareCard(3, 22);
+    write(Seed.VOLUME_STORE, "/mnt/nas");
+
+    up(2)
+        .expect(0)
+        .says("changed alert, cluster.yml (snapshots.every) and registries.yaml (removed)")
+        .says("kept this machine's changes in card-settings.yml and volume-store");
+
+    assertThat(prefixesOfCardsOnPi()).containsExactly(22);
+    assertThat(fleet.pi(1).read(ON_PI + Seed.VOLUME_STORE)).isEqualTo("/mnt/nas");
+    assertThat(fleet.pi(1).read(ON_PI + Seed.ALERT)).endsWith("new");
+    assertThat(fleet.pi(1).has(ON_PI + Seed.REGISTRIES)).isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"yes, false", "no, true", ", true"})
+  void aMissingFileIsOnlyDeletedAfterAQuestion(String answer, boolean stays) {
+    write(Seed.REGISTRIES, "mirrors: {}");
+    changeOnFirstMachine();
+    fleet.onMachine(2).seed().remove(Seed.REGISTRIES);
+
+    fleet
+        .type("up", Stream.ofNullable(answer).toArray(String[]::new))
+        .expect(0)
+        .says("registries.yaml is missing, but the Pis use it");
+
+    assertThat(fleet.pi(1).has(ON_PI + Seed.REGISTRIES)).isEqualTo(stays);
+    assertThat(fleet.seed().read(Seed.REGISTRIES).isPresent()).isEqualTo(stays);
+  }
+
+  @Test
+  void theAdviceAfterAConflictKeepsWhatOnlyThisMachineHas() {
+    changeOnFirstMachine();
+    fleet.onMachine(2).maker(fleet).renew(true);
+    String key = inSeed("client-key.pem");
+    write(ClusterSpec.FILE, inSeed(ClusterSpec.FILE) + "\nmanage-hosts: true");
+    write(Seed.VOLUME_STORE, "/mnt/nas");
+    up(2).expect(2).says("move only cluster.yml out of ~/second/seed", FETCH);
+
+    fleet.seed().remove(ClusterSpec.FILE);
+    fleet.pi(3).newCard();
+    fleet.type(FETCH).says("volume-store (removed)");
+    up(2).expect(0);
+
+    assertThat(inSeed("replaced/volume-store.1")).isEqualTo("/mnt/nas");
+    assertThat(fleet.pi(1).read("/etc/etcd/client-key.pem")).isEqualTo(key);
+    assertThat(fleet.pi(3).read(ModelFleets.PHOTOS + "/data")).isEqualTo("tree");
   }
 
   @Test

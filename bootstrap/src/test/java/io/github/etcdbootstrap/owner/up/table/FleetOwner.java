@@ -3,7 +3,6 @@ package io.github.etcdbootstrap.owner.up.table;
 import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.port.RefusedChange;
 import io.github.etcdbootstrap.core.text.BadInput;
-import io.github.etcdbootstrap.core.text.Unchecked;
 import io.github.etcdbootstrap.owner.up.model.LastingFault;
 import io.github.etcdbootstrap.owner.up.model.ModelFleet;
 import io.github.etcdbootstrap.owner.up.model.ModelFleets;
@@ -13,8 +12,6 @@ import io.github.etcdbootstrap.owner.up.model.ModelPi;
 import io.github.etcdbootstrap.owner.up.model.ModelRun;
 import io.github.etcdbootstrap.owner.up.model.SmallFile;
 import io.github.etcdbootstrap.owner.up.ssh.HostCall;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +46,9 @@ final class FleetOwner implements AutoCloseable {
   private static final Pattern MISSING_PASSWORD =
       Pattern.compile("the password of the copies is missing: \\S+/(\\S+)");
 
-  private static final String CHANGED_TWICE = "another machine has changed the seed";
+  private static final Pattern CHANGED_TWICE =
+      Pattern.compile("(?s)another machine has changed the seed.*do: move (?:only )?(.*?) out of");
+  private static final String DELETE_AGAIN = "on purpose, delete it again";
 
   private static final String OLD_AUTHORITY = "ca-key.pem is not the key of";
   private static final int MOST_REPAIRS = 3;
@@ -158,11 +157,9 @@ final class FleetOwner implements AutoCloseable {
   }
 
   /** Follows the advice for a seed that was changed on both machines. */
-  private void moveSeedAway() {
-    Path seed = Path.of(fleet.seed().place());
-    Unchecked.of(
-        () -> Files.move(seed, Files.createTempDirectory(fleet.home, "away").resolve("seed")));
-    transcript.add("# the seed is moved away");
+  private void moveOutOfSeed(String names) {
+    Stream.of(names.split(", | and ")).forEach(fleet.seed()::remove);
+    transcript.add("# moved out of the seed: " + names);
     ModelPi member = fleet.etcd().orElseThrow().up().get(0);
     watch("up " + member.login(), new SeenChanges());
   }
@@ -258,8 +255,9 @@ final class FleetOwner implements AutoCloseable {
    */
   ModelRun typeJob(FleetJob which, String line, List<Integer> meant) {
     ModelRun run = type(line, which.row.answer);
-    if (run.out().contains(CHANGED_TWICE)) {
-      moveSeedAway();
+    Optional<MatchResult> conflict = CHANGED_TWICE.matcher(run.out()).results().findFirst();
+    conflict.ifPresent(advice -> moveOutOfSeed(advice.group(1)));
+    if (conflict.isPresent() || run.out().contains(DELETE_AGAIN)) {
       which.preparation.accept(fleet);
       run = type(line, which.row.answer);
     }
