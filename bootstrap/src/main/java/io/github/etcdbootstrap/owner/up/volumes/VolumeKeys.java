@@ -12,6 +12,7 @@ import io.github.etcdbootstrap.core.text.RandomBytes;
 import io.github.etcdbootstrap.core.text.SavedText;
 import io.github.etcdbootstrap.owner.up.seed.ReplacedFiles;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -122,28 +123,31 @@ record VolumeKeys(OwnersFolder seed) {
    * @param lost a node whose Pi was stolen. Its password stays until its volumes are restored
    */
   void replaceAll(Optional<String> lost) {
-    nodes().forEach(node -> replace(node, lost));
+    if (lost.isPresent()) {
+      // Its password may be only in a backup, and come here later.
+      folder().make(Folder.Access.OWNER_ALONE);
+      save(
+          lost.get().toLowerCase(Locale.ROOT) + LOST,
+          "replace the password once the volumes are restored");
+    }
+    nodes().filter(node -> !node.equalsIgnoreCase(lost.orElse(""))).forEach(this::replace);
   }
 
   Stream<String> nodes() {
     return folder().names().stream().filter(name -> !name.contains("_"));
   }
 
-  private void replace(String node, Optional<String> lost) {
-    if (lost.filter(node::equalsIgnoreCase).isPresent()) {
-      save(node + LOST, "replace the password once the volumes are restored");
-    } else {
-      // This comes first: otherwise an interruption could make the only copies obsolete.
-      folder().remove(node + COPIED);
-      // All are kept: a Pi may have been off during several thefts.
-      save(
-          node + STOLEN,
-          Stream.of(stolen(node), others(node), present(node).stream().toList())
-              .flatMap(List::stream)
-              .map(VolumePassword::text)
-              .collect(Collectors.joining("\n")));
-      draw(node);
-    }
+  private void replace(String node) {
+    // This comes first: otherwise an interruption could make the only copies obsolete.
+    folder().remove(node + COPIED);
+    // All are kept: a Pi may have been off during several thefts.
+    save(
+        node + STOLEN,
+        Stream.of(stolen(node), others(node), present(node).stream().toList())
+            .flatMap(List::stream)
+            .map(VolumePassword::text)
+            .collect(Collectors.joining("\n")));
+    draw(node);
   }
 
   /** Returns whether the only copies of a node's volumes may be those with a stolen password. */
@@ -181,7 +185,7 @@ record VolumeKeys(OwnersFolder seed) {
    * Replaces the password of a Pi that was stolen. Its volumes have to be on another card by now.
    */
   void replaceLost(String node) {
-    replace(node, Optional.empty());
+    replace(node);
     folder().remove(node + LOST);
   }
 
@@ -193,7 +197,9 @@ record VolumeKeys(OwnersFolder seed) {
   /** Returns whether the present password may still open copies, but no further card may get it. */
   boolean mayBeStolen(String node) {
     Optional<String> login = present(node).map(VolumePassword::login);
-    return isLost(node) || login.isPresent() && login.equals(of(node + DISTRUSTED));
+    boolean isDistrusted = login.isPresent() && login.equals(of(node + DISTRUSTED));
+    boolean isFromOldBackup = login.isPresent() && isRetired(node, login.get());
+    return isLost(node) || isDistrusted || isFromOldBackup;
   }
 
   private void save(String name, String text) {

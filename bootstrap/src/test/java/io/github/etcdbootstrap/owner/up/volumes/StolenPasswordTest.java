@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The volume password of a stolen Pi opens its old copies, and no later ones. */
@@ -20,7 +21,7 @@ class StolenPasswordTest {
   private static final String PASSWORD = VolumeKeys.ON_HOST.value();
   private static final String PHOTO = ModelFleets.PHOTOS + "/data";
 
-  private final ModelFleet fleet = ModelFleets.complete();
+  private ModelFleet fleet = ModelFleets.complete();
   private final VolumeKeys keys = new VolumeKeys(fleet.seed());
 
   /** Returns the stolen password. */
@@ -129,5 +130,30 @@ class StolenPasswordTest {
 
     assertIsReplaced(pi, stolen);
     assertThat(pi.read(PHOTO)).isEqualTo("tree");
+  }
+
+  /** The laptop is gone too, so the passwords come from a backup once the lockout is over. */
+  @ParameterizedTest
+  @CsvSource({"3, x-k3s-m-3, false", "3, x-k3s-m-3, true", "4, '', false"})
+  void oneFromABackupIsReplacedAfterALockoutFromAFetchedSeed(
+      int number, String named, boolean hasOnlyNas) {
+    if (hasOnlyNas) {
+      fleet = ModelFleets.servers(false, true, true);
+    }
+    ModelPi pi = fleet.pi(number);
+    String stolen = pi.read(PASSWORD);
+    String addition = number == 4 ? "up" : "up --k3s --yes " + pi.login();
+    pi.cutPower();
+    fleet.onMachine(2).type("up root@192.168.7.11");
+    fleet.type("cluster lock-out --yes " + named).says("Locked out");
+    fleet.fetchPasswordFromOtherMachine(pi.name());
+    pi.newCard();
+
+    // The first run gives the stores the login of that password.
+    fleet.type(addition);
+    fleet.type(addition).expect(0);
+
+    assertThat(pi.read(PASSWORD)).hasSize(64).isNotEqualTo(stolen);
+    assertThat(fleet.pi(3).read(PHOTO)).isEqualTo("tree");
   }
 }
