@@ -2,16 +2,23 @@ package io.github.etcdbootstrap.owner.up.table;
 
 import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.model.Content;
+import io.github.etcdbootstrap.core.model.IpAddress;
+import io.github.etcdbootstrap.core.model.Member;
+import io.github.etcdbootstrap.core.model.MemberName;
 import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.Folder;
+import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.Seed;
+import io.github.etcdbootstrap.core.seed.CardSettings;
 import io.github.etcdbootstrap.owner.seed.EditedClusterFile;
 import io.github.etcdbootstrap.owner.up.model.ModelEtcd;
 import io.github.etcdbootstrap.owner.up.model.ModelFleets;
+import io.github.etcdbootstrap.owner.up.model.ModelHome;
 import io.github.etcdbootstrap.owner.up.model.ModelJoinTokens;
 import io.github.etcdbootstrap.owner.up.model.ModelPi;
 import io.github.etcdbootstrap.owner.up.model.ModelRun;
 import io.github.etcdbootstrap.owner.up.seed.AgentList;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,22 +28,70 @@ import java.util.Optional;
  * other may follow.
  */
 record AbsentPis(FleetOwner owner) {
+  private static final String PASSWORD = "/etc/etcd-bootstrap/volumes/password";
+
   /** Locks out a Pi on the first machine, and adds it with a new card on this one. */
   void steal(int number, int machine) {
     beginHealthy();
-    ModelPi pi = owner.fleet.pi(number);
-    FleetJob lockout = FleetJob.onHostsToo("stolen-pi").interruptingK3s().done(any -> true);
-    lockout.line = "up --stolen %s --yes".formatted(pi);
     owner.cutPower(number);
-    requireSuccess(type(lockout));
-
-    pi.newCard();
+    lockOut(number);
     owner.goToMachine(machine);
-    String options = owner.judge.shape.hasK3s() ? "--k3s --yes " : "";
-    FleetJob addition = FleetJob.of("add", (isMember(number) ? options : "--agent ") + pi.login());
+    FleetJob addition = addition(number);
     // The settings of a stolen Pi only come back after a question.
     addition.row.answer = Optional.of("yes");
-    requireSuccess(type(addition.done(any -> true)));
+    requireSuccess(type(addition));
+    owner.goToMachine(1);
+  }
+
+  /** Does both on the second machine, with a seed that it has fetched since the theft. */
+  void stealWithLaptop(int number) {
+    beginHealthy();
+    String stolen = owner.fleet.pi(number).read(PASSWORD);
+    owner.cutPower(number);
+    owner.goToMachine(2);
+    ModelHome.delete(Path.of(owner.fleet.seed().place()));
+    type(FleetJob.of("fetch", owner.fleet.pi(number == 1 ? 2 : 1).login()).done(any -> true));
+    lockOut(number);
+    // The stores accept a password from a backup only after a run.
+    type(addition(number));
+    requireSuccess(owner.typeJob());
+    if (!stolen.isEmpty() && owner.fleet.pi(number).read(PASSWORD).equals(stolen)) {
+      owner.judge.findings.add("revoked, but handed out: the password of Pi " + number);
+    }
+    owner.goToMachine(1);
+  }
+
+  private void lockOut(int number) {
+    FleetJob lockout = FleetJob.onHostsToo("stolen-pi").interruptingK3s().done(any -> true);
+    lockout.line = "up --stolen %s --yes".formatted(owner.fleet.pi(number));
+    requireSuccess(type(lockout));
+    owner.fleet.pi(number).newCard();
+  }
+
+  private FleetJob addition(int number) {
+    String options = owner.judge.shape.hasK3s() ? "--k3s --yes " : "";
+    String login = owner.fleet.pi(number).login();
+    return FleetJob.of("add", (isMember(number) ? options : "--agent ") + login).done(any -> true);
+  }
+
+  /**
+   * Replaces a dead card with one that `card` has prepared, on a machine whose seed may be older.
+   */
+  void prepareCard(int number, int machine) {
+    beginHealthy();
+    ModelPi pi = owner.fleet.pi(number);
+    Member host = new Member(new MemberName(pi.name()), new IpAddress(pi.address));
+    List<String> keys = List.of("ssh-ed25519 AAAA" + owner.transcript.size());
+    CardSettings.Card card =
+        new CardSettings.Card(host, "eth0", 24, Optional.empty(), List.of(), keys);
+    String onPi = Layout.PRIVATE_SEED.child(CardSettings.FILE).value();
+    FleetJob job =
+        FleetJob.of("card", "")
+            .after(fleet -> new CardSettings(fleet.seed()).add(card))
+            .done(fleet -> fleet.pi(1).read(onPi).contains(keys.get(0)));
+    pi.newCard();
+    owner.goToMachine(machine);
+    requireSuccess(type(job));
     owner.goToMachine(1);
   }
 

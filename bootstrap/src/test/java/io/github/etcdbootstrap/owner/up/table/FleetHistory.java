@@ -28,8 +28,8 @@ import java.util.function.IntSupplier;
  *   <li>`damage:FILE:HARM:PERCENT:PI` damages a small file
  *   <li>`other:NAME` types a job on the second machine, whose seed is as old as its last command
  *   <li>`renew:MACHINE` and `new-keys:MACHINE` renew the certificates, and type `up`
- *   <li>`theft:PI:MACHINE`, `unlisted:NAME:PI`, `restore:listed` and `restore:unlisted` are those
- *       of {@link AbsentPis}
+ *   <li>`theft:PI:MACHINE`, `theft-with-laptop:PI`, `card:PI:MACHINE`, `unlisted:NAME:PI`,
+ *       `restore:listed` and `restore:unlisted` are those of {@link AbsentPis}
  * </ul>
  *
  * At the end all faults are cured, and the printed commands have to lead to a healthy cluster.
@@ -62,9 +62,13 @@ record FleetHistory(List<String> events) {
     List<Integer> hit = new ArrayList<>();
     while (events.size() <= LENGTH) {
       int pi = oneOf(shape.pis(), random);
-      int share = random.nextInt(170);
+      int share = random.nextInt(182);
       int machine = 1 + random.nextInt(2);
-      if (share >= 167) {
+      if (share >= 174) {
+        events.add("card:%d:%d".formatted(pi, machine));
+      } else if (share >= 170) {
+        events.add("theft-with-laptop:" + pi);
+      } else if (share >= 167) {
         events.add(share == 167 ? "restore:listed" : "restore:unlisted");
       } else if (share >= 162) {
         events.add("theft:%d:%d".formatted(pi, machine));
@@ -156,6 +160,9 @@ record FleetHistory(List<String> events) {
         owner.goToMachine(1);
       }
       case "theft" -> new AbsentPis(owner).steal(Integer.parseInt(event[1]), number.getAsInt());
+      case "theft-with-laptop" -> new AbsentPis(owner).stealWithLaptop(number.getAsInt());
+      case "card" ->
+          new AbsentPis(owner).prepareCard(Integer.parseInt(event[1]), number.getAsInt());
       case "restore" -> new AbsentPis(owner).restore(event[1].equals("unlisted"));
       case "unlisted" ->
           new AbsentPis(owner).typeWithoutLine(job(event[1], owner), number.getAsInt());

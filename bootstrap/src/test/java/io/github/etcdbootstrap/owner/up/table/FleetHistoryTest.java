@@ -66,6 +66,8 @@ class FleetHistoryTest {
         "other:stolen-laptop,job:new-card",
         "fault:K3S_HANGS:7,job:registries",
         "unlisted:up:1",
+        "job:etcd-version,card:3:2",
+        "theft-with-laptop:3",
         "fault:K3S_FAILS_AT_START:2,job:registries,job:no-registries",
         "fault:K3S_FAILS_AT_START:7,job:registries,job:no-registries",
         "fault:K3S_FAILS_AT_START:7,job:k3s-address,fault:K3S_HANGS:4,cure:7,job:up",
