@@ -133,8 +133,10 @@ final class OldVoters {
     return List.copyOf(notes);
   }
 
+  /** cluster.yml always counts here, since the only list may be from a card that is outdated. */
   boolean mayBeMajority(List<String> names) {
-    return sources.stream().anyMatch(quorum -> quorum.isReachedBy(names));
+    return Quorum.ofInventory(spec.members()).isReachedBy(names)
+        || sources.stream().anyMatch(quorum -> quorum.isReachedBy(names));
   }
 
   boolean areSurelyMajority(List<String> names) {

@@ -67,7 +67,7 @@ public final class ModelEtcd {
     return members().stream().filter(name -> !up.contains(name)).toList();
   }
 
-  List<JsonObject> statusRows() {
+  public List<JsonObject> statusRows() {
     List<JsonObject> rows = new ArrayList<>();
     voters.forEach(
         (name, voter) ->

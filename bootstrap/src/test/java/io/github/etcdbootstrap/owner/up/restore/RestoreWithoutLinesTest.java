@@ -2,15 +2,20 @@ package io.github.etcdbootstrap.owner.up.restore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.gson.JsonObject;
+import io.github.etcdbootstrap.core.message.Message;
 import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.model.Content;
+import io.github.etcdbootstrap.core.model.EtcdId;
 import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.Folder;
 import io.github.etcdbootstrap.core.port.Layout;
+import io.github.etcdbootstrap.core.text.Json;
 import io.github.etcdbootstrap.owner.up.model.ModelFleet;
 import io.github.etcdbootstrap.owner.up.model.ModelFleets;
 import io.github.etcdbootstrap.owner.up.model.ModelHome;
 import io.github.etcdbootstrap.owner.up.model.ModelRun;
+import io.github.etcdbootstrap.owner.up.seed.MembershipHistory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
@@ -143,5 +148,38 @@ class RestoreWithoutLinesTest {
     fleet.type("cluster restore --lost X-K3S-M-2 --lost root@192.168.7.13 --yes").expect(0);
 
     cuts.get(0).type("up").expect(0).says("The old data is still on x-k3s-m-2 and x-k3s-m-3");
+  }
+
+  private void answerWithFirstMembers(int pi, int count, EtcdId cluster) {
+    List<JsonObject> rows = fleet.etcd().orElseThrow().statusRows().subList(0, count);
+    JsonObject status =
+        Json.object("cluster", Json.object("id", cluster.toString()), "members", rows);
+    fleet
+        .pi(pi)
+        .answer(
+            "program status --json",
+            0,
+            new Message(Message.Kind.RESULT, Json.write(status)).json());
+  }
+
+  private EtcdId clusterId() {
+    return new MembershipHistory(fleet.seed().asSeed()).birth().orElseThrow().clusterId();
+  }
+
+  @Test
+  void anOutdatedListDoesNotOverruleTheInventory() {
+    answerWithFirstMembers(1, 1, clusterId());
+    switchOffTwo();
+
+    fleet.type(RESTORE).expect(ExitCode.REFUSED).says("is still running there", BOTH_LOST);
+  }
+
+  @Test
+  void theListOfAnotherClusterDoesNotCount() {
+    answerWithFirstMembers(1, 1, new EtcdId(7));
+    switchOffTwo();
+    fleet.deleteLines(2, 3);
+
+    fleet.type(RESTORE).expect(ExitCode.REFUSED).says(BOTH_LOST);
   }
 }
