@@ -43,6 +43,7 @@ class K3sDownloadScriptTest {
         export HTTPS_PROXY=http://proxy.invalid
         INSTALL_K3S_ARTIFACT_URL="https://mirror.invalid/"
         name=mine
+        [ -f absent ] && . ./absent
         """);
     Path program = host.put("web/mirror.invalid/" + release + "/k3s-arm64", "K3s");
     host.run("cd %s && sha256sum k3s-arm64 >sha256sum-arm64.txt".formatted(program.getParent()));
