@@ -42,12 +42,17 @@ class K3sNeedsHostsTest {
       ln -s /etc/init.d/local /etc/runlevels/default/local
       """;
 
-  /** Runs crond as Alpine does, but without jobs. */
+  /**
+   * Runs crond as Alpine does, but without jobs. Alpine's crond writes its own pidfile, unlike
+   * Debian's.
+   */
   private static final String REAL_CROND =
       """
       rc-service crond stop
       mkdir /run/no-jobs
-      printf '%s\\n' '#!/sbin/openrc-run' "command=$(which crond)" 'command_args="-c /run/no-jobs -f"' \\
+      printf '%s\\n' '#!/bin/sh' 'echo $$ >/run/crond.pid' 'exec crond "$@"' >/opt/alpine-crond
+      chmod 755 /opt/alpine-crond
+      printf '%s\\n' '#!/sbin/openrc-run' command=/opt/alpine-crond 'command_args="-c /run/no-jobs -f"' \\
         pidfile=/run/crond.pid command_background=true >/etc/init.d/crond
       rc-service crond start
       """;
@@ -164,6 +169,7 @@ class K3sNeedsHostsTest {
     shell(
         SERVER,
         "rc-service crond restart && rc-service crond status && rc-service crond stop && ! pidof crond");
+    assertThat(shell(SERVER, "ps -o args")).doesNotContain("supervise-daemon crond");
   }
 
   private Result install(Laptop owner, String... more) {

@@ -75,15 +75,29 @@ class K3sMemoryScriptTest {
   void givesCrondASupervisorWhoseScoreItDoesNotInherit() throws IOException {
     Path started = Files.createDirectories(host.root.resolve("run/openrc/started"));
     Files.createSymbolicLink(started.resolve("crond"), Path.of("/etc/init.d/crond"));
-    String show = "\ndefault_start() { echo $supervisor $supervise_daemon_args; }; ";
+    String show = "\ndefault_start() { echo $supervisor $supervise_daemon_args $pidfile; }; ";
 
     assertThat(run("check")).isEqualTo("missing a supervisor for crond");
     assertThat(host.run(run("crond") + show + "default_start")).isEmpty();
-    assertThat(host.run(run("crond") + show + "start"))
+    assertThat(host.run(run("crond") + show + "pidfile=/run/crond.pid; start"))
         .isEqualTo("supervise-daemon --oom-score-adj 0");
 
     host.put("etc/init.d/crond", "start() { crond; }\n");
     assertThat(run("check")).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "crond --start --pidfile /run/crond.pid, deferred a crond that can be stopped",
+    "crond --start --respawn-delay 20, ''",
+    "k3s --start --pidfile /run/k3s.pid, ''"
+  })
+  void aSupervisorWithCrondsPidfileTakesAReboot(String arguments, String state) throws IOException {
+    host.put("proc/9/comm", "supervise-daemo\n");
+    host.put("proc/9/stat", "9 (supervise-daemo) S 1\n");
+    host.put("proc/9/cmdline", ("supervise-daemon " + arguments).replace(' ', '\0'));
+
+    assertThat(run("meet")).isEqualTo(state);
   }
 
   @Test
