@@ -1,5 +1,6 @@
 package io.github.etcdbootstrap.member.plan;
 
+import io.github.etcdbootstrap.core.port.HostServices.ServiceState.Status;
 import io.github.etcdbootstrap.core.model.Mark;
 import io.github.etcdbootstrap.member.facts.Facts.Data;
 import io.github.etcdbootstrap.member.plan.MembershipCase.BirthState;
@@ -58,7 +59,8 @@ record ExpectedDecision(MembershipCase example) {
 
   /** Row 1: an etcd answers on this host, but its service does not run. */
   boolean isOtherEtcdRunning() {
-    return !example.running() && example.pages().get(0) != Listing.NOTHING;
+    boolean isSupervised = example.status() == Status.STARTED || example.status() == Status.STARTING;
+    return !example.running() && !isSupervised && example.pages().get(0) != Listing.NOTHING;
   }
 
   /** Row 3. Another cluster on this host is always refused, and on a peer only without a quorum. */
