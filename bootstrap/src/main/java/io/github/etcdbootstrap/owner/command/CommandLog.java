@@ -10,6 +10,7 @@ import io.github.etcdbootstrap.owner.up.report.PublicText;
 import io.github.etcdbootstrap.owner.up.ssh.CallLog;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
@@ -46,13 +47,17 @@ public final class CommandLog {
         exit ->
             log.keepIfFailed(exit, screen.wasAnsweredNo())
                 .ifPresent(path -> System.err.println("The log of this run: " + path)));
-    return new CallLog(clock, log::withoutSecrets, options.verbose ? screen::say : log::add);
+    return log.ofCalls(clock, options.verbose ? screen::say : log::add);
   }
 
   /** Returns the log of a command that only looks at the Pis. A sick Pi is not its failure. */
   public static CallLog ofStatus(CommonOptions options, Folder seed, Clock clock) {
     CommandLog log = open(LogFolder.Kind.STATUS, options, seed, clock);
-    return new CallLog(clock, log::withoutSecrets, log::add);
+    return log.ofCalls(clock, log::add);
+  }
+
+  CallLog ofCalls(Clock clock, Consumer<String> out) {
+    return new CallLog(clock, this::withoutSecrets, out);
   }
 
   private static CommandLog open(

@@ -1,22 +1,29 @@
 package io.github.etcdbootstrap.owner.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.etcdbootstrap.core.port.ExitCode;
+import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.program.Program;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.member.plan.FakeClock;
 import io.github.etcdbootstrap.member.wiring.RunLog;
 import io.github.etcdbootstrap.owner.files.LogFolder;
+import io.github.etcdbootstrap.owner.up.ssh.CallLog;
+import io.github.etcdbootstrap.owner.up.ssh.Destination;
+import io.github.etcdbootstrap.owner.up.ssh.RemoteHost;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -69,6 +76,24 @@ class CommandLogTest {
 
     assertThat(logs().last(LogFolder.Kind.FAILED).orElseThrow())
         .contains("error: … is refused by https://me:…@nas/etcd\n  do: check the network");
+  }
+
+  @Test
+  void theCallsAreLoggedWithoutTheirSecrets() throws IOException {
+    Files.writeString(seed.resolve(Seed.K3S_TOKEN), "swordfish\n");
+    List<String> entries = new ArrayList<>();
+    CallLog calls =
+        new CommandLog(OwnersFolder.at(seed.toString()), Optional.empty())
+            .ofCalls(new FakeClock(), entries::add);
+    Supplier<RemoteHost> login =
+        () -> {
+          throw new HostFailure("swordfish is refused", "");
+        };
+
+    assertThatThrownBy(() -> calls.login(Destination.of("root@pi"), login))
+        .isInstanceOf(HostFailure.class);
+
+    assertThat(entries).singleElement().asString().endsWith("… is refused");
   }
 
   @Test
