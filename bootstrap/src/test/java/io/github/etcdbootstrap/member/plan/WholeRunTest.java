@@ -3,8 +3,13 @@ package io.github.etcdbootstrap.member.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.etcdbootstrap.core.model.Birth;
+import io.github.etcdbootstrap.core.model.ClusterSpec;
+import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.HostPath;
+import io.github.etcdbootstrap.core.model.IpAddress;
+import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.model.Ownership;
+import io.github.etcdbootstrap.core.port.Cluster.ListedMember;
 import io.github.etcdbootstrap.core.port.FileState;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.Step;
@@ -85,6 +90,24 @@ class WholeRunTest {
 
     assertThat(run(host).changes()).isEqualTo(damaged.size());
     assertThat(host.host.files).isEqualTo(finished);
+  }
+
+  @Test
+  void aMistypedAddressOfAnotherMemberChangesNothing() {
+    bareHosts(3).forEach(WholeRunTest::run);
+    List<Member> lines = new ArrayList<>(ExampleCluster.spec(3).members());
+    lines.set(1, new Member(lines.get(1).name(), new IpAddress("192.168.7.21")));
+    stick.files.put(ClusterSpec.FILE, Content.of("with a typo"));
+    FakeWorld host = hosts.get(0);
+    host.config = ExampleCluster.config(ExampleCluster.spec(3).with(lines), 1);
+    ListedMember second = ExampleCluster.list(ExampleCluster.BIRTH, List.of(2)).members().get(1);
+    host.cluster.statuses.add(
+        StatusBuilder.of(ExampleCluster.BIRTH.clusterId(), second)
+            .endpoint("https://192.168.7.12:2379")
+            .build());
+
+    assertThat(host.planning().get().text()).contains("cluster.yml says 192.168.7.21, but");
+    assertRefusedUntouched(host);
   }
 
   private int changesOfABareHost() {

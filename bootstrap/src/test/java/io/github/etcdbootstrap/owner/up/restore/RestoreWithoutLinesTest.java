@@ -182,4 +182,39 @@ class RestoreWithoutLinesTest {
 
     fleet.type(RESTORE).expect(ExitCode.REFUSED).says(BOTH_LOST);
   }
+
+  /** By cluster.yml alone the first Pi would be a quorum, which needs no restore. */
+  @Test
+  void aQuorumOfDataHasToBeOneByEachSource() {
+    switchOffTwo();
+    fleet.deleteLines(2, 3);
+    fleet.pi(1).member().stop();
+
+    fleet.type("cluster restore --plan" + BOTH_LOST).neverSays("nothing is lost").says("is gone");
+  }
+
+  @Test
+  void aListFromEtcdOverrulesTheCopiesOnThePis() {
+    fleet.pi(3).cutPower();
+    String old = fleet.pi(1).read(COPY);
+    fleet.type("host remove x-k3s-m-3 --yes").expect(0);
+    fleet.pi(1).write(Layout.KEPT_SEED.child(ClusterSpec.FILE).value(), old);
+
+    fleet.type(RESTORE + " --plan").neverSays("x-k3s-m-3");
+  }
+
+  @Test
+  void aVoterIsKnownByItsNameAfterAddressesWereSwapped() {
+    switchOffTwo();
+    fleet.deleteLines(2, 3);
+    fleet.pi(1).member().stop();
+    String lines = fleet.seed().read(ClusterSpec.FILE).orElseThrow().text();
+    String swapped = "  x-k3s-m-4: 192.168.7.12\n  x-k3s-m-2: 192.168.7.40\n";
+    fleet.seed().replace(ClusterSpec.FILE, Content.of(lines + swapped), Folder.Access.ALL);
+
+    fleet
+        .type(RESTORE + " --lost x-k3s-m-4")
+        .expect(ExitCode.REFUSED)
+        .says("is still running there");
+  }
 }

@@ -10,9 +10,14 @@ import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.port.Folder;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.seed.ClusterFile;
+import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.seed.SeedCertificates;
 import io.github.etcdbootstrap.owner.up.model.ModelFleet;
 import io.github.etcdbootstrap.owner.up.model.ModelFleets;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** A clone from Git has only cluster.yml and the template. */
@@ -82,5 +87,19 @@ class SeedFromGitTest {
     assertThatThrownBy(() -> fleet.maker(fleet).renew(false))
         .hasMessageContaining("etcd-bootstrap up")
         .hasMessageNotContaining("seed init");
+  }
+
+  /** With ca.pem, the settings from Git would count as later edits. */
+  @Test
+  void anInterruptedFetchLeavesNoAuthority() throws IOException {
+    cloneWith(current.text());
+    OwnersFolder seed = fleet.seed();
+    NewerSeed newer = new SeedSync(seed).newer(List.of(fleet.pi(1).reached()));
+    Files.createDirectory(Path.of(seed.nameOf("client.pem")));
+
+    assertThatThrownBy(() -> new SeedIntake(seed, line -> {}).takeSeed(newer))
+        .hasMessageContaining("client.pem");
+
+    assertThat(seed.read(CertificateFiles.CA)).isEmpty();
   }
 }
