@@ -239,11 +239,12 @@ record FoundingRules(Facts facts, NodeConfig config) implements Evidence {
         || otherPages().noneMatch(p -> p.answer() == PeerPage.Answer.UNREADABLE);
   }
 
-  /** The founders have already proved to each other that none of them had started. */
+  /**
+   * The founders have already proved to each other that none of them had started. Only this card's
+   * marks get here.
+   */
   private boolean hasMet(Founder self) {
-    return marks()
-        .filter(m -> m.isOf(self.id()) && m.isWrittenBy(facts.installId()))
-        .anyMatch(m -> m.state() == Mark.State.MET);
+    return marks().anyMatch(m -> m.isOf(self.id()) && m.state() == Mark.State.MET);
   }
 
   /** No founder shows a list of members, as each does once it has started. */

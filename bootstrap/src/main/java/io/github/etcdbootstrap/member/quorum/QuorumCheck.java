@@ -52,9 +52,8 @@ public record QuorumCheck(
       // While a voter is down etcd adds no member, and that voter would not learn of a removal.
       return dead().isEmpty() && (purpose == Purpose.JOIN || others().findAny().isPresent());
     }
-    // Without this member, the healthy ones must be a majority both before and after its removal.
-    long healthy = others().filter(this::isVoting).count();
-    return list.quorum().isReachedBy(healthy) && list.without(self).quorum().isReachedBy(healthy);
+    // A majority before the removal is one afterwards too.
+    return list.quorum().isReachedBy(others().filter(this::isVoting).count());
   }
 
   /** Returns the other voters that do not answer or have no leader. */
