@@ -118,4 +118,15 @@ class ReplacedKeysTest {
 
     assertBothMachinesAgreeOnNewKeys();
   }
+
+  @Test
+  void aReplacedKeyLeavesTheSeedWhileItsPiIsOff() {
+    fleet.copySeedToSecondMachine();
+    renew(1, true).expect(0);
+    fleet.pi(3).cutPower();
+
+    fleet.onMachine(2).type("up").expect(1);
+
+    assertThat(fleet.seed().read("x-k3s-m-3-key.pem")).isEmpty();
+  }
 }

@@ -1,0 +1,99 @@
+package io.github.etcdbootstrap.owner.up.gate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.etcdbootstrap.owner.up.RecordedProgress;
+import io.github.etcdbootstrap.owner.up.host.ReachedHost;
+import io.github.etcdbootstrap.owner.up.host.StepFailure;
+import io.github.etcdbootstrap.owner.up.model.ModelFleet;
+import io.github.etcdbootstrap.owner.up.model.ModelFleets;
+import io.github.etcdbootstrap.owner.up.seed.UpSeed;
+import io.github.etcdbootstrap.owner.up.step.UpContext;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The rules of {@link K3sGate}, without a whole command. */
+class K3sPermitTest {
+  private static final List<Integer> NODES = List.of(1, 2, 3, 4, 7);
+
+  /** The exit codes of K3s' check: ready, no network, silent, down, and silent without etcd. */
+  private static final Map<Character, Integer> EXITS =
+      Map.of('r', 0, 'n', 4, 's', 1, 'd', 3, 'e', 1);
+
+  /**
+   * @param states a letter for each of three servers and two agents; `-` is off, and `?` fails
+   */
+  @ParameterizedTest
+  @CsvSource({
+    // may restart, may reboot, Pi, states, exemption
+    "true, true, 1, rrr rr,",
+    "true, true, 1, ddd dd,",
+    "true, true, 1, edr rr,",
+    "false, false, 1, srr rr,",
+    "true, true, 1, srr rr, AGREED",
+    "false, false, 1, srd rr, AGREED",
+    "false, false, 1, rrd rr,",
+    "false, false, 1, rrs rr,",
+    "false, false, 1, rr? rr,",
+    "false, false, 1, rr- rr,",
+    "true, true, 1, rr- rr, EXPIRING_CERTIFICATES",
+    "false, false, 1, rrd rr, EXPIRING_CERTIFICATES",
+    "true, false, 1, rrd rr, LOCKOUT",
+    "true, false, 1, rrr dr,",
+    "true, true, 1, rrr -r,",
+    "false, false, 1, rnn nn,",
+    "true, true, 1, nnn nn,",
+    "false, false, 1, nnd nn,",
+    "true, false, 4, rrd rr,",
+    "true, true, 4, rr- rr,",
+    "false, false, 4, rrr rd,",
+    "false, false, 4, rrr sr,"
+  })
+  void aWorkingNodeGoesDownOnlyWhileTheOthersAreReady(
+      boolean mayRestart,
+      boolean mayReboot,
+      int number,
+      String states,
+      K3sGate.Exemption exemption) {
+    ModelFleet fleet = ModelFleets.withTwoAgents();
+    Map<Integer, ReachedHost> hosts = new TreeMap<>();
+    for (int pi : NODES) {
+      char state = states.replace(" ", "").charAt(NODES.indexOf(pi));
+      fleet.pi(pi).answer("k3s check.*", EXITS.getOrDefault(state, 137), "");
+      if (state == 'e') {
+        fleet.pi(pi).member().stop();
+      }
+      if (state != '-') {
+        hosts.put(pi, fleet.pi(pi).reached());
+      }
+    }
+    K3sGate gate = gate(fleet, List.copyOf(hosts.values()), Optional.ofNullable(exemption));
+
+    assertThat(isPermitted(() -> gate.permit(hosts.get(number)))).isEqualTo(mayRestart);
+    assertThat(isPermitted(() -> gate.permitReboot(hosts.get(number)))).isEqualTo(mayReboot);
+  }
+
+  private static K3sGate gate(
+      ModelFleet fleet, List<ReachedHost> hosts, Optional<K3sGate.Exemption> exemption) {
+    UpSeed seed = new UpSeed(fleet.seed(), fleet.maker(fleet), "k3s", Optional.empty());
+    UpContext context =
+        new UpContext(seed, null, null, null, new RecordedProgress(), false, fleet, null);
+    Map<Boolean, List<ReachedHost>> agents =
+        hosts.stream().collect(Collectors.partitioningBy(host -> host.report().k3s().isAgent()));
+    return new K3sGate(context, agents.get(false), agents.get(true), exemption);
+  }
+
+  private static boolean isPermitted(Runnable request) {
+    try {
+      request.run();
+      return true;
+    } catch (StepFailure refused) {
+      return false;
+    }
+  }
+}
