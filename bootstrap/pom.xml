@@ -550,5 +550,76 @@
         </plugins>
       </build>
     </profile>
+    <!-- Mutation testing with PIT. Run it with test-fixtures/mutate, which gives it only loopback. Each execution has the
+         quick tests that are nearest to its classes. -->
+    <profile>
+      <id>pit</id>
+      <properties>
+        <pit.threads>2</pit.threads>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.pitest</groupId>
+            <artifactId>pitest-maven</artifactId>
+            <version>${pitest.version}</version>
+            <dependencies>
+              <dependency>
+                <groupId>org.pitest</groupId>
+                <artifactId>pitest-junit5-plugin</artifactId>
+                <version>${pitest-junit5-plugin.version}</version>
+              </dependency>
+            </dependencies>
+            <configuration>
+              <mutators>REMOVE_CONDITIONALS,CONDITIONALS_BOUNDARY,MATH,TRUE_RETURNS,FALSE_RETURNS,VOID_METHOD_CALLS</mutators>
+              <threads>${pit.threads}</threads>
+              <!-- A busy machine must not make a survivor look like an endless loop. -->
+              <timeoutConstant>20000</timeoutConstant>
+              <parseSurefireConfig>false</parseSurefireConfig>
+              <jvmArgs>-XX:TieredStopAtLevel=1,-XX:+UseSerialGC,-Xmx1g</jvmArgs>
+              <outputFormats>HTML,CSV,XML</outputFormats>
+              <reportsDirectory>${project.build.directory}/pit/${pit.part}</reportsDirectory>
+            </configuration>
+            <executions>
+              <execution>
+                <id>member</id>
+                <configuration>
+                  <targetClasses>*.member.membership.*,*.member.quorum.*</targetClasses>
+                  <targetTests>*.member.membership.*,*.member.quorum.*,*.PlansForPitTest,*.NearMissesTest</targetTests>
+                  <!-- The first three only choose words, and the last one is in the part `restore`. -->
+                  <excludedClasses>*.DefaultRefusal,*.AlarmAdvice,*.AlarmSteps,*.RestoreCheck</excludedClasses>
+                </configuration>
+              </execution>
+              <execution>
+                <id>gate</id>
+                <configuration>
+                  <targetClasses>*.owner.up.gate.*</targetClasses>
+                  <targetTests>*.MemberGateTest,*.K3sPermitTest</targetTests>
+                  <!-- These act on a permit, or foresee one in a plan. -->
+                  <excludedClasses>*.K3sScript,*.K3sAction,*.StopPermit,*.ErasePermit</excludedClasses>
+                  <excludedMethods>*foresee*,*rollout*,*isOtherNodeSick*,mayRestartSilentNode</excludedMethods>
+                </configuration>
+              </execution>
+              <execution>
+                <id>restore</id>
+                <configuration>
+                  <targetClasses>*.OldVoters,*.SurvivorsList,*.RestoreCheck</targetClasses>
+                  <targetTests>*.RestoreWithoutLinesTest,*.RestorePromptTest,*.member.command.Restore*</targetTests>
+                </configuration>
+              </execution>
+              <execution>
+                <id>seed</id>
+                <configuration>
+                  <targetClasses>*.SeedIntake,*.SeedMerge,*.RecordedFiles,*.HostCopies,*.CertificateChoice,*.KeyOrder,*.TokenVote</targetClasses>
+                  <targetTests>*.SeedIntakeTest,*.ReplacedKeysTest,*.SeedFromGitTest,*.SeedFileRulesTest,*.SeedChoicesTest</targetTests>
+                  <!-- A survivor costs a minute here, so each condition is broken in only one way. -->
+                  <mutators>NEGATE_CONDITIONALS</mutators>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
   </profiles>
 </project>

@@ -25,7 +25,7 @@ class ChangedTableTest {
           + " -o -name __pycache__ -prune -o -type f ! -name '*.md' ! -name '.*' ! -name '*~' -print";
   private static final String RUN_BY_NO_SLOW_TEST =
       "test-fixtures/(runner.*|subreaper|shellcheck|build-all|bench.*|demo-hosts|record-dead-card"
-          + "|on-alpine|kill-hosts|stop-everywhere)";
+          + "|mutate|on-alpine|kill-hosts|stop-everywhere)";
   private static final List<Class<?>> SLOW =
       TestClasses.all().stream().filter(TestClasses::isSlow).toList();
 

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -83,6 +84,10 @@ class MembershipInvariantsTest {
 
   @BeforeAll
   static void planAll() {
+    planEach(PLANS::put);
+  }
+
+  static void planEach(BiConsumer<MembershipCase, Plan> planned) {
     Random random = new Random(SEED);
     Map<MembershipCase.CardState, DesiredState> desired =
         new EnumMap<>(MembershipCase.CardState.class);
@@ -94,7 +99,7 @@ class MembershipInvariantsTest {
               example.card(),
               card ->
                   DesiredState.of(ExampleCluster.config(), facts, ExampleCluster.SERVICE_FILES));
-      PLANS.put(example, Planner.plan(facts, wanted));
+      planned.accept(example, Planner.plan(facts, wanted));
     }
   }
 
