@@ -118,13 +118,15 @@ class NearMissesTest {
   }
 
   @Test
-  void aRemovedMemberThatWasAddedAgainIsNotReplacedOnceMore() {
+  void aMemberThatWasAddedAgainStartsUnlessItsDataIsDamaged() {
     MemberList list = MemberLists.unstarted(MemberLists.replaced(MemberLists.ALL, 1, ADDED_ID), 1);
     Mark intended =
         ExampleCluster.mark(
             CONFIG.self(), ADDED_ID, BIRTH, State.INTENDED, ExampleCluster.INSTALL_ID);
 
     assertThat(row(aHealthyMember().cardMark(intended).quorum(list))).isEqualTo(13);
+    assertThat(row(anInstalledHost().cardMark(intended).quorum(list).data(Data.Kind.CORRUPT)))
+        .isEqualTo(14);
   }
 
   @Test
@@ -245,7 +247,7 @@ class NearMissesTest {
     List<Cluster.MemberStatus> statuses =
         list.members().stream()
             .limit(up)
-            .map(member -> MemberStatuses.healthy(list.clusterId(), member))
+            .map(member -> StatusBuilder.of(list.clusterId(), member).build())
             .toList();
 
     assertThat(new QuorumCheck(list, statuses, ownId(birth)).refusal(purpose).isEmpty())
