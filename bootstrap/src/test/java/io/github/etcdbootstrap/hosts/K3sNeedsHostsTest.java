@@ -50,10 +50,9 @@ class K3sNeedsHostsTest {
       """
       rc-service crond stop
       mkdir /run/no-jobs
-      printf '%s\\n' '#!/bin/sh' 'echo $$ >/run/crond.pid' 'exec crond "$@"' >/opt/alpine-crond
-      chmod 755 /opt/alpine-crond
-      printf '%s\\n' '#!/sbin/openrc-run' command=/opt/alpine-crond 'command_args="-c /run/no-jobs -f"' \\
-        pidfile=/run/crond.pid command_background=true >/etc/init.d/crond
+      printf '%s\\n' '#!/sbin/openrc-run' "command=$(which crond)" 'command_args="-c /run/no-jobs -f"' \\
+        pidfile=/run/crond.pid command_background=true \\
+        'start_post() { sleep 2; pidof crond >/run/crond.pid; }' >/etc/init.d/crond
       rc-service crond start
       """;
 
