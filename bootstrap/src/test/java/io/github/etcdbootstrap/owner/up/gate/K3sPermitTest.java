@@ -21,19 +21,22 @@ import org.junit.jupiter.params.provider.CsvSource;
 class K3sPermitTest {
   private static final List<Integer> NODES = List.of(1, 2, 3, 4, 7);
 
-  /** The exit codes of K3s' check: ready, no network, silent, down, and silent without etcd. */
-  private static final Map<Character, Integer> EXITS =
-      Map.of('r', 0, 'n', 4, 's', 1, 'd', 3, 'e', 1);
+  /** The exit codes of K3s' check: ready, no network, silent and down. */
+  private static final Map<Character, Integer> EXITS = Map.of('r', 0, 'n', 4, 's', 1, 'd', 3);
 
   /**
-   * @param states a letter for each of three servers and two agents; `-` is off, and `?` fails
+   * @param states a letter for each of three servers and two agents, a capital if its etcd is down.
+   *     `?` fails, `-` is off, and `x` is off and has no line
    */
   @ParameterizedTest
   @CsvSource({
     // may restart, may reboot, Pi, states, exemption
     "true, true, 1, rrr rr,",
     "true, true, 1, ddd dd,",
-    "true, true, 1, edr rr,",
+    "true, true, 1, Sdr rr,",
+    "false, false, 1, Rdr rr,",
+    "false, false, 1, rrx rr,",
+    "false, false, 4, rrr sr,",
     "false, false, 1, srr rr,",
     "true, true, 1, srr rr, AGREED",
     "false, false, 1, srd rr, AGREED",
@@ -51,8 +54,7 @@ class K3sPermitTest {
     "false, false, 1, nnd nn,",
     "true, false, 4, rrd rr,",
     "true, true, 4, rr- rr,",
-    "false, false, 4, rrr rd,",
-    "false, false, 4, rrr sr,"
+    "false, false, 4, rrr rd,"
   })
   void aWorkingNodeGoesDownOnlyWhileTheOthersAreReady(
       boolean mayRestart,
@@ -64,11 +66,15 @@ class K3sPermitTest {
     Map<Integer, ReachedHost> hosts = new TreeMap<>();
     for (int pi : NODES) {
       char state = states.replace(" ", "").charAt(NODES.indexOf(pi));
-      fleet.pi(pi).answer("k3s check.*", EXITS.getOrDefault(state, 137), "");
-      if (state == 'e') {
+      fleet.pi(pi).answer("k3s check.*", EXITS.getOrDefault(Character.toLowerCase(state), 137), "");
+      if (Character.isUpperCase(state)) {
         fleet.pi(pi).member().stop();
       }
-      if (state != '-') {
+      if (state == 'x') {
+        fleet.deleteLines(pi);
+        fleet.pi(pi).cutPower();
+        fleet.rest();
+      } else if (state != '-') {
         hosts.put(pi, fleet.pi(pi).reached());
       }
     }
