@@ -43,9 +43,12 @@ public record LostClusterAdvice(UpSeed seed, SuggestedCommand next, Instant now)
 
   /** Refuses if the voters that may still have their data can never be a quorum. */
   Optional<Refusal> forLostQuorum(List<ReachedHost> hosts) {
+    boolean hasSurvivor = hosts.stream().anyMatch(RestoreChoice::hasData);
+    if (!hasSurvivor || seed.spec().isEmpty() || RestoreChoice.runs(hosts)) {
+      return Optional.empty();
+    }
     List<String> lost = withNewCards(hosts);
-    List<ReachedHost> survivors = hosts.stream().filter(RestoreChoice::hasData).toList();
-    if (lost.isEmpty() || survivors.isEmpty() || RestoreChoice.runs(hosts)) {
+    if (lost.isEmpty()) {
       return Optional.empty();
     }
     OldVoters voters = new OldVoters(seed.spec().orElseThrow(), hosts, seed.history());
@@ -66,7 +69,7 @@ public record LostClusterAdvice(UpSeed seed, SuggestedCommand next, Instant now)
   /** Returns the members that have run in this cluster, and whose cards know nothing of it. */
   private List<String> withNewCards(List<ReachedHost> hosts) {
     Optional<Birth> birth = seed.history().birth();
-    if (birth.isEmpty() || seed.spec().isEmpty()) {
+    if (birth.isEmpty()) {
       return List.of();
     }
     List<String> started =
