@@ -1,7 +1,7 @@
 package io.github.etcdbootstrap.member.plan;
 
-import io.github.etcdbootstrap.core.port.HostServices.ServiceState.Status;
 import io.github.etcdbootstrap.core.model.Mark;
+import io.github.etcdbootstrap.core.port.HostServices.ServiceState.Status;
 import io.github.etcdbootstrap.member.facts.Facts.Data;
 import io.github.etcdbootstrap.member.plan.MembershipCase.BirthState;
 import io.github.etcdbootstrap.member.plan.MembershipCase.KnownMark;
@@ -59,7 +59,8 @@ record ExpectedDecision(MembershipCase example) {
 
   /** Row 1: an etcd answers on this host, but its service does not run. */
   boolean isOtherEtcdRunning() {
-    boolean isSupervised = example.status() == Status.STARTED || example.status() == Status.STARTING;
+    boolean isSupervised =
+        example.status() == Status.STARTED || example.status() == Status.STARTING;
     return !example.running() && !isSupervised && example.pages().get(0) != Listing.NOTHING;
   }
 

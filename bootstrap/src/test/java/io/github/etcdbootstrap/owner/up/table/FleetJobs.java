@@ -238,6 +238,7 @@ final class FleetJobs {
                 pi ->
                     !pi.read("/etc/init.d/k3s").contains("--")
                         && pi.k3s().arguments().stream()
+                            .filter(word -> !word.contains("toleration-seconds=+"))
                             .noneMatch(word -> word.matches("--(disable|kube).*")));
     FleetJob noRegistries =
         FleetJob.of("no-registries", "")
