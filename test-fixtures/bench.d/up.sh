@@ -59,12 +59,14 @@ measure_k3s() { # SIDE
     on_laptop ip neighbour delete 192.168.7.13 dev br0
 }
 
-# A test host lacks Alpine's packages and the Internet.
 connect_hosts() { # [MEGABITS-PER-SECOND]
     local host
-    for host in 1 2 3; do
-        "$hosts" sh "$host" "cp -a /opt/ssh/packages/. /; ln -sf /opt/ssh/k3s/apk /sbin/apk${1:+; echo $1 >/run/megabits}"
-    done
+    for host in 1 2 3; do add_packages "$host" "$@"; done
+}
+
+# A test host lacks Alpine's packages and the Internet.
+add_packages() { # HOST [MEGABITS-PER-SECOND]
+    "$hosts" sh "$1" "cp -a /opt/ssh/packages/. /; ln -sf /opt/ssh/k3s/apk /sbin/apk${2:+; echo $2 >/run/megabits}"
 }
 
 measure_slow_k3s() { # SIDE
