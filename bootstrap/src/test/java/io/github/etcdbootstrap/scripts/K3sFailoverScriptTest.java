@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the script `k3s-needs` does so that applications outlast a dead Pi. */
+/** Tests how the script `k3s-needs` spreads CoreDNS and sets the toleration. */
 class K3sFailoverScriptTest {
   private static final String SETTINGS = "etc/etcd-bootstrap/k3s-failover";
   private static final String NOT_READY =

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Runs the stories and the random facts as two tests that end at the first difference, for
- * `test-fixtures/mutate`. PIT starts JUnit anew for each case of a class, which would take a minute
+ * `test-fixtures/mutate`. PIT restarts JUnit for each case of a class, which would take a minute
  * for each survivor.
  */
 @Tag(TestClasses.EXTENDED)

@@ -65,7 +65,7 @@ public final class K3sSettings {
     Map<HostPath, Content> files =
         host.question("the settings of K3s", HostScript.K3S_SETTINGS.call())
             .answer(text -> Parse.of(ConfigFiles::decode, text));
-    // That file has no option of the owner's, and is written again before each start.
+    // The toleration's drop-in has no option of the owner's, and is rewritten before each start.
     files.remove(Failover.DROP_IN);
     return new ConfigFiles(files);
   }

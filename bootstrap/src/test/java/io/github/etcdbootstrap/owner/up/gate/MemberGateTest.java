@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the gate makes of the members' answers. `GateScriptTest` has the answers themselves. */
+/** Tests the gate's decisions. `GateScriptTest` tests the members' answers. */
 class MemberGateTest {
   private final ModelFleet fleet = ModelFleets.bare();
 

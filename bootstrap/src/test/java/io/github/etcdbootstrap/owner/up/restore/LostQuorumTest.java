@@ -9,7 +9,7 @@ import io.github.etcdbootstrap.owner.up.model.ModelFleets;
 import io.github.etcdbootstrap.owner.up.model.ModelRun;
 import org.junit.jupiter.api.Test;
 
-/** What plain `up` says when members have new cards, and etcd has no quorum. */
+/** Tests the advice of plain `up` when members have new cards, and etcd has no quorum. */
 class LostQuorumTest {
   private final ModelFleet fleet = ModelFleets.etcd(3);
 
