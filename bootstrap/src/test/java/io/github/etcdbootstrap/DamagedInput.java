@@ -7,6 +7,7 @@ import io.github.etcdbootstrap.core.pki.DamagedPem;
 import io.github.etcdbootstrap.core.port.Certificates;
 import io.github.etcdbootstrap.core.seed.DamagedSeed;
 import io.github.etcdbootstrap.core.text.Damaged;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.member.command.DamagedCluster;
 import io.github.etcdbootstrap.member.etcd.DamagedPages;
 import io.github.etcdbootstrap.member.plan.DamagedWorld;
@@ -43,7 +44,7 @@ final class DamagedInput {
         "hosts of other programs",
         Damaged.SOME,
         file ->
-            ImportedHosts.read("hosts", Content.of(file), "seed init")
+            ImportedHosts.read("hosts", Content.of(file), Remedy.owners("seed init"))
                 .map(ImportedHosts::notes)
                 .orElse(List.of()),
         "ip address,state,hostname\n10.0.0.1,Used,\"a\"\n10.0.0.2,Reserved,b\n",

@@ -2,7 +2,6 @@ package io.github.etcdbootstrap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.etcdbootstrap.core.message.CommandNames;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -44,7 +43,7 @@ class ReadmeTest {
   private static String read(Path file) {
     String command = "java -jar /media/usb/etcd-bootstrap.jar";
     try {
-      return new CommandNames(command, command, "").rewrite(Files.readString(file));
+      return Files.readString(file).replaceAll("(?<![\\w./-])etcd-bootstrap(?= )", command);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

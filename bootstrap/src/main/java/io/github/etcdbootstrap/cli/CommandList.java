@@ -1,6 +1,5 @@
 package io.github.etcdbootstrap.cli;
 
-import io.github.etcdbootstrap.core.message.CommandNames;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -10,7 +9,7 @@ import picocli.CommandLine.Model.UsageMessageSpec;
 
 /** The program's own help. It begins with the commands for the machine on which it is read. */
 final class CommandList {
-  private static final List<String> OWNERS = List.of(CommandNames.OWNERS_COMMANDS.split("\\|"));
+  private static final List<String> OWNERS = Main.OWNERS_COMMANDS;
   private static final String ON_OWN_MACHINE = "Commands on your own machine:\n";
   private static final String ON_PI =
       "Commands on a Pi (default: apply; status, snapshot and certs check work too):\n";

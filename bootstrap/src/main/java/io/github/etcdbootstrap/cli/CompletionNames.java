@@ -32,7 +32,7 @@ final class CompletionNames {
   private CompletionNames() {}
 
   static int print(Sessions sessions, List<String> arguments) {
-    try (Console console = new Console(false)) {
+    try (Console console = new Console(new CommonOptions())) {
       OwnersFolder seed = OwnersFolder.ofSeed(seedIn(arguments));
       Stream<String> names =
           arguments.indexOf(VOLUMES) == 1 ? volumes(sessions, seed, console) : pis(seed);

@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.cli;
 import io.github.etcdbootstrap.core.command.CommonOptions;
 import io.github.etcdbootstrap.core.seed.SeedNotHere;
 import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.core.text.Remedy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -65,8 +66,10 @@ final class Counterparts {
     return new BadInput(
         "`%s` runs on your own machine, in the folder that contains `seed`".formatted(typed),
         onPi(line)
-            .map(own -> "on this Pi, run: " + own.text())
-            .orElse("type it there; to see the commands for a Pi: etcd-bootstrap --help"));
+            .map(own -> own.text().after("on this Pi, run: "))
+            .orElse(
+                Remedy.of(
+                    "type it there; to see the commands for a Pi: %s", Remedy.program("--help"))));
   }
 
   private static BadInput onlyForPi(String typed, CommandSpec command) {
@@ -84,7 +87,7 @@ final class Counterparts {
     }
     return new BadInput(
         "`%s` works only on a Pi with Alpine Linux".formatted(typed),
-        "on your own machine: " + TypedLine.of(words).text());
+        TypedLine.of(words).text().after("on your own machine: "));
   }
 
   /** Returns a remedy with the right command if {@code typed} is a command for a Pi. */

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.cli;
 
 import io.github.etcdbootstrap.core.command.CommonOptions;
 import io.github.etcdbootstrap.core.k3s.SecretOptions;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.core.text.Shell;
 import java.util.ArrayList;
@@ -63,9 +64,11 @@ record TypedLine(List<String> words, List<String> common) {
   }
 
   /** Returns the line as it is typed in a shell, without secrets. */
-  String text() {
-    return arguments().stream()
-        .map(word -> Shell.quote(SafeText.text(SecretOptions.hide(word), LONGEST_WORD)))
-        .collect(Collectors.joining(" ", "etcd-bootstrap ", ""));
+  Remedy text() {
+    String line =
+        arguments().stream()
+            .map(word -> Shell.quote(SafeText.text(SecretOptions.hide(word), LONGEST_WORD)))
+            .collect(Collectors.joining(" "));
+    return Remedy.program(line);
   }
 }

@@ -5,6 +5,7 @@ import io.github.etcdbootstrap.core.conf.ConfKey;
 import io.github.etcdbootstrap.core.port.AlertState;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.NearestWord;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.core.text.Terminal;
 import java.util.Collection;
@@ -23,13 +24,17 @@ record UnknownCommand(CommandSpec program, TypedLine line) {
 
   private static final Set<String> TO_TRY = Set.of("test", "try", "send");
 
-  private static final String UPGRADE =
-      "on your own machine, `etcd-bootstrap host update` updates Alpine, `etcd-bootstrap up --k3s --k3s-channel stable` upgrades K3s, and `etcd-bootstrap up --etcd VERSION` upgrades etcd";
+  private static final Remedy UPGRADE =
+      Remedy.of(
+          "on your own machine, `%s` updates Alpine, `%s` upgrades K3s, and `%s` upgrades etcd",
+          Remedy.owners("host update"),
+          Remedy.owners("up --k3s --k3s-channel stable"),
+          Remedy.owners("up --etcd VERSION"));
 
-  private static final String UNINSTALL =
-      "on your own machine, `sh install.sh --uninstall` removes this program,"
-          + " `etcd-bootstrap host remove HOST` takes one Pi out, and"
-          + " `etcd-bootstrap cluster destroy` deletes K3s, etcd and their data on all Pis";
+  private static final Remedy UNINSTALL =
+      Remedy.of(
+          "on your own machine, `sh install.sh --uninstall` removes this program, `%s` takes one Pi out, and `%s` deletes K3s, etcd and their data on all Pis",
+          Remedy.owners("host remove HOST"), Remedy.owners("cluster destroy"));
 
   /**
    * Returns nothing if the line names a command, or starts with an option.
@@ -68,8 +73,9 @@ record UnknownCommand(CommandSpec program, TypedLine line) {
     } else if (word.matches("alerts?") && line.words().stream().anyMatch(TO_TRY::contains)) {
       throw new BadInput(
           cause,
-          "`etcd-bootstrap up --alert` asks for the address, and sends a test message. So does this, without a question: ssh root@ADDRESS-OF-A-MEMBER "
-              + AlertState.TRY);
+          Remedy.of(
+              "`%s` asks for the address, and sends a test message. So does this, without a question: ssh root@ADDRESS-OF-A-MEMBER %s",
+              Remedy.owners("up --alert"), AlertState.TRY));
     } else if (line.words().equals(List.of("uninstall"))) {
       throw new BadInput(cause, UNINSTALL);
     } else if (line.words().equals(List.of("upgrade"))) {

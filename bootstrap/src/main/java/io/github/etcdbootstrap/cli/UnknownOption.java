@@ -209,7 +209,7 @@ record UnknownOption(CommandSpec command, TypedLine line, int index) {
     } catch (BadInput e) {
       throw new BadInput(
           e.problems().stream()
-              .map(it -> new Problem(it.cause().replace(EXTRA_ARGS, "K3s' option"), it.fix()))
+              .map(it -> new Problem(it.cause().replace(EXTRA_ARGS, "K3s' option"), it.remedy()))
               .toList());
     }
   }

@@ -1,6 +1,7 @@
 package io.github.etcdbootstrap.cli;
 
 import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.owner.command.ForeignLine;
 import io.github.etcdbootstrap.owner.command.K3supOptions;
@@ -68,7 +69,8 @@ record WrongCommandLine(CommandLine program, boolean isOnPi) {
     boolean isElsewhere = isOnPi && isOnlyForOwner(line);
     return new BadInput(
         first.cause(),
-        (isElsewhere ? "on your own machine, " : "") + lead.orElse("") + line.text());
+        Remedy.of(
+            "%s%s%s", isElsewhere ? "on your own machine, " : "", lead.orElse(""), line.text()));
   }
 
   private static boolean isOnlyForOwner(TypedLine line) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Spelled;
 import io.github.etcdbootstrap.member.wiring.LiveSessions;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,7 +35,7 @@ class CounterpartsTest {
     Problem problem = problemOf(typed, true);
 
     assertThat(problem.cause()).contains("runs on your own machine");
-    assertThat(problem.remedy().toString()).endsWith(": etcd-bootstrap " + own);
+    assertThat(Spelled.text(problem.remedy()).toString()).endsWith(": etcd-bootstrap " + own);
   }
 
   @ParameterizedTest
@@ -58,7 +59,7 @@ class CounterpartsTest {
 
     BadInput answer = new WrongCommandLine(program, true).explain(refusal, List.of(words));
 
-    assertThat(answer.problems().get(0).remedy()).hasToString(remedy);
+    assertThat(Spelled.text(answer.problems().get(0).remedy())).hasToString(remedy);
   }
 
   private Problem problemOf(String typed, boolean isOnPi) {

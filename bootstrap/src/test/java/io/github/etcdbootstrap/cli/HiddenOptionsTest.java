@@ -69,7 +69,7 @@ class HiddenOptionsTest {
         }
       }
     }
-    assertThat(found).as("suggest a job with SuggestedCommand.of").isEmpty();
+    assertThat(found).as("suggest a job with UnfinishedCommand.of").isEmpty();
   }
 
   @ParameterizedTest

@@ -3,10 +3,10 @@ package io.github.etcdbootstrap.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.etcdbootstrap.core.text.Spelled;
 import io.github.etcdbootstrap.member.wiring.LiveSessions;
 import io.github.etcdbootstrap.owner.command.FleetCommand;
 import io.github.etcdbootstrap.owner.up.host.Job;
-import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -61,7 +61,7 @@ class JobCommandsTest {
       for (CommandLine command : program.getSubcommands().get(group).getSubcommands().values()) {
         String example = command.getCommandSpec().usageMessage().footer()[0];
         Job job = parse(example.substring("etcd-bootstrap ".length()) + " --yes").jobs().get(0);
-        assertThat(new SuggestedCommand("").of(job)).isEqualTo(example);
+        assertThat(Spelled.text(job.asRemedy())).isEqualTo(example);
       }
     }
   }

@@ -1,9 +1,8 @@
 package io.github.etcdbootstrap.cli;
 
 import io.github.etcdbootstrap.core.port.MessageText;
-import io.github.etcdbootstrap.core.port.OwnersCommands;
-import io.github.etcdbootstrap.core.port.Reader;
 import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.core.text.Reader;
 import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.core.text.Unchecked;
 import io.github.etcdbootstrap.owner.command.CheckedCommand;
@@ -166,10 +165,10 @@ public final class PrintedAdvice {
     }
 
     private Optional<String> lacksSsh(Reader reader) {
-      OwnersCommands place = new OwnersCommands("", reader);
-      if (!place.usesUp() && !ADMITS_SSH.matcher(context).find()) {
+
+      if (!reader.usesUp() && !ADMITS_SSH.matcher(context).find()) {
         return Optional.of("it needs ssh, which the owner of a %s may lack".formatted(reader));
-      } else if (place.isOnPi() && !NAMES_LAPTOP.matcher(context).find()) {
+      } else if (reader.isOnPi() && !NAMES_LAPTOP.matcher(context).find()) {
         return Optional.of("it does not work on a Pi");
       }
       return Optional.empty();

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.etcdbootstrap.core.model.EtcdUpgrade;
 import io.github.etcdbootstrap.core.model.EtcdVersion;
 import io.github.etcdbootstrap.core.port.MessageText;
-import io.github.etcdbootstrap.core.port.OwnersCommands;
-import io.github.etcdbootstrap.core.port.Reader;
-import io.github.etcdbootstrap.core.port.ReaderRemedy;
+import io.github.etcdbootstrap.core.port.Remedies;
 import io.github.etcdbootstrap.core.release.PinnedReleases;
+import io.github.etcdbootstrap.core.text.Reader;
+import io.github.etcdbootstrap.core.text.Remedy;
+import io.github.etcdbootstrap.core.text.RemedyPrinter;
+import io.github.etcdbootstrap.core.text.Spelled;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,28 +55,32 @@ class PrintedAdviceTest {
   @ParameterizedTest
   @EnumSource
   void eachRemedyWorksForEachReader(Reader reader) throws IllegalAccessException {
-    List<ReaderRemedy> remedies =
+    List<Remedy> remedies =
         new ArrayList<>(
             List.of(
-                ReaderRemedy.repair(List.of("pi")),
-                ReaderRemedy.remove("pi"),
-                ReaderRemedy.reboot("pi"),
-                ReaderRemedy.shutDown("pi"),
-                ReaderRemedy.replaceCard("pi"),
-                ReaderRemedy.finishK3sUpgrade("v1.34.3+k3s1"),
-                ReaderRemedy.raiseQuota(1 << 30),
-                ReaderRemedy.upgradeEtcd(
+                Remedies.repair(List.of("pi")),
+                Remedies.remove("pi"),
+                Remedies.reboot("pi"),
+                Remedies.shutDown("pi"),
+                Remedies.replaceCard("pi"),
+                Remedies.finishK3sUpgrade("v1.34.3+k3s1"),
+                Remedies.raiseQuota(1 << 30),
+                Remedies.upgradeEtcd(
                     EtcdUpgrade.from(EtcdVersion.DEFAULT, PinnedReleases.load()::newestOf))));
-    for (Field constant : ReaderRemedy.class.getFields()) {
-      remedies.add((ReaderRemedy) constant.get(null));
+    for (Field constant : Remedies.class.getFields()) {
+      boolean isForEachReader =
+          constant.get(null) instanceof Remedy one && one.commands().isEmpty();
+      if (isForEachReader) {
+        remedies.add((Remedy) constant.get(null));
+      }
     }
-    OwnersCommands commands = new OwnersCommands(" --seed 'my seed'", reader);
+    RemedyPrinter printer = Spelled.printer(reader, " --seed 'my seed'");
 
     assertThat(remedies)
         .flatMap(
             remedy ->
                 PrintedAdvice.mistakes(
-                    MessageText.toDo(commands.of(remedy)), () -> Optional.of(reader)))
+                    MessageText.toDo(printer.text(remedy)), () -> Optional.of(reader)))
         .isEmpty();
   }
 }

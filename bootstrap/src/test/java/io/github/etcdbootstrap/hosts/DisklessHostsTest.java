@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 /** A host whose programs are in memory, while its data is on a disk. */
 @Tag("refusals")
-@Covers({"core/message/CommandNames", "member/plan/VolatileRoot"})
+@Covers({"core/text/RemedyPrinter", "member/plan/VolatileRoot"})
 class DisklessHostsTest {
   private static final String FORGET = "mount -t tmpfs -o mode=755 none /usr/local";
 

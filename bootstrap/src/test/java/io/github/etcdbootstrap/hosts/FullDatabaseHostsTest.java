@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /** A database at its quota is cured by typing only what is printed. */
 @Tag("refusals")
-@Covers({"core/port/ReaderRemedy", "member/quorum/AlarmSteps", "member/status/AlarmFindings"})
+@Covers({"core/port/Remedies", "member/quorum/AlarmSteps", "member/status/AlarmFindings"})
 class FullDatabaseHostsTest {
   private static final String QUOTA = "quota-backend-bytes: 48M";
   private static final Pattern ON_HOST = Pattern.compile("on x-k3s-m-(\\d): (.*)");

@@ -3,12 +3,12 @@ package io.github.etcdbootstrap.scripts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.etcdbootstrap.core.model.IpAddress;
-import io.github.etcdbootstrap.core.port.OwnersCommands;
 import io.github.etcdbootstrap.core.program.Program;
 import io.github.etcdbootstrap.core.status.Finding;
-import io.github.etcdbootstrap.core.status.PiShell;
 import io.github.etcdbootstrap.core.status.Vitals;
 import io.github.etcdbootstrap.core.status.VitalsFindings;
+import io.github.etcdbootstrap.core.text.Place;
+import io.github.etcdbootstrap.core.text.Spelled;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,13 +50,12 @@ class VitalsScriptTest {
     host.put("proc/uptime", uptime + ".50 1.0\n");
     return new Vitals(
         "pi",
-        PiShell.HERE,
+        Place.HERE,
         host.run("set -- pi\n" + Program.script(Vitals.SCRIPT).text()).lines().toList());
   }
 
   private List<String> warnings(Vitals vitals) {
-    return new VitalsFindings(vitals, OwnersCommands.onLaptop(""))
-        .powerAndHeat().stream().map(Finding::text).toList();
+    return new VitalsFindings(vitals).powerAndHeat().stream().map(Finding::text).toList();
   }
 
   @Test
@@ -78,8 +77,7 @@ class VitalsScriptTest {
   }
 
   private List<String> problems() throws IOException {
-    return new VitalsFindings(at(100), OwnersCommands.onLaptop(""))
-        .all().stream().map(Finding::toString).toList();
+    return new VitalsFindings(at(100)).all().stream().map(Finding::toString).toList();
   }
 
   /** A card of 30 GB, on which K3s may have its folder. */
@@ -268,14 +266,10 @@ class VitalsScriptTest {
     host.command("id", "echo 0");
     host.put("etc/init.d/k3s-agent", "#");
     host.put("boot/cmdline.txt", cmdline);
-    Finding found =
-        new VitalsFindings(at(900), OwnersCommands.onLaptop(""))
-            .blockedK3s()
-            .findFirst()
-            .orElseThrow();
+    Finding found = new VitalsFindings(at(900)).blockedK3s().findFirst().orElseThrow();
 
-    host.run(found.remedy().text().replace("/boot", host.root + "/boot"));
-    assertThat(new VitalsFindings(at(900), OwnersCommands.onLaptop("")).blockedK3s()).isEmpty();
+    host.run(Spelled.text(found.remedy()).replace("/boot", host.root + "/boot"));
+    assertThat(new VitalsFindings(at(900)).blockedK3s()).isEmpty();
   }
 
   @Test
@@ -370,7 +364,7 @@ class VitalsScriptTest {
       throws IOException {
     host.put("kernel", "[  500.123456] " + logged + "\n");
 
-    assertThat(new VitalsFindings(at(uptime), OwnersCommands.onLaptop("")).all())
+    assertThat(new VitalsFindings(at(uptime)).all())
         .filteredOn(finding -> finding.text().startsWith("pi ran out of memory"))
         .hasSize(isNamed ? 1 : 0);
   }

@@ -3,6 +3,8 @@ package io.github.etcdbootstrap.core.command;
 import io.github.etcdbootstrap.core.program.Program;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.seed.SeedNotHere;
+import io.github.etcdbootstrap.core.text.Reader;
+import io.github.etcdbootstrap.core.text.RemedyPrinter;
 import io.github.etcdbootstrap.core.text.Shell;
 import java.util.List;
 import java.util.Optional;
@@ -52,6 +54,9 @@ public final class CommonOptions {
   /** The whole command line. */
   public List<String> typed = List.of();
 
+  /** Who reads the messages. A command on a Pi learns that from the seed. */
+  volatile Reader reader = Reader.LAPTOP;
+
   private final List<IntConsumer> atExit = new CopyOnWriteArrayList<>();
 
   /** Takes the message of an exception that ends the command. */
@@ -71,10 +76,14 @@ public final class CommonOptions {
    * Returns the option that another command needs to find the same seed; empty if it finds the seed
    * by itself.
    */
-  public String seedArgument() {
+  private String seedArgument() {
     return seed.filter(place -> !place.equals(OWNERS_FOLDER))
         .map(place -> " --seed " + Shell.quote(place))
         .orElse("");
+  }
+
+  public RemedyPrinter printer() {
+    return Program.printer(reader, seedArgument());
   }
 
   /**

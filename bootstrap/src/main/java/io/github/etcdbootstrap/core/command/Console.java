@@ -12,7 +12,9 @@ import io.github.etcdbootstrap.core.port.Step;
 import io.github.etcdbootstrap.core.program.Prompt;
 import io.github.etcdbootstrap.core.text.Json;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Reader;
 import io.github.etcdbootstrap.core.text.Remedy;
+import io.github.etcdbootstrap.core.text.RemedyPrinter;
 import io.github.etcdbootstrap.core.text.WaitTime;
 import java.net.URI;
 import picocli.CommandLine.Help.Ansi;
@@ -21,26 +23,40 @@ import picocli.CommandLine.Help.Ansi;
 public class Console extends StatusLine implements Report, AutoCloseable {
   private final MessageStream out = new MessageStream(System.out);
   private final MessageStream err;
-  private final boolean colors;
+  private final CommonOptions options;
 
-  public Console(boolean colors) {
-    this(colors, new MessageStream(System.err));
+  public Console(CommonOptions options) {
+    this(options, new MessageStream(System.err));
   }
 
-  private Console(boolean colors, MessageStream err) {
+  private Console(CommonOptions options, MessageStream err) {
     super(err, System.console() != null);
     this.err = err;
-    this.colors = colors;
+    this.options = options;
+  }
+
+  @Override
+  public final RemedyPrinter printer() {
+    return options.printer();
+  }
+
+  @Override
+  public final void readBy(Reader reader) {
+    options.reader = reader;
   }
 
   public void result(String text) {
+    result(Remedy.of(text));
+  }
+
+  public void result(Remedy text) {
     result(Message.Kind.RESULT, text);
   }
 
   /** Prints a part of the result that `up` has to tell from the rest. */
-  public void result(Message.Kind kind, String text) {
+  public void result(Message.Kind kind, Remedy text) {
     clear();
-    out.print(kind, text);
+    out.print(kind, text, printer());
     out.flush();
   }
 
@@ -73,34 +89,50 @@ public class Console extends StatusLine implements Report, AutoCloseable {
 
   @Override
   public void warning(String what) {
-    tell(Message.Kind.WARNING, painted("yellow", "warning:") + " " + what);
+    warning(Remedy.of(what));
+  }
+
+  @Override
+  public void warning(Remedy text) {
+    tell(Message.Kind.WARNING, text.after(painted("yellow", "warning:") + " "));
   }
 
   /** Prints something that is worth knowing, but needs no action. */
   public void note(String what) {
-    tell(Message.Kind.PROGRESS, "note: " + what);
+    tell(Message.Kind.PROGRESS, Remedy.of("note: " + what));
   }
 
   @Override
   public void sourceFailed(URI source, Problem why) {
-    tell(Message.Kind.PROGRESS, why.cause() + "; " + why.remedy());
+    tell(Message.Kind.PROGRESS, why.inOneLine());
+  }
+
+  @Override
+  public void lacksRelease() {
+    if (isForUp()) {
+      tell(Message.Kind.NO_RELEASE, Remedy.NONE);
+    }
   }
 
   /** Prints a problem, or a part of one, on standard error. */
   public void tell(String text) {
+    tell(Remedy.of(text));
+  }
+
+  public void tell(Remedy text) {
     tell(Message.Kind.PROBLEM, text);
   }
 
   /** Prints a message of another kind on standard error. */
-  public void tell(Message.Kind kind, CharSequence text) {
+  public void tell(Message.Kind kind, Remedy text) {
     clear();
-    err.print(kind, Remedy.of(text).then("\n"));
+    err.print(kind, text.then("\n"), printer());
   }
 
   /** Prints an error and its remedy on standard error. */
   public void tell(Problem problem) {
     tell("error: " + problem.cause());
-    toDo(problem.fix());
+    toDo(problem.remedy());
   }
 
   /**
@@ -113,11 +145,13 @@ public class Console extends StatusLine implements Report, AutoCloseable {
     print(err, painted("red,bold", kind), refusal);
   }
 
-  private static void print(MessageStream to, String kind, Refusal refusal) {
-    to.print(Message.Kind.PROBLEM, kind + " " + refusal.reason() + "\n");
-    MessageText.lines(refusal).forEach(line -> to.print(Message.Kind.PROBLEM, line.then("\n")));
-    MessageText.footerLines(refusal.footer())
-        .forEach(line -> to.print(Message.Kind.ADVICE, line.then("\n")));
+  private void print(MessageStream to, String kind, Refusal refusal) {
+    RemedyPrinter printer = printer();
+    to.print(Message.Kind.PROBLEM, Remedy.of("%s %s\n", kind, refusal.reason()), printer);
+    MessageText.lines(refusal)
+        .forEach(line -> to.print(Message.Kind.PROBLEM, line.then("\n"), printer));
+    MessageText.footer(refusal.footer())
+        .forEach(line -> to.print(Message.Kind.ADVICE, line.then("\n"), printer));
   }
 
   @Override
@@ -135,9 +169,13 @@ public class Console extends StatusLine implements Report, AutoCloseable {
     return Message.areJson(System.getenv());
   }
 
+  public void toDo(String byHand) {
+    toDo(Remedy.of(byHand));
+  }
+
   /** Prints what to do about the problem above. */
-  public void toDo(CharSequence remedy) {
-    tell(Message.Kind.PROBLEM, Remedy.of(remedy).between(MessageText.TO_DO, ""));
+  public void toDo(Remedy remedy) {
+    tell(MessageText.toDo(remedy));
   }
 
   @Override
@@ -149,6 +187,6 @@ public class Console extends StatusLine implements Report, AutoCloseable {
    * Colours a text. Uses picocli only if colours are on, so that a run at boot need not load it.
    */
   protected final String painted(String style, String text) {
-    return colors ? Ansi.ON.string("@|" + style + " " + text + "|@") : text;
+    return options.colors() ? Ansi.ON.string("@|" + style + " " + text + "|@") : text;
   }
 }

@@ -1,19 +1,15 @@
 package io.github.etcdbootstrap.core.command;
 
-import io.github.etcdbootstrap.core.message.CommandNames;
 import io.github.etcdbootstrap.core.message.Message;
 import io.github.etcdbootstrap.core.program.TerminalSize;
 import io.github.etcdbootstrap.core.text.Remedy;
+import io.github.etcdbootstrap.core.text.RemedyPrinter;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 
-/**
- * Prints messages: for people as text, with commands that work on this machine, and for `up` as
- * JSON.
- */
+/** Prints messages: for people as text that fits the terminal, and for `up` as JSON. */
 public final class MessageStream extends PrintStream {
-  private final CommandNames commandNames = CommandNames.here();
   private final boolean isJson;
 
   public MessageStream(OutputStream out) {
@@ -29,28 +25,25 @@ public final class MessageStream extends PrintStream {
     this.isJson = isJson;
   }
 
-  /** Adapts the commands in a text. The names in JSON stay: `up` adapts them. */
-  public void print(Message.Kind kind, CharSequence words) {
-    Remedy text = Remedy.of(words);
-    super.print(
-        isJson
-            ? new Message(kind, text.text(), text.command()).json() + "\n"
-            : forPeople(text.text()));
-  }
-
-  private String forPeople(String text) {
-    String typed = commandNames.rewrite(text);
-    return TerminalSize.current().map(size -> size.wrap(typed)).orElse(typed);
+  /** In JSON the commands stay values, which `up` spells for the owner's machine. */
+  public void print(Message.Kind kind, Remedy text, RemedyPrinter printer) {
+    if (isJson) {
+      super.print(new Message(kind, text).json(printer) + "\n");
+    } else {
+      String spelled = printer.text(text);
+      super.print(TerminalSize.current().map(size -> size.wrap(spelled)).orElse(spelled));
+    }
   }
 
   /** Prints a text that is meant for other programs. */
   void printAsIs(String text) {
-    super.print(isJson ? new Message(Message.Kind.RESULT, text).json() + "\n" : text);
+    super.print(
+        isJson ? new Message(Message.Kind.RESULT, text).json(RemedyPrinter.PLAIN) + "\n" : text);
   }
 
   @Override
   public void print(String text) {
-    print(Message.Kind.PROGRESS, text);
+    print(Message.Kind.PROGRESS, Remedy.of(text), RemedyPrinter.PLAIN);
   }
 
   @Override

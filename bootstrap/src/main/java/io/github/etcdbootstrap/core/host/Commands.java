@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.core.host;
 
 import com.google.errorprone.annotations.CheckReturnValue;
 import io.github.etcdbootstrap.core.port.HostFailure;
+import io.github.etcdbootstrap.core.text.Remedy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -72,10 +73,14 @@ public final class Commands {
           : String.join("; ", output.lines().map(String::strip).toList());
     }
 
-    public void orFail(CharSequence remedy) {
+    public void orFail(Remedy remedy) {
       if (!succeeded()) {
         throw new HostFailure("`" + command + "` failed: " + reason(), remedy);
       }
+    }
+
+    public void orFail(String remedy) {
+      orFail(Remedy.of(remedy));
     }
   }
 

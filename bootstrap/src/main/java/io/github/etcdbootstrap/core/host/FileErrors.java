@@ -132,12 +132,14 @@ public final class FileErrors {
    * Returns what the user can do. Permissions only matter in a lab, since all other runs are
    * root's.
    */
-  private static CharSequence remedy(String reason, Path real) {
+  private static Remedy remedy(String reason, Path real) {
     if (reason.contains("Read-only")) {
-      return "mount it writable; a card that turned read-only by itself is failing: see dmesg";
+      return Remedy.of(
+          "mount it writable; a card that turned read-only by itself is failing: see dmesg");
     } else if (reason.contains("not permitted")
         && System.getProperty("os.name").startsWith("Mac")) {
-      return "allow it for your terminal in System Settings, Privacy & Security, Files & Folders";
+      return Remedy.of(
+          "allow it for your terminal in System Settings, Privacy & Security, Files & Folders");
     } else if (reason.contains("not permitted")) {
       return Remedy.here(
               "see with `", "lsattr -d %s %s".formatted(word(real.getParent()), word(real)))
@@ -145,12 +147,13 @@ public final class FileErrors {
               "` whether it is protected by an attribute: `chattr -i` or `chattr -a` removes that"
                   + " (on Alpine: apk add e2fsprogs-extra); then run again");
     } else if (reason.contains("permission denied")) {
-      return "see its owner and mode with `ls -ld %s`, and those of the folders above; an NFS share"
-              .formatted(word(real))
-          + " must be exported with no_root_squash";
+      return Remedy.of(
+          "see its owner and mode with `ls -ld %s`, and those of the folders above; an NFS share"
+                  .formatted(word(real))
+              + " must be exported with no_root_squash");
     } else if (isDiskError(reason)) {
-      return "the disk is failing or was pulled: see dmesg";
+      return Remedy.of("the disk is failing or was pulled: see dmesg");
     }
-    return "look at what is there and correct it, then run again";
+    return Remedy.of("look at what is there and correct it, then run again");
   }
 }

@@ -6,6 +6,7 @@ import io.github.etcdbootstrap.core.model.NodeConfig;
 import io.github.etcdbootstrap.core.port.FileState;
 import io.github.etcdbootstrap.core.port.Host;
 import io.github.etcdbootstrap.core.port.Refusal;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.TimeFormat;
 import java.util.HashSet;
 import java.util.List;
@@ -87,8 +88,10 @@ public record Deployments(Host host, NodeConfig config, ServerSettings settings,
         "K3s already has deployments here, and would start without them",
         List.of(seen),
         List.of(
-            "to keep them: " + toKeep,
-            "to start without them: run this command again with " + K3sCommandLine.BEGIN_EMPTY));
+            Remedy.of("to keep them: " + toKeep),
+            Remedy.of(
+                "to start without them: run this command again with "
+                    + K3sCommandLine.BEGIN_EMPTY)));
   }
 
   private static String words(Host.LastWrite written) {

@@ -1,9 +1,10 @@
 package io.github.etcdbootstrap.core.k3s;
 
 import io.github.etcdbootstrap.core.model.SharedAddress;
-import io.github.etcdbootstrap.core.port.OwnersCommands;
-import io.github.etcdbootstrap.core.port.ReaderRemedy;
+import io.github.etcdbootstrap.core.port.Remedies;
 import io.github.etcdbootstrap.core.text.Enumeration;
+import io.github.etcdbootstrap.core.text.Reader;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.Shell;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -81,7 +82,7 @@ public record DifferingOptions(List<Group> groups, Optional<K3sVersion> version)
   }
 
   /** Says which server has what. */
-  public String difference(OwnersCommands reader) {
+  public String difference(Reader reader) {
     List<String> parts = new ArrayList<>();
     for (Group group : groups) {
       List<K3sOption> own =
@@ -97,18 +98,17 @@ public record DifferingOptions(List<Group> groups, Optional<K3sVersion> version)
   }
 
   /** Returns the command that gives all servers the options of the first. */
-  public ReaderRemedy remedy() {
+  public Remedy remedy() {
     Group first = groups.get(0);
     String options = K3sOption.text(first.options);
     List<String> others = groups.stream().skip(1).flatMap(group -> group.names.stream()).toList();
     String goal = "give all servers those of " + first.names.get(0);
-    return ReaderRemedy.of(
-            "up --k3s --k3s-extra-args " + Shell.quote(options),
-            installer(Shell.split(options)).toString())
-        .after(
-            "to continue, and %s: ".formatted(goal),
-            "to %s, type this on %s, one at a time, and add any options that are that Pi's own: "
-                .formatted(goal, Enumeration.and(others)));
+    String byHand =
+        "to %s, type this on %s, one at a time, and add any options that are that Pi's own: "
+            .formatted(goal, Enumeration.and(others));
+    Remedy install = Remedy.of(installer(Shell.split(options)).toString());
+    return Remedies.bySsh("to continue, and %s: ".formatted(goal), byHand)
+        .then(Remedies.withUpOr("up --k3s --k3s-extra-args " + Shell.quote(options), install));
   }
 
   /** Without a version, the installer would also upgrade K3s. */

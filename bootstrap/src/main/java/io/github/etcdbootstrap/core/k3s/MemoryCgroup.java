@@ -65,20 +65,20 @@ public record MemoryCgroup(Function<HostPath, String> reader) {
         .reduce("", (earlier, later) -> later);
   }
 
-  private CharSequence remedy() {
+  private Remedy remedy() {
     Optional<HostPath> file =
         LINES.stream().filter(line -> !reader.apply(line).isEmpty()).findFirst();
     if (lastSetting(reader.apply(KERNEL_LINE)).equals(TURNS_IT_ON)) {
-      return "install a kernel that supports it, such as Alpine's linux-rpi";
+      return Remedy.of("install a kernel that supports it, such as Alpine's linux-rpi");
     } else if (file.isEmpty()) {
-      return "add %s to the kernel's command line, and reboot".formatted(TURNS_IT_ON);
+      return Remedy.of("add %s to the kernel's command line, and reboot", TURNS_IT_ON);
     }
     String text = reader.apply(file.get());
     if (lastSetting(text).equals(TURNS_IT_ON)) {
-      return "reboot, since %s turns it on".formatted(file.get());
+      return Remedy.of("reboot, since %s turns it on", file.get());
     }
     // Words after the carriage return of a file from Windows would not be on the first line.
     String end = text.contains("\r") ? "\\r*$" : "$";
-    return Remedy.here("", "sed -i '1s/%s/ %s/' %s; reboot".formatted(end, WORDS, file.get()));
+    return Remedy.shell("sed -i '1s/%s/ %s/' %s; reboot".formatted(end, WORDS, file.get()));
   }
 }

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.core.k3s;
 
 import io.github.etcdbootstrap.core.text.Enumeration;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.SafeText;
 import java.util.List;
 import java.util.Optional;
@@ -27,6 +28,8 @@ public final class OwnEtcdOptions {
         new Problem(
             "K3s applies %s only to its built-in etcd, and neither backs up nor tunes this one"
                 .formatted(Enumeration.and(names)),
-            "leave that out, and use `snapshots` and `tuning` in cluster.yml; `etcd-bootstrap snapshot save` saves a backup on your machine"));
+            Remedy.of(
+                "leave that out, and use `snapshots` and `tuning` in cluster.yml; `%s` saves a backup on your machine",
+                Remedy.program("snapshot save"))));
   }
 }

@@ -1,9 +1,9 @@
 package io.github.etcdbootstrap.core.k3s;
 
 import io.github.etcdbootstrap.core.model.Member;
-import io.github.etcdbootstrap.core.port.OwnersCommands;
-import io.github.etcdbootstrap.core.port.ReaderRemedy;
+import io.github.etcdbootstrap.core.port.Remedies;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.core.text.Shell;
 import java.util.List;
@@ -32,7 +32,7 @@ public record StrandedVolume(LocalVolume volume) {
    *
    * @param members those in cluster.yml, which may have that Pi again
    */
-  public Problem problem(List<Member> members, OwnersCommands commands) {
+  public Problem problem(List<Member> members) {
     boolean isBack =
         members.stream().anyMatch(member -> member.name().matchesHostname(volume.node()));
     if (isBack) {
@@ -40,20 +40,18 @@ public record StrandedVolume(LocalVolume volume) {
           "the volume %s belongs on %s, where K3s is not installed"
               .formatted(
                   SafeText.text(volume.claim(), LONGEST_CLAIM), SafeText.text(volume.node())),
-          commands.of(ReaderRemedy.INSTALL_K3S));
+          Remedies.INSTALL_K3S);
     }
-    return new Problem(cause(), remedy(commands));
+    return new Problem(cause(), remedy());
   }
 
-  private String remedy(OwnersCommands commands) {
+  private Remedy remedy() {
     String[] claim = SafeText.text(volume.claim(), LONGEST_CLAIM).split("/", 2);
     String name = claim[claim.length - 1];
-    return ("add a Pi under that name; or delete the volume's pods and claim (kubectl -n %s delete pvc"
-            + " %s), apply your manifest again, and once its pod runs: %s")
-        .formatted(
-            Shell.quote(claim[0]),
-            Shell.quote(name),
-            commands.of(
-                ReaderRemedy.needingUp("volume restore " + Shell.quote(String.join("/", claim)))));
+    return Remedy.of(
+        "add a Pi under that name; or delete the volume's pods and claim (kubectl -n %s delete pvc %s), apply your manifest again, and once its pod runs: %s",
+        Shell.quote(claim[0]),
+        Shell.quote(name),
+        Remedies.needingUp("volume restore " + Shell.quote(String.join("/", claim))));
   }
 }

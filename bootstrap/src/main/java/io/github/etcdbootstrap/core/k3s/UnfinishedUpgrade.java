@@ -1,5 +1,7 @@
 package io.github.etcdbootstrap.core.k3s;
 
+import io.github.etcdbootstrap.core.port.Remedies;
+import io.github.etcdbootstrap.core.text.Remedy;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -33,9 +35,10 @@ public record UnfinishedUpgrade(K3sVersion version, List<K3sNode> behind) {
    *
    * @param up the command `up`
    */
-  public String words(String up) {
-    return "K3s: %s. To continue the upgrade:\n  %s --k3s --k3s-version %s"
-        .formatted(versions(), up, version);
+  public Remedy words() {
+    return Remedy.of(
+        "K3s: %s. To continue the upgrade:\n  %s",
+        versions(), Remedies.UP.with("--k3s --k3s-version " + version));
   }
 
   /** Says which server runs what. */

@@ -98,11 +98,6 @@ public class LiveLines {
     }
   }
 
-  /** Returns a line as it will be printed, which decides how many rows it takes. */
-  protected String printed(String line) {
-    return line;
-  }
-
   /**
    * Draws the lines, each on as many rows as fit. The terminal must not wrap or scroll them itself,
    * or they could not be erased.
@@ -114,7 +109,7 @@ public class LiveLines {
       int most = Math.max(1, (size.rows() - 1) / lines.size());
       out.print(NO_WRAP);
       for (String line : lines) {
-        List<String> rows = size.split(printed(line)).stream().limit(most).toList();
+        List<String> rows = size.split(line).stream().limit(most).toList();
         rows.forEach(out::println);
         drawn += rows.size();
       }

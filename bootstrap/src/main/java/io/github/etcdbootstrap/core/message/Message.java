@@ -3,6 +3,9 @@ package io.github.etcdbootstrap.core.message;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Json;
 import io.github.etcdbootstrap.core.text.Remedy;
+import io.github.etcdbootstrap.core.text.RemedyJson;
+import io.github.etcdbootstrap.core.text.RemedyPart.Command;
+import io.github.etcdbootstrap.core.text.RemedyPrinter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -10,11 +13,9 @@ import java.util.Optional;
 
 /**
  * A text that this program prints, and what kind of text it is. `up` runs the program on a host and
- * gets each message as a line of JSON. It shows the text, and decides by the other fields.
- *
- * @param command the command in the text, if it has to be typed on one particular host
+ * gets each message as a line of JSON. It shows the text, and decides by the kind.
  */
-public record Message(Kind kind, String text, Optional<Remedy.HostCommand> command) {
+public record Message(Kind kind, Remedy text) {
   /** The environment variable with which `up` asks for JSON. Older programs ignore it. */
   public static final String AS_JSON = "ETCD_BOOTSTRAP_MESSAGES=json";
 
@@ -35,12 +36,14 @@ public record Message(Kind kind, String text, Optional<Remedy.HostCommand> comma
     ADDRESSES,
     /** The data of an `UnlistedMember`, which is not shown as it is either. */
     UNLISTED,
+    /** The run fails for lack of etcd's tarball. This has no text. */
+    NO_RELEASE,
     /** Anything that is not a message: the output of the shell, or of an older program. */
     OTHER
   }
 
   public Message(Kind kind, String text) {
-    this(kind, text, Optional.empty());
+    this(kind, Remedy.of(text));
   }
 
   /** Returns whether this run was started by `up`. */
@@ -50,14 +53,21 @@ public record Message(Kind kind, String text, Optional<Remedy.HostCommand> comma
   }
 
   /**
-   * Returns the message as one line of JSON. Older programs read it only if each value is a text.
+   * Returns the message as one line of JSON. Older programs read it only if each value is a text,
+   * and know `text`, `command` and `member`, but not `parts`.
    */
-  public String json() {
+  public String json(RemedyPrinter printer) {
+    Remedy steps = text.forReader(printer.reader());
+    Optional<Command> placed =
+        steps.commands().stream()
+            .filter(command -> command.isForOwnShell() || command.place().member().isPresent())
+            .findFirst();
     return Json.line(
         "kind", kind.name().toLowerCase(Locale.ROOT),
-        "text", text,
-        "command", command.map(Remedy.HostCommand::line).orElse(""),
-        "member", command.flatMap(Remedy.HostCommand::member).orElse(""));
+        "text", printer.byName().text(steps),
+        "command", placed.map(printer.byName()::line).orElse(""),
+        "member", placed.flatMap(command -> command.place().member()).orElse(""),
+        "parts", RemedyJson.write(steps));
   }
 
   /** Reads a line of a program's output. That of an older program may become several messages. */
@@ -65,22 +75,12 @@ public record Message(Kind kind, String text, Optional<Remedy.HostCommand> comma
     try {
       Map<String, String> fields = Json.readFlat("a message", line);
       Kind kind = Kind.valueOf(fields.getOrDefault("kind", "").toUpperCase(Locale.ROOT));
-      String text = fields.getOrDefault("text", "");
-      if (!fields.containsKey("command")) {
-        return OlderMessages.of(kind, text);
+      if (fields.containsKey("parts")) {
+        return List.of(new Message(kind, RemedyJson.read(fields.get("parts"))));
       }
-      Optional<String> member = field(fields, "member");
-      return List.of(
-          new Message(
-              kind,
-              text,
-              field(fields, "command").map(typed -> new Remedy.HostCommand(typed, member))));
+      return OlderMessages.of(kind, fields);
     } catch (BadInput | IllegalArgumentException e) {
-      return OlderMessages.of(Kind.OTHER, line + "\n");
+      return OlderMessages.of(Kind.OTHER, Map.of("text", line + "\n"));
     }
-  }
-
-  private static Optional<String> field(Map<String, String> fields, String name) {
-    return Optional.ofNullable(fields.get(name)).filter(value -> !value.isEmpty());
   }
 }

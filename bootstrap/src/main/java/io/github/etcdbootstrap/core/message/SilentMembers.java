@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.core.message;
 
 import io.github.etcdbootstrap.core.model.Quorum;
 import io.github.etcdbootstrap.core.text.Enumeration;
+import io.github.etcdbootstrap.core.text.Remedy;
 import java.util.List;
 
 /**
@@ -50,16 +51,17 @@ public record SilentMembers(List<String> names, Quorum quorum) {
    * @param onNewCards the command that sets up new cards
    * @param restore the command that restores the newest data
    */
-  public String remedies(String up, String onNewCards, String restore, CardAdvice cards) {
-    return hasMajority()
-        ? remedies(names, up, onNewCards, cards)
-        : """
-        If only power or network failed, or an address has changed, fix that, then run:
-          %1$s
-        Only if too many cards are dead for a quorum, %2$s, and restore the newest data that is left:
-          %3$s\
-        """
-            .formatted(up, cards.untilOn(names), restore);
+  public Remedy remedies(Remedy up, Remedy onNewCards, Remedy restore, CardAdvice cards) {
+    if (hasMajority()) {
+      return remedies(names, up, onNewCards, cards);
+    }
+    return afterSwitchingOn(up)
+        .then(
+            Remedy.when(
+                "Only if too many cards are dead for a quorum, ",
+                "%s, and restore the newest data that is left:\n  %s",
+                cards.untilOn(names),
+                restore));
   }
 
   /**
@@ -67,19 +69,18 @@ public record SilentMembers(List<String> names, Quorum quorum) {
    *
    * @param onNewCards the command if they have new cards
    */
-  public static String remedies(
-      List<String> names, String up, String onNewCards, CardAdvice cards) {
-    return """
-    If only power or network failed, or an address has changed, fix that, then run:
-      %1$s
-    If %2$s dead, %3$s, and run:
-      %4$s\
-    """
-        .formatted(
-            up,
-            names.size() == 1 ? "the card is" : "the cards are",
-            cards.untilOn(names),
-            onNewCards);
+  public static Remedy remedies(
+      List<String> names, Remedy up, Remedy onNewCards, CardAdvice cards) {
+    String isDead = names.size() == 1 ? "If the card is dead, " : "If the cards are dead, ";
+    return afterSwitchingOn(up)
+        .then(Remedy.when(isDead, "%s, and run:\n  %s", cards.untilOn(names), onNewCards));
+  }
+
+  private static Remedy afterSwitchingOn(Remedy up) {
+    return Remedy.when(
+        "If only power or network failed, or an address has changed, ",
+        "fix that, then run:\n  %s\n",
+        up);
   }
 
   /**

@@ -24,11 +24,6 @@ public class StatusLine extends LiveLines {
     super(out, terminal);
   }
 
-  @Override
-  protected final String printed(String line) {
-    return CommandNames.here().rewrite(line);
-  }
-
   public final void show(String line) {
     show(line, "");
   }

@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.core.message;
 import io.github.etcdbootstrap.core.model.IpAddress;
 import io.github.etcdbootstrap.core.port.Renumbering;
 import io.github.etcdbootstrap.core.port.Renumbering.Move;
+import io.github.etcdbootstrap.core.text.Remedy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -23,28 +24,31 @@ public record WaysBack(Renumbering change) {
    * @param apply returns the lines that bring an edit to the named Pis
    * @param restore the line that restores a member's own data
    */
-  public List<String> lines(String file, Function<String, List<String>> apply, String restore) {
+  public List<Remedy> lines(String file, Function<String, List<Remedy>> apply, Remedy restore) {
     List<Move> moved = change.moved();
-    List<String> lines = new ArrayList<>();
+    List<Remedy> lines = new ArrayList<>();
     if (moved.stream()
         .anyMatch(
             move -> change.members().stream().anyMatch(other -> other.from().equals(move.to())))) {
       lines.add(
-          "To lose nothing, give each Pi its old address again, in the router or in /etc/network/interfaces. Then:");
+          Remedy.of(
+              "To lose nothing, give each Pi its old address again, in the router or in /etc/network/interfaces. Then:"));
       addEdit(lines, file, moved, Move::from, apply.apply("each Pi"));
     } else {
       lines.add(
-          "This way loses nothing, and needs no old router. Keep this text, be root on the Pis, and reboot none until the end.");
+          Remedy.of(
+              "This way loses nothing, and needs no old router. Keep this text, be root on the Pis, and reboot none until the end."));
       lines.add(
-          "1. Add the old addresses. The quorum returns once most Pis have taken the change.");
-      moved.forEach(move -> lines.add(addOldAddress(move)));
+          Remedy.of(
+              "1. Add the old addresses. The quorum returns once most Pis have taken the change."));
+      moved.forEach(move -> lines.add(Remedy.of(addOldAddress(move))));
       addEdit(lines, file, moved, Move::from, apply.apply("each Pi"));
       for (int i = 0; i < moved.size(); i++) {
         Move move = moved.get(i);
         List<Move> later = moved.subList(i + 1, moved.size());
-        lines.add("%d. If the last run has succeeded, move %s.".formatted(i + 2, move.name()));
+        lines.add(Remedy.of("%d. If the last run has succeeded, move %s.", i + 2, move.name()));
         // The kernel deletes the routes of step 1 together with their source address.
-        lines.add(address(move, "del") + routes(later.stream().map(Move::from), ""));
+        lines.add(Remedy.of(address(move, "del") + routes(later.stream().map(Move::from), "")));
         addEdit(
             lines,
             file,
@@ -54,8 +58,9 @@ public record WaysBack(Renumbering change) {
       }
     }
     lines.add(
-        "Or restore the newest data that a member has. That is quicker, but may lose the last writes:");
-    lines.add(COMMAND + restore);
+        Remedy.of(
+            "Or restore the newest data that a member has. That is quicker, but may lose the last writes:"));
+    lines.add(restore.after(COMMAND));
     return lines;
   }
 
@@ -84,17 +89,18 @@ public record WaysBack(Renumbering change) {
   }
 
   private static void addEdit(
-      List<String> lines,
+      List<Remedy> lines,
       String file,
       List<Move> moves,
       Function<Move, IpAddress> address,
-      List<String> apply) {
+      List<Remedy> apply) {
     lines.add(
-        COMMAND
-            + "in %s, write ".formatted(file)
-            + moves.stream()
-                .map(move -> move.name() + ": " + address.apply(move))
-                .collect(Collectors.joining(", ")));
-    apply.forEach(line -> lines.add(COMMAND + line));
+        Remedy.of(
+            COMMAND
+                + "in %s, write ".formatted(file)
+                + moves.stream()
+                    .map(move -> move.name() + ": " + address.apply(move))
+                    .collect(Collectors.joining(", "))));
+    apply.forEach(line -> lines.add(line.after(COMMAND)));
   }
 }

@@ -1,5 +1,6 @@
 package io.github.etcdbootstrap.core.model;
 
+import io.github.etcdbootstrap.core.text.Remedy;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,7 +16,7 @@ import java.util.stream.Stream;
  * @param summary the main reason for an update, in one line, for commands that are about something
  *     else
  */
-public record VersionNotes(List<String> warnings, Optional<String> summary) {
+public record VersionNotes(List<Remedy> warnings, Optional<Remedy> summary) {
   public static final VersionNotes NONE = new VersionNotes(List.of(), Optional.empty());
 
   /** The first version that does not need the extra checks for diverging data. */
@@ -93,21 +94,24 @@ public record VersionNotes(List<String> warnings, Optional<String> summary) {
    * @param upgrade how the reader gets there
    */
   public static VersionNotes of(
-      EtcdVersion version, int members, EtcdVersion goal, String upgrade) {
+      EtcdVersion version, int members, EtcdVersion goal, Remedy upgrade) {
     Map<String, Optional<String>> notes = new LinkedHashMap<>();
     notes.put("fixes bugs that can lose data", bugs("lose data", LOSSES, version, members));
     notes.put(
         "fixes bugs that mislead its clients",
         bugs("mislead its clients", MISTAKES, version, members));
     notes.values().removeIf(Optional::isEmpty);
-    List<String> warnings = new ArrayList<>();
-    notes.values().forEach(bugs -> warnings.add(bugs.orElseThrow() + "; to upgrade, " + upgrade));
-    promotions(version, members).ifPresent(warnings::add);
+    List<Remedy> warnings = new ArrayList<>();
+    notes
+        .values()
+        .forEach(
+            bugs -> warnings.add(Remedy.of("%s; to upgrade, %s", bugs.orElseThrow(), upgrade)));
+    promotions(version, members).map(Remedy::of).ifPresent(warnings::add);
     return new VersionNotes(
         warnings,
         notes.keySet().stream()
             .findFirst()
-            .map(what -> "%s %s; %s".formatted(goal, what, upgrade)));
+            .map(what -> Remedy.of("%s %s; %s", goal, what, upgrade)));
   }
 
   /** Returns whether a bug of this version can lose data in a cluster of this size. */
@@ -133,11 +137,11 @@ public record VersionNotes(List<String> warnings, Optional<String> summary) {
    * Returns a warning to show before K3s is installed. K3s itself only checks the version when it
    * starts.
    */
-  public static Optional<String> beforeK3s(EtcdVersion version, String upgrade) {
+  public static Optional<Remedy> beforeK3s(EtcdVersion version, Remedy upgrade) {
     return Optional.of(
-            ("etcd %s is too old for K3s: some programs will fail with `RequestWatchProgress is"
-                    + " disabled`. Upgrade it before you install K3s: %s")
-                .formatted(version, upgrade))
+            Remedy.of(
+                "etcd %s is too old for K3s: some programs will fail with `RequestWatchProgress is disabled`. Upgrade it before you install K3s: %s",
+                version, upgrade))
         .filter(any -> version.compareTo(FIRST_FOR_K3S) < 0);
   }
 

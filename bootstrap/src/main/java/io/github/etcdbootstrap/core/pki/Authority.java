@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.core.pki;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Remedy;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.PrivateKey;
@@ -97,7 +98,8 @@ record Authority(PemFile file, X509Certificate certificate, PrivateKey key) {
     BadInput.throwIfAny(
         CertificateFinding.problems(
             CertificateFinding.errors(
-                CertificateFinding.ofTime(link(), now, "with `etcd-bootstrap certs renew`"))));
+                CertificateFinding.ofTime(
+                    link(), now, Remedy.of("with `%s`", Remedy.owners("certs renew"))))));
     return this;
   }
 

@@ -8,10 +8,11 @@ import io.github.etcdbootstrap.core.model.NodeConfig;
 import io.github.etcdbootstrap.core.model.Sha256;
 import io.github.etcdbootstrap.core.port.Certificates;
 import io.github.etcdbootstrap.core.port.Clock;
-import io.github.etcdbootstrap.core.port.IssueCommands;
+import io.github.etcdbootstrap.core.port.Remedies;
 import io.github.etcdbootstrap.core.port.SmallFiles;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.Unchecked;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
@@ -76,8 +77,9 @@ public record CertificateCheck(SmallFiles seed, Clock clock) implements Certific
           CertificateFinding.fault(
               seed.nameOf(keyOf(name)),
               "is not the key of " + file,
-              "copy the certificate and its own key again; or move both away, and create new ones with cfssl, or "
-                  + IssueCommands.beside(file).init()));
+              Remedy.of(
+                  "copy the certificate and its own key again; or move both away, and create new ones with cfssl, or %s",
+                  Remedies.issuingBeside("seed init", file))));
     }
     SubjectNames names = SubjectNames.of(leaf);
     config.requiredHosts(options.role()).entrySet().stream()
@@ -115,11 +117,12 @@ public record CertificateCheck(SmallFiles seed, Clock clock) implements Certific
 
   private static CertificateFinding missingService(String file, String service) {
     String what =
-        "does not cover the service name %s, so clients that use that name cannot connect. "
-                .formatted(service)
-            + "Issue it again with that name in cfssl's `hosts`, or "
-            + IssueCommands.beside(file).init();
-    return CertificateFinding.of(CertificateFinding.Kind.WARNING, file, what, "");
+        "does not cover the service name %s, so clients that use that name cannot connect"
+            .formatted(service);
+    Remedy remedy =
+        Remedies.issuingBeside("seed init", file)
+            .after(". Issue it again with that name in cfssl's `hosts`, or ");
+    return CertificateFinding.of(CertificateFinding.Kind.WARNING, file, what, remedy);
   }
 
   private static CertificateFinding missingHost(
@@ -128,13 +131,15 @@ public record CertificateCheck(SmallFiles seed, Clock clock) implements Certific
         ? CertificateFinding.fault(
             file,
             "has " + host + " as a DNS name, but clients look for it as an IP address",
-            "issue it again with IP:%1$s in place of DNS:%1$s, or ".formatted(host)
-                + IssueCommands.beside(file).init())
+            Remedy.of(
+                "issue it again with IP:%s in place of DNS:%s, or %s",
+                host, host, Remedies.issuingBeside("seed init", file)))
         : CertificateFinding.fault(
             file,
             "does not cover " + host + " (" + names.summary() + "): " + why,
-            "issue it again with \"%s\" in cfssl's `hosts`, or ".formatted(host)
-                + IssueCommands.beside(file).init());
+            Remedy.of(
+                "issue it again with \"%s\" in cfssl's `hosts`, or %s",
+                host, Remedies.issuingBeside("seed init", file)));
   }
 
   Verdict verdict(List<Chain.Path> paths) {
@@ -143,8 +148,8 @@ public record CertificateCheck(SmallFiles seed, Clock clock) implements Certific
         CertificateFinding.problems(errors(paths)),
         CertificateFinding.problems(
             CertificateFinding.ofKind(all, CertificateFinding.Kind.NOT_YET_VALID)),
-        CertificateFinding.causes(all, CertificateFinding.Kind.WARNING),
-        CertificateFinding.causes(all, CertificateFinding.Kind.EXPIRES_SOON),
+        CertificateFinding.warnings(all, CertificateFinding.Kind.WARNING),
+        CertificateFinding.warnings(all, CertificateFinding.Kind.EXPIRES_SOON),
         paths.stream()
             .flatMap(path -> path.links().stream())
             .map(link -> link.certificate().getNotBefore().toInstant())
@@ -178,7 +183,7 @@ public record CertificateCheck(SmallFiles seed, Clock clock) implements Certific
                 seed.nameOf(CA),
                 "has issued none of this host's certificates (%s)"
                     .formatted(untrusted.get(0).problem().cause()),
-                "replace it with the ca.pem of their CA"));
+                Remedy.of("replace it with the ca.pem of their CA")));
   }
 
   /**
@@ -207,8 +212,9 @@ public record CertificateCheck(SmallFiles seed, Clock clock) implements Certific
                 CertificateFinding.fault(
                     seed.nameOf(name),
                     what,
-                    "before you upgrade etcd here, its host needs a new one. Issue that "
-                        + IssueCommands.beside(seed.nameOf(name)).init()));
+                    Remedy.of(
+                        "before you upgrade etcd here, its host needs a new one. Issue that %s",
+                        Remedies.issuingBeside("seed init", seed.nameOf(name)))));
   }
 
   @Override

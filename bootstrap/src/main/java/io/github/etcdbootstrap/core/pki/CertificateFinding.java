@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.core.pki;
 
 import io.github.etcdbootstrap.core.port.Certificates;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.TimeFormat;
 import java.time.Duration;
 import java.time.Instant;
@@ -32,7 +33,7 @@ record CertificateFinding(Kind kind, String file, Problem problem) {
    *
    * @param renew the words after "renew it"
    */
-  static List<CertificateFinding> ofTime(Chain.Link link, Instant now, String renew) {
+  static List<CertificateFinding> ofTime(Chain.Link link, Instant now, Remedy renew) {
     Instant from = link.certificate().getNotBefore().toInstant();
     Instant to = link.certificate().getNotAfter().toInstant();
     String bounds =
@@ -40,15 +41,18 @@ record CertificateFinding(Kind kind, String file, Problem problem) {
             .formatted(TimeFormat.utc(from), TimeFormat.utc(to), TimeFormat.utc(now));
     if (now.isBefore(from)) {
       String remedy = "set the clock: start chronyd or ntpd, or use `date -u -s`";
-      return List.of(of(Kind.NOT_YET_VALID, link.file(), bounds, remedy));
+      return List.of(of(Kind.NOT_YET_VALID, link.file(), bounds, Remedy.of(remedy)));
     } else if (now.isAfter(to)) {
-      String remedy = "if the clock is wrong, set it; otherwise renew it with cfssl, or " + renew;
+      Remedy remedy =
+          Remedy.when(
+              "if the clock is wrong, ", "set it; otherwise renew it with cfssl, or %s", renew);
       return List.of(of(Kind.EXPIRED, link.file(), bounds, remedy));
     } else if (now.isAfter(to.minus(Certificates.NOTICE))) {
       String text =
-          "expires on %s, in %d days: renew it before the next run on each host, with cfssl or %s"
-              .formatted(TimeFormat.day(to), Duration.between(now, to).toDays(), renew);
-      return List.of(of(Kind.EXPIRES_SOON, link.file(), text, ""));
+          "expires on %s, in %d days"
+              .formatted(TimeFormat.day(to), Duration.between(now, to).toDays());
+      Remedy remedy = renew.after(": renew it before the next run on each host, with cfssl or ");
+      return List.of(of(Kind.EXPIRES_SOON, link.file(), text, remedy));
     }
     return List.of();
   }
@@ -57,13 +61,13 @@ record CertificateFinding(Kind kind, String file, Problem problem) {
    * Returns a finding.
    *
    * @param text the fault, written to follow the name of the file
-   * @param remedy empty if {@code text} includes it
+   * @param remedy that of a warning continues the line of {@code text}
    */
-  static CertificateFinding of(Kind kind, String file, String text, String remedy) {
+  static CertificateFinding of(Kind kind, String file, String text, Remedy remedy) {
     return new CertificateFinding(kind, file, new Problem(file + " " + text, remedy));
   }
 
-  static CertificateFinding fault(String file, String text, String remedy) {
+  static CertificateFinding fault(String file, String text, Remedy remedy) {
     return of(Kind.FAULT, file, text, remedy);
   }
 
@@ -88,7 +92,9 @@ record CertificateFinding(Kind kind, String file, Problem problem) {
     return findings.stream().map(CertificateFinding::problem).toList();
   }
 
-  static List<String> causes(List<CertificateFinding> findings, Kind kind) {
-    return ofKind(findings, kind).stream().map(f -> f.problem.cause()).toList();
+  static List<Remedy> warnings(List<CertificateFinding> findings, Kind kind) {
+    return ofKind(findings, kind).stream()
+        .map(f -> f.problem.remedy().after(f.problem.cause()))
+        .toList();
   }
 }

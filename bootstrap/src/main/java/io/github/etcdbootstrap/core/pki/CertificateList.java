@@ -9,6 +9,7 @@ import io.github.etcdbootstrap.core.port.Certificates;
 import io.github.etcdbootstrap.core.port.Clock;
 import io.github.etcdbootstrap.core.port.SmallFiles;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Remedy;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -42,7 +43,7 @@ public final class CertificateList {
   private final Map<String, Instant> expiries = new HashMap<>();
 
   private final Set<CertificateFinding> errors = new LinkedHashSet<>();
-  private final Set<String> warnings = new LinkedHashSet<>();
+  private final Set<Remedy> warnings = new LinkedHashSet<>();
 
   public CertificateList(SmallFiles seed, Clock clock) {
     this.seed = seed;
@@ -103,7 +104,7 @@ public final class CertificateList {
   }
 
   /** Returns warnings about certificates that are accepted now. */
-  public List<String> warnings() {
+  public List<Remedy> warnings() {
     return List.copyOf(warnings);
   }
 

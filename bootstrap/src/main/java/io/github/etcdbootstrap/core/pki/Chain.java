@@ -1,6 +1,7 @@
 package io.github.etcdbootstrap.core.pki;
 
-import io.github.etcdbootstrap.core.port.IssueCommands;
+import io.github.etcdbootstrap.core.port.Remedies;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.SafeText;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
@@ -126,7 +127,8 @@ final class Chain {
                 + ", though both CAs have the same name"
             : "was issued by %s, which is not in %s"
                 .formatted(SafeText.text(last.getIssuerX500Principal().getName()), caFile),
-        "replace that file with the ca.pem of its CA; or move it and its key away, and issue both again with cfssl, or "
-            + IssueCommands.beside(caFile).init());
+        Remedy.of(
+            "replace that file with the ca.pem of its CA; or move it and its key away, and issue both again with cfssl, or %s",
+            Remedies.issuingBeside("seed init", caFile)));
   }
 }

@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.core.pki;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.RandomBytes;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.SavedText;
 import io.github.etcdbootstrap.core.text.Unchecked;
 import java.io.IOException;
@@ -120,7 +121,9 @@ final class EncryptedKey {
     }
     throw new BadInput(
         file.name() + " cannot be decrypted with this passphrase",
-        "run again with the passphrase that it was encrypted with; if that is lost, replace the CA: etcd-bootstrap certs rotate --passphrase");
+        Remedy.of(
+            "run again with the passphrase that it was encrypted with; if that is lost, replace the CA: %s",
+            Remedy.owners("certs rotate --passphrase")));
   }
 
   /** Returns the decrypted key, or empty if this is not its passphrase. */

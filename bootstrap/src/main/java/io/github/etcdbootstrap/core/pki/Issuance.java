@@ -23,7 +23,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -41,8 +40,8 @@ public record Issuance(
     Earlier earlier,
     Clock clock,
     Duration length,
-    Consumer<String> log) {
-  private static final String DROPPED = ": no longer covers ";
+    SeedLog log) {
+
   private static final Duration TOLERANCE = Duration.ofDays(1);
 
   /**
@@ -105,7 +104,9 @@ public record Issuance(
 
   private void issueForStores(ClusterSpec spec, Authority opened, boolean newKey, Instant now) {
     StoreCertificate.issue(seed, spec, opened, Validity.of(now, length), newKey);
-    log.accept(seed.nameOf(CertificateFiles.STORE) + ": issued, for the stores of volumes");
+    log.note(
+        SeedLog.Kind.FIRST_ISSUE,
+        seed.nameOf(CertificateFiles.STORE) + ": issued, for the stores of volumes");
   }
 
   /** Opens the authority. Without its key, the seed itself may have what is needed. */
@@ -246,7 +247,11 @@ public record Issuance(
       } else {
         issue(spec.cluster(), opened, pair, old, validity);
       }
-      old.dropped().forEach(why -> log.accept(seed.nameOf(pair.profile().file()) + DROPPED + why));
+      for (String name : old.dropped()) {
+        log.note(
+            SeedLog.Kind.DROPPED_NAME,
+            seed.nameOf(pair.profile().file()) + ": no longer covers " + name);
+      }
     }
     if (opened.end().plus(TOLERANCE).isBefore(validity.to())) {
       log.accept(
@@ -326,7 +331,8 @@ public record Issuance(
     } else {
       seed.add(file, certificate, Folder.Access.ALL);
     }
-    log.accept(
+    log.note(
+        isRenewed ? SeedLog.Kind.OTHER : SeedLog.Kind.FIRST_ISSUE,
         "%s: %s%s"
             .formatted(
                 seed.nameOf(file),
@@ -335,16 +341,6 @@ public record Issuance(
                         + pair.reason().orElse("was to be renewed")
                     : "issued",
                 hosts.isEmpty() ? "" : ", for " + String.join(", ", hosts)));
-  }
-
-  /** Returns true for a line of the log that only says that a missing certificate was issued. */
-  public static boolean isFirstIssue(String line) {
-    return line.matches(".*: issued(, for .*)?");
-  }
-
-  /** Returns true for a line of the log that names a host which a certificate has lost. */
-  public static boolean isDroppedName(String line) {
-    return line.contains(DROPPED);
   }
 
   private PublicKey newKey(String file) {

@@ -2,11 +2,12 @@ package io.github.etcdbootstrap.core.pki;
 
 import io.github.etcdbootstrap.core.model.CertificateFiles;
 import io.github.etcdbootstrap.core.model.Content;
-import io.github.etcdbootstrap.core.port.IssueCommands;
+import io.github.etcdbootstrap.core.port.Remedies;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.port.SmallFiles;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Parse;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.core.text.Shell;
 import java.io.ByteArrayInputStream;
@@ -67,8 +68,9 @@ public record PemFile(String name, Content content) {
                     seed.nameOf(name) + " is missing",
                     seed.read(CertificateFiles.CA).isEmpty()
                         ? Seed.FETCH_CERTIFICATES
-                        : "copy it into the seed, or create it "
-                            + IssueCommands.beside(seed.nameOf(name)).init()));
+                        : Remedy.of(
+                            "copy it into the seed, or create it %s",
+                            Remedies.issuingBeside("seed init", seed.nameOf(name)))));
   }
 
   /** Returns the text of a PEM file (RFC 7468). */

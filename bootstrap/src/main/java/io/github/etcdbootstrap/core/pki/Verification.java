@@ -1,6 +1,7 @@
 package io.github.etcdbootstrap.core.pki;
 
-import io.github.etcdbootstrap.core.port.IssueCommands;
+import io.github.etcdbootstrap.core.port.Remedies;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.SafeText;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
@@ -23,9 +24,10 @@ record Verification(
   private static final String CLIENT_AUTH = "1.3.6.1.5.5.7.3.2";
   private static final String ANY_USAGE = "2.5.29.37.0";
 
-  private static final String ANOTHER_AUTHORITY =
-      "create a new certificate authority, and all certificates with it: etcd-bootstrap seed init"
-          + " in an empty folder, or cfssl gencert -initca";
+  private static final Remedy ANOTHER_AUTHORITY =
+      Remedy.of(
+          "create a new certificate authority, and all certificates with it: %s, or cfssl gencert -initca",
+          Remedy.owners("seed init --seed NEW-FOLDER"));
 
   /**
    * Returns the findings about a path.
@@ -35,7 +37,7 @@ record Verification(
   static List<CertificateFinding> of(
       List<Chain.Link> links, List<Chain.Link> read, VerifyOptions options) {
     Verification verification = new Verification(options, links, new LinkedHashSet<>());
-    String renew = verification.commands().renew();
+    Remedy renew = verification.issuing("certs renew");
     links.forEach(
         link ->
             verification.findings.addAll(CertificateFinding.ofTime(link, options.now(), renew)));
@@ -90,8 +92,9 @@ record Verification(
             certificate.getSubjectX500Principal().getEncoded()),
         link,
         "writes its name in another encoding than the certificates that it has issued",
-        "replace it with the CA certificate that issued them, or issue all again "
-            + commands().renew());
+        Remedy.of(
+            "replace it with the CA certificate that issued them, or issue all again %s",
+            issuing("certs renew")));
     int length = certificate.getBasicConstraints();
     refuse(
         // Version 1 certificates lack this field; a trusted one counts as an authority.
@@ -115,7 +118,8 @@ record Verification(
 
   private void unusableKey(Chain.Link link, String text) {
     if (isLeaf(link)) {
-      String remedy = "create a new key too, with cfssl or " + commands().renewKeys();
+      Remedy remedy =
+          Remedy.of("create a new key too, with cfssl or %s", issuing("certs renew --new-keys"));
       findings.add(
           CertificateFinding.of(CertificateFinding.Kind.UNUSABLE_KEY, link.file(), text, remedy));
     } else {
@@ -123,13 +127,13 @@ record Verification(
     }
   }
 
-  private void refuse(boolean isBroken, Chain.Link link, String text, String remedy) {
+  private void refuse(boolean isBroken, Chain.Link link, String text, Remedy remedy) {
     if (isBroken) {
       fault(link, text, remedy);
     }
   }
 
-  private void fault(Chain.Link link, String text, String remedy) {
+  private void fault(Chain.Link link, String text, Remedy remedy) {
     findings.add(CertificateFinding.fault(link.file(), describe(link, text), remedy));
   }
 
@@ -149,19 +153,20 @@ record Verification(
     return link.equals(links.get(0));
   }
 
-  private String issueAgain(Chain.Link link) {
+  private Remedy issueAgain(Chain.Link link) {
     return isLeaf(link)
-        ? "issue it again with cfssl, or " + commands().init()
-        : "issue it again for the same key " + commands().renew();
+        ? Remedy.of("issue it again with cfssl, or %s", issuing("seed init"))
+        : Remedy.of("issue it again for the same key %s", issuing("certs renew"));
   }
 
-  private String withUsages(String usages) {
-    return "issue it again with a profile of cfssl whose `usages` include %s, or %s"
-        .formatted(usages, commands().init());
+  private Remedy withUsages(String usages) {
+    return Remedy.of(
+        "issue it again with a profile of cfssl whose `usages` include %s, or %s",
+        usages, issuing("seed init"));
   }
 
-  private IssueCommands commands() {
-    return IssueCommands.beside(links.get(0).file());
+  private Remedy issuing(String command) {
+    return Remedies.issuingBeside(command, links.get(0).file());
   }
 
   /**
@@ -170,9 +175,10 @@ record Verification(
    */
   private void flaw(Chain.Link link, Flaw flaw) {
     if (options.version().compareTo(flaw.since()) < 0) {
-      String remedy = "; before you upgrade etcd, " + issueAgain(link);
-      String text = describe(link, flaw.text()) + remedy;
-      findings.add(CertificateFinding.of(CertificateFinding.Kind.WARNING, link.file(), text, ""));
+      Remedy remedy = Remedy.of("; before you upgrade etcd, %s", issueAgain(link));
+      String text = describe(link, flaw.text());
+      findings.add(
+          CertificateFinding.of(CertificateFinding.Kind.WARNING, link.file(), text, remedy));
     } else if (options.isFull()) {
       fault(link, flaw.text(), issueAgain(link));
     }
@@ -216,7 +222,8 @@ record Verification(
           issued,
           "covers %s, but %s may not issue certificates for it".formatted(name, subject(issuer))
               + " (nameConstraints)",
-          "issue it again without that name in cfssl's `hosts`, or " + commands().init());
+          Remedy.of(
+              "issue it again without that name in cfssl's `hosts`, or %s", issuing("seed init")));
     }
   }
 }

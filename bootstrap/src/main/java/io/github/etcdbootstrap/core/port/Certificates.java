@@ -4,6 +4,7 @@ import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.NodeConfig;
 import io.github.etcdbootstrap.core.model.Sha256;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Remedy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -80,20 +81,20 @@ public interface Certificates {
   record Verdict(
       List<Problem> problems,
       List<Problem> clockProblems,
-      List<String> warnings,
-      List<String> expiring,
+      List<Remedy> warnings,
+      List<Remedy> expiring,
       List<String> expired,
       Instant validFrom) {
     public Verdict(
         List<Problem> problems,
         List<Problem> clockProblems,
-        List<String> warnings,
-        List<String> expiring,
+        List<Remedy> warnings,
+        List<Remedy> expiring,
         Instant validFrom) {
       this(problems, clockProblems, warnings, expiring, List.of(), validFrom);
     }
 
-    public Verdict(List<Problem> problems, List<String> warnings) {
+    public Verdict(List<Problem> problems, List<Remedy> warnings) {
       this(problems, List.of(), warnings, List.of(), Instant.EPOCH);
     }
 
@@ -106,7 +107,8 @@ public interface Certificates {
     /** Returns the same result with a certificate that etcd does not need. */
     public Verdict andExpiring(String certificate, boolean isOver) {
       List<String> one = List.of(certificate);
-      List<String> all = Stream.concat(expiring.stream(), one.stream()).toList();
+      List<Remedy> all =
+          Stream.concat(expiring.stream(), Stream.of(Remedy.of(certificate))).toList();
       return new Verdict(problems, clockProblems, warnings, all, isOver ? one : expired, validFrom);
     }
 

@@ -5,6 +5,7 @@ import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.model.IpAddress;
 import io.github.etcdbootstrap.core.model.Ownership;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.SafeText;
 import java.util.List;
 import java.util.Map;
@@ -100,7 +101,7 @@ public interface Host extends HostFileSystem, HostData, HostServices {
           : List.of(
               new Problem(
                   "this machine does not run OpenRC: there is no /sbin/openrc-run",
-                  "run etcd-bootstrap on Alpine Linux"));
+                  Remedy.of("run %s on Alpine Linux", Remedy.PROGRAM)));
     }
   }
 

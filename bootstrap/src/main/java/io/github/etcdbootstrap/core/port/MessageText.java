@@ -3,11 +3,10 @@ package io.github.etcdbootstrap.core.port;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.core.text.Remedy;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Formats problems and refusals for the terminal. Scripts look for the words at the start of the
+ * Lays out problems and refusals for the terminal. Scripts look for the words at the start of the
  * lines: `error:`, `refused:`, `seen:` and `do:`.
  */
 public final class MessageText {
@@ -15,24 +14,22 @@ public final class MessageText {
 
   private MessageText() {}
 
-  public static String of(Refusal refusal) {
-    return "refused: " + body(refusal);
+  public static Remedy of(Refusal refusal) {
+    return body(refusal).after("refused: ");
   }
 
-  /** Returns the text of a refusal without the word `refused:` in front. */
-  public static String body(Refusal refusal) {
-    return refusal.reason() + "\n" + text(lines(refusal)) + footer(refusal.footer());
-  }
-
-  private static String text(List<Remedy> lines) {
-    return lines.stream().map(line -> line.text() + "\n").collect(Collectors.joining());
+  /** Returns a refusal without the word `refused:` in front. */
+  public static Remedy body(Refusal refusal) {
+    Stream<List<Remedy>> lines =
+        Stream.of(List.of(Remedy.of(refusal.reason())), lines(refusal), footer(refusal.footer()));
+    return Remedy.join("\n", lines.flatMap(List::stream).toList());
   }
 
   /** Returns the lines between the reason of a refusal and its footer. */
   public static List<Remedy> lines(Refusal refusal) {
     return Stream.concat(
             refusal.evidence().stream().map(line -> Remedy.of(evidence(line))),
-            refusal.remedies().stream().map(remedy -> remedy.between(TO_DO, "")))
+            refusal.remedies().stream().map(MessageText::toDo))
         .toList();
   }
 
@@ -40,26 +37,31 @@ public final class MessageText {
    * Returns the lines that follow a refusal, indented. The line above them contains a space,
    * because the boot script takes the last line that is not indented as the result of the run.
    */
-  public static List<Remedy> footerLines(List<? extends CharSequence> lines) {
-    Stream<Remedy> indented = lines.stream().map(line -> Remedy.of(line).between("  ", ""));
+  public static List<Remedy> footer(List<Remedy> lines) {
+    Stream<Remedy> indented = lines.stream().map(line -> line.after("  "));
     return lines.isEmpty()
         ? List.of()
         : Stream.concat(Stream.of(Remedy.of(" ")), indented).toList();
   }
 
-  public static String footer(List<? extends CharSequence> lines) {
-    return text(footerLines(lines));
+  public static Remedy of(Problem problem) {
+    return withRemedy("error: " + problem.cause(), problem.remedy());
   }
 
-  public static String of(Problem problem) {
-    return "error: " + problem.cause() + "\n" + toDo(problem.remedy());
+  /** Returns a line, and what to do below it. */
+  public static Remedy withRemedy(String line, Remedy remedy) {
+    return toDo(remedy).after(line + "\n");
   }
 
   public static String evidence(String evidence) {
     return "  seen: " + evidence;
   }
 
-  public static String toDo(String command) {
-    return TO_DO + command;
+  public static String toDo(String byHand) {
+    return TO_DO + byHand;
+  }
+
+  public static Remedy toDo(Remedy remedy) {
+    return remedy.after(TO_DO);
   }
 }

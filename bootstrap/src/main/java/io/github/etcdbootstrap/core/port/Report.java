@@ -1,6 +1,9 @@
 package io.github.etcdbootstrap.core.port;
 
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Reader;
+import io.github.etcdbootstrap.core.text.Remedy;
+import io.github.etcdbootstrap.core.text.RemedyPrinter;
 import java.net.URI;
 import java.util.OptionalLong;
 
@@ -17,6 +20,26 @@ public interface Report {
 
   /** Something works, but the owner should know about it. */
   default void warning(String what) {}
+
+  /** Does the same for a text with commands. */
+  default void warning(Remedy text) {
+    warning(printer().text(text));
+  }
+
+  /** Does the same with a line that says what to do. */
+  default void warning(String cause, Remedy remedy) {
+    warning(MessageText.withRemedy(cause, remedy));
+  }
+
+  /** No source has given an intact release. `up` then brings one. */
+  default void lacksRelease() {}
+
+  /** The run has found out who reads its messages. */
+  default void readBy(Reader reader) {}
+
+  default RemedyPrinter printer() {
+    return RemedyPrinter.PLAIN;
+  }
 
   /** A source of a release failed. Another one may still work. */
   default void sourceFailed(URI source, Problem why) {}

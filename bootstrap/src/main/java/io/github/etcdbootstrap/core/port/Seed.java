@@ -5,6 +5,7 @@ import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.model.SharedAddress;
 import io.github.etcdbootstrap.core.text.InputProblems;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.SavedText;
 import java.net.URI;
 import java.util.List;
@@ -135,8 +136,10 @@ public interface Seed extends SmallFiles {
    * The remedy for a seed without a CA. `seed init` would create a second one beside a cluster that
    * runs.
    */
-  String FETCH_CERTIFICATES =
-      "copy the certificates from your cluster's seed. If `up` has set up the Pis, it can fetch them; run it on your own machine: etcd-bootstrap up. Otherwise see \"The stick is lost\" in docs/stick.md, or docs/each-pi.md for a new cluster";
+  Remedy FETCH_CERTIFICATES =
+      Remedy.of(
+          "copy the certificates from your cluster's seed. If `up` has set up the Pis, it can fetch them; run it on your own machine: %s. Otherwise see \"The stick is lost\" in docs/stick.md, or docs/each-pi.md for a new cluster",
+          Remedies.UP);
 
   /**
    * Returns which seed is missing, if this is only the copy that is kept on the host's card; empty

@@ -7,6 +7,7 @@ import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.port.Cluster.ListedMember;
 import io.github.etcdbootstrap.core.port.Cluster.MemberStatus;
 import io.github.etcdbootstrap.core.text.Enumeration;
+import io.github.etcdbootstrap.core.text.Remedy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -19,7 +20,7 @@ import java.util.function.Supplier;
  *
  * @param place the seed's folder
  */
-public record SeedComparison(ClusterSpec spec, String place, OwnersCommands commands) {
+public record SeedComparison(ClusterSpec spec, String place) {
   /**
    * Returns the members that etcd shows healthy, each with the address at which it has answered.
    */
@@ -69,22 +70,25 @@ public record SeedComparison(ClusterSpec spec, String place, OwnersCommands comm
             .formatted(place, ClusterSpec.FILE, String.join(", ", lines));
     return Optional.of(
         Refusal.stands(
-            String.join("; ", differences), correct, move(misplaced.get(0), healthy.get())));
+            String.join("; ", differences),
+            Remedy.of(correct),
+            move(misplaced.get(0), healthy.get())));
   }
 
   /** A member is down while it moves, so all others have to be healthy where cluster.yml says. */
-  private String move(Member running, List<Member> healthy) {
+  private Remedy move(Member running, List<Member> healthy) {
     Member written = otherLineOf(running).orElseThrow();
     boolean areOthersInPlace =
         spec.members().stream().allMatch(line -> line.equals(written) || healthy.contains(line));
     if (!areOthersInPlace) {
-      return "otherwise put the old address back for now, and run again. Change one line at a time, and only while all other members are healthy";
+      return Remedy.of(
+          "otherwise put the old address back for now, and run again. Change one line at a time, and only while all other members are healthy");
     }
-    return "if %s is to move, first give its Pi the address %s and reboot it; then: %s"
-        .formatted(
-            running.name(),
-            written.address(),
-            commands.of(ReaderRemedy.rollOutTo(running.name().value())));
+    return Remedy.when(
+        "if %s is to move, ".formatted(running.name()),
+        "first give its Pi the address %s and reboot it; then: %s",
+        written.address(),
+        Remedies.rollOutTo(running.name().value()));
   }
 
   /** Says that the certificates of these members are from a CA that the seed does not trust. */
@@ -93,7 +97,7 @@ public record SeedComparison(ClusterSpec spec, String place, OwnersCommands comm
     return Refusal.stands(
         "this seed has another CA than the cluster: %s/%s has not issued the certificates of %s"
             .formatted(place, CertificateFiles.CA, names),
-        commands.of(ReaderRemedy.USE_FIRST_SEED),
-        commands.of(ReaderRemedy.recoverSeed(place, members.get(0).address())));
+        Remedies.USE_FIRST_SEED,
+        Remedies.recoverSeed(place, members.get(0).address()));
   }
 }

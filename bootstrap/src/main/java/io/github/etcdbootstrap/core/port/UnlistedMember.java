@@ -9,6 +9,7 @@ import io.github.etcdbootstrap.core.port.Cluster.ListedMember;
 import io.github.etcdbootstrap.core.port.Cluster.MemberStatus;
 import io.github.etcdbootstrap.core.text.Enumeration;
 import io.github.etcdbootstrap.core.text.Parse;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.SafeText;
 import java.util.Comparator;
 import java.util.List;
@@ -92,13 +93,14 @@ public record UnlistedMember(
    *
    * @param removal the command that removes this member, as the reader has to type it
    */
-  public List<String> remedies(String removal) {
+  public List<Remedy> remedies(Remedy removal) {
     if (state == State.NEVER_STARTED) {
-      return List.of("start it, or type on a member: etcdctl member remove " + id);
+      return List.of(Remedy.of("start it, or type on a member: etcdctl member remove " + id));
     }
     String line = name + ": " + address.map(IpAddress::value).orElse("ADDRESS");
     return List.of(
-        "to remove it: " + removal, "or, to keep it, put its line back into cluster.yml: " + line);
+        removal.after("to remove it: "),
+        Remedy.of("or, to keep it, put its line back into cluster.yml: " + line));
   }
 
   /** Returns the first advice for a cluster that has no quorum without these members. */

@@ -8,6 +8,7 @@ import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.model.MemberName;
 import io.github.etcdbootstrap.core.text.Enumeration;
 import io.github.etcdbootstrap.core.text.Parse;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.SafeText;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -78,9 +79,10 @@ public record Voter(String name, Optional<IpAddress> address) {
 
   /** Refuses to restore beside members that run, and that the restore would not stop. */
   public static Refusal runningWithoutLine(List<Voter> running) {
-    List<String> remedies = new ArrayList<>();
-    running.forEach(voter -> remedies.add("put this line back into cluster.yml: " + voter.line()));
-    remedies.add("then run the same command again");
+    List<Remedy> remedies = new ArrayList<>();
+    running.forEach(
+        voter -> remedies.add(Remedy.of("put this line back into cluster.yml: " + voter.line())));
+    remedies.add(Remedy.of("then run the same command again"));
     return Refusal.stands(
         "etcd still runs on %s, which cluster.yml lacks, and would continue with the old data"
             .formatted(Enumeration.and(names(running))),

@@ -1,5 +1,8 @@
 package io.github.etcdbootstrap.core.port;
 
+import io.github.etcdbootstrap.core.model.ClusterSpec;
+import io.github.etcdbootstrap.core.text.Reader;
+
 /**
  * Everything outside the program that a run reads, changes or waits for.
  *
@@ -20,4 +23,14 @@ public record World(
     Releases releases,
     Certificates certificates,
     Report report,
-    Clock clock) {}
+    Clock clock) {
+  /** Returns who reads the messages of a run on a Pi. */
+  public static Reader readerOn(Host host, Seed seed) {
+    if (seed.read(Seed.REVISION).isPresent()) {
+      return Reader.MANAGED_PI;
+    }
+    boolean hasOwnSeed =
+        host.look(Layout.PRIVATE_SEED.child(ClusterSpec.FILE)).is(FileState.Kind.FILE);
+    return hasOwnSeed ? Reader.BAKED_CARD : Reader.STICK;
+  }
+}

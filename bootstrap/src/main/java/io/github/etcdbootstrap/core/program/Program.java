@@ -10,6 +10,8 @@ import io.github.etcdbootstrap.core.model.ServiceFiles;
 import io.github.etcdbootstrap.core.model.Sha256;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.core.text.Reader;
+import io.github.etcdbootstrap.core.text.RemedyPrinter;
 import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.core.text.Unchecked;
 import java.io.IOException;
@@ -207,6 +209,11 @@ public final class Program {
     return "java -jar " + Shell.quote(named.toString());
   }
 
+  public static RemedyPrinter printer(Reader reader, String seed) {
+    return new RemedyPrinter(
+        reader, seed, new RemedyPrinter.Start(command(), isOnHost(), isInstalled()));
+  }
+
   /**
    * Returns what to type for the launcher that install.sh has put in the same prefix as this JAR:
    * its name if the PATH leads to it, otherwise its path. Empty if the JAR is not installed.
@@ -244,7 +251,7 @@ public final class Program {
   }
 
   /** Returns whether this host has the program as a command, which a full card may not. */
-  public static boolean isInstalled() {
+  private static boolean isInstalled() {
     return Files.isExecutable(Path.of(Layout.LAUNCHER.value()))
         && Files.exists(Path.of(Layout.JAR.value()));
   }

@@ -7,6 +7,7 @@ import io.github.etcdbootstrap.core.model.Sha256;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.Report;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Remedy;
 import java.net.URI;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -77,7 +78,7 @@ final class ChecksumMismatch {
       String compare = "compare %s, which may be left from another version, with %s";
       return new Problem(
           failure.cause(),
-          failure.fix().between(compare.formatted(key, list) + "; if it is right, ", ""));
+          failure.remedy().after(compare.formatted(key, list) + "; if it is right, "));
     }
     if (published.isEmpty() && lookupFailure.isPresent()) {
       Problem lookup = lookupFailure.get().problem();
@@ -85,15 +86,15 @@ final class ChecksumMismatch {
           "%s. The expected checksum is only inferred, and could not be checked: %s"
               .formatted(failure.cause(), lookup.cause()),
           lookupFailure.get() instanceof PublishedSums.Disagreement
-              ? lookup.fix()
-              : "try again with Internet access, or copy the published checksum from %s to %s"
-                  .formatted(list, key));
+              ? lookup.remedy()
+              : Remedy.of(
+                  "try again with Internet access, or copy the published checksum from %s to %s",
+                  list, key));
     }
     return new Problem(
         failure.cause(),
         failure
-            .fix()
-            .between(
-                "get the tarball whose checksum is published in %s; then ".formatted(list), ""));
+            .remedy()
+            .after("get the tarball whose checksum is published in %s; then ".formatted(list)));
   }
 }

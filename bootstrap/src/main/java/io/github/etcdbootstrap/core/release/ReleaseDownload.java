@@ -100,6 +100,7 @@ public final class ReleaseDownload implements Releases {
                   why.getKey(), new Problem(why.getValue(), "another source was used")));
       return;
     }
+    report.lacksRelease();
     boolean hasBadCopy =
         mismatch.hasOccurred()
             || release.sources().stream().anyMatch(source -> "file".equals(source.getScheme()));

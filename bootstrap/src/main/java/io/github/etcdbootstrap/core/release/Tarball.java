@@ -5,6 +5,7 @@ import io.github.etcdbootstrap.core.model.Sha256;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.Staging;
 import io.github.etcdbootstrap.core.text.NetworkErrors;
+import io.github.etcdbootstrap.core.text.Remedy;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -76,8 +77,9 @@ record Tarball(Release release, Staging staging) {
       throw new HostFailure(
           "%s has the expected checksum, but %s"
               .formatted(release.tarball(), NetworkErrors.describe(e)),
-          "write the right tarball's checksum into cluster.yml, as `etcd.sha256.%s`; see %s"
-              .formatted(release.architecture(), PublishedSums.address(release.version())),
+          Remedy.of(
+              "write the right tarball's checksum into cluster.yml, as `etcd.sha256.%s`; see %s",
+              release.architecture(), PublishedSums.address(release.version())),
           e);
     }
     staging.remove(release.tarball());

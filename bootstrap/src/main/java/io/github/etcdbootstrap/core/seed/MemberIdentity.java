@@ -90,6 +90,6 @@ public record MemberIdentity(Member member, Optional<String> note) {
         host.isEmpty()
             ? Remedy.here("bring its network up (", "rc-service networking restart")
                 .then("; ip address shows it), or " + correct)
-            : correct + (hasMoved ? AFTER_NEW_ROUTER : ""));
+            : Remedy.of(correct + (hasMoved ? AFTER_NEW_ROUTER : "")));
   }
 }

@@ -15,13 +15,11 @@ import io.github.etcdbootstrap.core.model.MemberName;
 import io.github.etcdbootstrap.core.pki.CertificateSearch;
 import io.github.etcdbootstrap.core.pki.PackedFile;
 import io.github.etcdbootstrap.core.pki.PemFile;
-import io.github.etcdbootstrap.core.port.IssueCommands;
-import io.github.etcdbootstrap.core.port.OwnersCommands;
-import io.github.etcdbootstrap.core.port.Reader;
-import io.github.etcdbootstrap.core.port.ReaderRemedy;
+import io.github.etcdbootstrap.core.port.Remedies;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.SafeText;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -215,9 +213,7 @@ public record SeedCertificates(
     } else if (existing.contains(Seed.REVISION)) {
       return new Problem(
           cause.formatted("set up"),
-          "give this Pi a card of its own, "
-              + new OwnersCommands("", Reader.MANAGED_PI)
-                  .of(ReaderRemedy.needingUp("card " + self)));
+          Remedy.of("give this Pi a card of its own, %s", Remedies.elsewhere("card " + self)));
     }
     return new Problem(
         cause.formatted("baked"),
@@ -225,13 +221,15 @@ public record SeedCertificates(
             .formatted(self));
   }
 
-  private String remedy() {
+  private Remedy remedy() {
     if (seed.missingSeed().isPresent()) {
-      return "the copy of the seed on this card is incomplete: plug in the seed, then run again";
+      return Remedy.of(
+          "the copy of the seed on this card is incomplete: plug in the seed, then run again");
     } else if (!existing.contains(CA)) {
       return Seed.FETCH_CERTIFICATES;
     }
-    return "copy it into the seed, or create it " + new IssueCommands(seed.place()).init();
+    return Remedy.of(
+        "copy it into the seed, or create it %s", Remedies.issuing("seed init", seed.place()));
   }
 
   /**

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.core.seed;
 
 import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.core.text.Remedy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -12,11 +13,16 @@ public final class SeedNotHere extends BadInput {
   private static final long serialVersionUID = 1L;
   private static final String SEED = "seed";
 
-  public static final String OR_NEW_CLUSTER =
-      "; or, for a new cluster: etcd-bootstrap up root@192.168.7.11 root@192.168.7.12"
-          + " root@192.168.7.13";
+  public static final Remedy OR_NEW_CLUSTER =
+      Remedy.of(
+          "; or, for a new cluster: %s",
+          Remedy.owners("up root@192.168.7.11 root@192.168.7.12 root@192.168.7.13"));
 
   public SeedNotHere(String cause, String remedy) {
+    super(cause, remedy);
+  }
+
+  public SeedNotHere(String cause, Remedy remedy) {
     super(cause, remedy);
   }
 

@@ -4,6 +4,7 @@ import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.core.text.YamlFields;
 import io.github.etcdbootstrap.core.text.YamlReader;
@@ -108,6 +109,10 @@ public record SeedPlaces(Path root) {
     NoSeed(String cause, String remedy) {
       super(cause, remedy);
     }
+
+    NoSeed(String cause, Remedy remedy) {
+      super(cause, remedy);
+    }
   }
 
   /**
@@ -172,10 +177,11 @@ public record SeedPlaces(Path root) {
     if (!Files.exists(path)) {
       throw new NoSeed(
           prefix + "there is no folder " + folder,
-          "mount it (is the stick plugged in?) or correct the name"
-              + OwnersFile.explainMissing("", absolute.toString())
-                  .map(near -> "; " + near.remedy())
-                  .orElse(""));
+          Remedy.of(
+              "mount it (is the stick plugged in?) or correct the name%s",
+              OwnersFile.explainMissing("", absolute.toString())
+                  .map(near -> near.remedy().after("; "))
+                  .orElse(Remedy.NONE)));
     } else if (!Files.isDirectory(path)) {
       throw new BadInput(prefix + folder + " is a file", "name the folder that holds cluster.yml");
     }

@@ -1,15 +1,13 @@
 package io.github.etcdbootstrap.core.status;
 
 import io.github.etcdbootstrap.core.port.MessageText;
-import io.github.etcdbootstrap.core.port.OwnersCommands;
-import io.github.etcdbootstrap.core.port.ReaderRemedy;
+import io.github.etcdbootstrap.core.port.Remedies;
 import io.github.etcdbootstrap.core.port.UnlistedMember;
 import io.github.etcdbootstrap.core.text.Remedy;
+import io.github.etcdbootstrap.core.text.RemedyPrinter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Something that is wrong, unknown or worth knowing.
@@ -20,27 +18,33 @@ import java.util.stream.Stream;
  */
 public record Finding(
     FindingKind kind, List<String> subjects, Severity severity, String text, Remedy remedy) {
-  public Finding(FindingKind kind, Severity severity, String text, CharSequence remedy) {
-    this(kind, List.of(), severity, text, Remedy.of(remedy));
+  public Finding(FindingKind kind, Severity severity, String text, String remedy) {
+    this(kind, severity, text, Remedy.of(remedy));
   }
 
-  public static Finding note(String text, CharSequence remedy) {
+  public Finding(FindingKind kind, Severity severity, String text, Remedy remedy) {
+    this(kind, List.of(), severity, text, remedy);
+  }
+
+  public static Finding note(String text, String remedy) {
+    return note(text, Remedy.of(remedy));
+  }
+
+  public static Finding note(String text, Remedy remedy) {
     return new Finding(FindingKind.ADVICE, Severity.NOTE, text, remedy);
   }
 
   /**
    * @param isCopy true if cluster.yml is only a Pi's copy, which may lack a member that is new
    */
-  public static Finding of(UnlistedMember member, OwnersCommands commands, boolean isCopy) {
-    List<String> steps =
-        new ArrayList<>(member.remedies(commands.of(ReaderRemedy.remove(member.name()))));
+  public static Finding of(UnlistedMember member, boolean isCopy) {
+    List<Remedy> steps = new ArrayList<>(member.remedies(Remedies.remove(member.name())));
     if (isCopy) {
       steps.add(
-          0,
-          "if only this Pi's copy of cluster.yml lacks it: " + commands.of(ReaderRemedy.ROLL_OUT));
+          0, Remedy.when("if only this Pi's copy of cluster.yml lacks it: ", Remedies.ROLL_OUT));
     }
     return new Finding(
-            FindingKind.MEMBER, Severity.WARNING, member.cause(), String.join("\n", steps))
+            FindingKind.MEMBER, Severity.WARNING, member.cause(), Remedy.join("\n", steps))
         .about(member.name());
   }
 
@@ -73,8 +77,8 @@ public record Finding(
     return new Finding(kind, subjects, other, text, remedy);
   }
 
-  public Finding withRemedy(String other) {
-    return new Finding(kind, subjects, severity, text, Remedy.of(other));
+  public Finding withRemedy(Remedy other) {
+    return new Finding(kind, subjects, severity, text, other);
   }
 
   /** Returns this finding, at least as grave as what it has caused. */
@@ -91,10 +95,17 @@ public record Finding(
     return text.replaceFirst("(?s)(\\. |(?<= .{1,200}): |\\.$).*", "");
   }
 
-  /** Returns the cause and the remedy, each on a line. */
+  /** Returns the cause, and a line for each line of the remedy. */
+  public Remedy message() {
+    Remedy message = Remedy.of(severity.label() + ": " + text);
+    for (Remedy step : remedy.lines()) {
+      message = message.then("\n").then(MessageText.toDo(step));
+    }
+    return message;
+  }
+
   @Override
   public String toString() {
-    Stream<String> steps = remedy.text().lines().map(step -> "\n" + MessageText.toDo(step));
-    return severity.label() + ": " + text + steps.collect(Collectors.joining());
+    return RemedyPrinter.PLAIN.text(message());
   }
 }

@@ -1,5 +1,6 @@
 package io.github.etcdbootstrap.core.status;
 
+import io.github.etcdbootstrap.core.text.Remedy;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -37,7 +38,7 @@ public record Overview(
    * @param key the name in JSON
    * @param time the moment that the line is about, if it has one
    */
-  public record Fact(String key, String label, String text, Optional<Instant> time) {}
+  public record Fact(String key, String label, Remedy text, Optional<Instant> time) {}
 
   /** Returns the worst problem; empty if all is well. */
   public Optional<Finding> worst() {

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.core.status;
 
 import io.github.etcdbootstrap.core.message.MembersTable;
 import io.github.etcdbootstrap.core.message.Table;
+import io.github.etcdbootstrap.core.text.RemedyPrinter;
 import io.github.etcdbootstrap.core.text.Terminal;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -11,7 +12,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Draws an overview for 80 columns. Colours only repeat what the words say. */
-public record OverviewScreen(Overview overview, boolean colors) {
+public record OverviewScreen(Overview overview, boolean colors, RemedyPrinter printer) {
   private static final int RED = 31;
   private static final int GREEN = 32;
   private static final int YELLOW = 33;
@@ -30,7 +31,9 @@ public record OverviewScreen(Overview overview, boolean colors) {
   public List<String> lines() {
     List<String> lines = new ArrayList<>(top());
     lines.add("");
-    overview.facts().forEach(fact -> lines.add("%-12s %s".formatted(fact.label(), fact.text())));
+    overview
+        .facts()
+        .forEach(fact -> lines.add("%-12s %s".formatted(fact.label(), printer.text(fact.text()))));
     if (!overview.findings().isEmpty()) {
       lines.add("");
     }
@@ -48,7 +51,7 @@ public record OverviewScreen(Overview overview, boolean colors) {
   public String text(Finding finding) {
     String label = finding.severity().label() + ":";
     return (finding.isProblem() ? painted(color(finding), label) : label)
-        + finding.toString().substring(label.length());
+        + printer.text(finding.message()).substring(label.length());
   }
 
   public String text() {

@@ -1,6 +1,8 @@
 package io.github.etcdbootstrap.core.status;
 
+import io.github.etcdbootstrap.core.text.Place;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Remedy;
 import java.util.Optional;
 
 /**
@@ -46,7 +48,7 @@ public record PiReading(
   public static PiReading of(Vitals vitals) {
     return vitals.isComplete()
         ? new PiReading(Contact.ANSWERED, Optional.of(vitals), Optional.empty())
-        : failed(vitals.shell(), "it cannot read its clock or its disks");
+        : failed(vitals.place(), "it cannot read its clock or its disks");
   }
 
   public static PiReading without(Contact contact, Problem problem) {
@@ -54,9 +56,12 @@ public record PiReading(
   }
 
   /** Returns the reading of a Pi on which the script has failed. */
-  public static PiReading failed(PiShell shell, String why) {
+  public static PiReading failed(Place place, String why) {
     return without(
-        Contact.FAILED, new Problem(why, "see whether its card is failing: " + shell.of("dmesg")));
+        Contact.FAILED,
+        new Problem(
+            why,
+            Remedy.of("see whether its card is failing: %s", Remedy.shell("dmesg").at(place))));
   }
 
   public PiReading withSshReason(String reason) {

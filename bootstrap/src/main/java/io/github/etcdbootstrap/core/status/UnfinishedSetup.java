@@ -1,10 +1,10 @@
 package io.github.etcdbootstrap.core.status;
 
 import io.github.etcdbootstrap.core.model.Content;
-import io.github.etcdbootstrap.core.port.OwnersCommands;
-import io.github.etcdbootstrap.core.port.ReaderRemedy;
+import io.github.etcdbootstrap.core.port.Remedies;
 import io.github.etcdbootstrap.core.port.SeedFile;
 import io.github.etcdbootstrap.core.port.SmallFiles;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.core.text.Shell;
 import java.util.List;
@@ -64,10 +64,10 @@ public record UnfinishedSetup(List<String> options) {
             .toList());
   }
 
-  public Finding finding(SmallFiles seed, OwnersCommands commands) {
-    String finish = commands.of(ReaderRemedy.needingUp("up " + String.join(" ", options)));
-    String remedy =
-        "%s\nor, to leave it as it is: rm %s".formatted(finish, Shell.quote(seed.nameOf(FILE)));
+  public Finding finding(SmallFiles seed) {
+    Remedy finish = Remedies.needingUp("up " + String.join(" ", options));
+    Remedy remedy =
+        Remedy.of("%s\nor, to leave it as it is: rm %s", finish, Shell.quote(seed.nameOf(FILE)));
     return new Finding(
             FindingKind.JOB,
             Finding.Severity.WARNING,

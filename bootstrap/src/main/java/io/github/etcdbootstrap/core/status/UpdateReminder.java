@@ -1,9 +1,9 @@
 package io.github.etcdbootstrap.core.status;
 
 import io.github.etcdbootstrap.core.model.SystemNote;
-import io.github.etcdbootstrap.core.port.OwnersCommands;
-import io.github.etcdbootstrap.core.port.ReaderRemedy;
+import io.github.etcdbootstrap.core.port.Remedies;
 import io.github.etcdbootstrap.core.text.Enumeration;
+import io.github.etcdbootstrap.core.text.Remedy;
 import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
@@ -12,7 +12,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Reminds the owner of updates and restarts of Alpine Linux. */
-public record UpdateReminder(List<SystemNote> notes, LocalDate today, OwnersCommands commands) {
+public record UpdateReminder(List<SystemNote> notes, LocalDate today) {
   /** Alpine has new packages every few days. */
   private static final int DAYS = 30;
 
@@ -29,10 +29,10 @@ public record UpdateReminder(List<SystemNote> notes, LocalDate today, OwnersComm
                     ? "An update or restart is in progress on %s"
                     : "An update or restart was interrupted on %s",
                 note -> note.isUnfinished() && !isAwaitingCard(note),
-                commands.of(ReaderRemedy.UP)),
+                Remedies.NEEDS_UP),
             unfinished(
                 "%s was switched off for a new card",
-                UpdateReminder::isAwaitingCard, "once that is in: " + commands.of(ReaderRemedy.UP)),
+                UpdateReminder::isAwaitingCard, Remedies.NEEDS_UP.after("once that is in: ")),
             outdated(),
             lackOfUpdates(isReliable))
         .flatMap(Optional::stream)
@@ -47,7 +47,7 @@ public record UpdateReminder(List<SystemNote> notes, LocalDate today, OwnersComm
     return note.state() == SystemNote.State.AWAITING_CARD;
   }
 
-  private Optional<Finding> unfinished(String form, Predicate<SystemNote> which, String remedy) {
+  private Optional<Finding> unfinished(String form, Predicate<SystemNote> which, Remedy remedy) {
     List<String> names = names(which);
     if (names.isEmpty()) {
       return Optional.empty();
@@ -64,7 +64,7 @@ public record UpdateReminder(List<SystemNote> notes, LocalDate today, OwnersComm
             .formatted(Enumeration.and(names), names.size() == 1 ? "needs" : "need");
     return names.isEmpty()
         ? Optional.empty()
-        : Optional.of(Finding.note(text, commands.of(ReaderRemedy.UPDATE_ALPINE)));
+        : Optional.of(Finding.note(text, Remedies.UPDATE_ALPINE));
   }
 
   private Optional<Finding> lackOfUpdates(Predicate<SystemNote> isReliable) {
@@ -85,11 +85,7 @@ public record UpdateReminder(List<SystemNote> notes, LocalDate today, OwnersComm
                 "Alpine has not been updated on %s since %s".formatted(Enumeration.and(names), day))
         .map(
             text ->
-                new Finding(
-                        FindingKind.UPDATES,
-                        severity,
-                        text,
-                        commands.of(ReaderRemedy.UPDATE_ALPINE))
+                new Finding(FindingKind.UPDATES, severity, text, Remedies.UPDATE_ALPINE)
                     .about(names));
   }
 

@@ -4,8 +4,8 @@ import io.github.etcdbootstrap.core.model.EtcdUpgrade;
 import io.github.etcdbootstrap.core.model.EtcdVersion;
 import io.github.etcdbootstrap.core.model.MinorStep;
 import io.github.etcdbootstrap.core.model.VersionNotes;
-import io.github.etcdbootstrap.core.port.OwnersCommands;
-import io.github.etcdbootstrap.core.port.ReaderRemedy;
+import io.github.etcdbootstrap.core.port.Remedies;
+import io.github.etcdbootstrap.core.text.Remedy;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.YearMonth;
@@ -31,11 +31,7 @@ public final class VersionsInUse {
    * @param newest returns the newest known release of the same minor version
    */
   public static Optional<Finding> note(
-      List<EtcdVersion> versions,
-      int members,
-      UnaryOperator<EtcdVersion> newest,
-      Instant now,
-      OwnersCommands commands) {
+      List<EtcdVersion> versions, int members, UnaryOperator<EtcdVersion> newest, Instant now) {
     List<EtcdVersion> running = versions.stream().sorted().toList();
     List<String> series = running.stream().map(EtcdVersion::series).distinct().toList();
     if (series.size() > 1) {
@@ -43,14 +39,14 @@ public final class VersionsInUse {
           "Members run etcd %s: you can go back to %s until the last one runs %s"
               .formatted(
                   String.join(" and ", series), running.get(0), series.get(series.size() - 1)),
-          "");
+          Remedy.NONE);
     }
     Optional<EtcdVersion> lossy =
         running.stream().filter(version -> VersionNotes.canLoseData(version, members)).findFirst();
     if (lossy.isPresent()) {
       return note(
           "etcd %s has bugs that can lose data".formatted(lossy.get()),
-          commands.of(ReaderRemedy.upgradeEtcd(EtcdUpgrade.from(lossy.get(), newest))));
+          Remedies.upgradeEtcd(EtcdUpgrade.from(lossy.get(), newest)));
     }
     LocalDate today = LocalDate.ofInstant(now, ZoneOffset.UTC);
     String verb =
@@ -61,11 +57,11 @@ public final class VersionsInUse {
             && today.isAfter(MinorStep.END_OF_3_5.minusMonths(MONTHS_BEFORE))
         ? note(
             "etcd 3.5 %s until July 2027".formatted(verb),
-            commands.of(ReaderRemedy.upgradeEtcd(EtcdUpgrade.from(running.get(0), newest))))
+            Remedies.upgradeEtcd(EtcdUpgrade.from(running.get(0), newest)))
         : Optional.empty();
   }
 
-  private static Optional<Finding> note(String text, String command) {
+  private static Optional<Finding> note(String text, Remedy command) {
     return Optional.of(Finding.note(text, command));
   }
 }

@@ -2,6 +2,8 @@ package io.github.etcdbootstrap.core.status;
 
 import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.text.KeyLines;
+import io.github.etcdbootstrap.core.text.Place;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.SafeText;
 import java.time.Duration;
 import java.time.Instant;
@@ -28,32 +30,32 @@ public final class Vitals {
   private static final int MOST_LINES = 5000;
 
   private final String host;
-  private final PiShell shell;
+  private final Place place;
   private final KeyLines<VitalsKey> lines;
   private final EtcdMetrics etcd;
 
   /** Parses one report. The shell spells the commands for that Pi. */
-  public Vitals(String host, PiShell shell, List<String> report) {
+  public Vitals(String host, Place place, List<String> report) {
     this(
         host,
-        shell,
+        place,
         new KeyLines<>(VitalsKey.class, String.join("\n", report)),
         EtcdMetrics.parse(report));
   }
 
-  private Vitals(String host, PiShell shell, KeyLines<VitalsKey> lines, EtcdMetrics etcd) {
+  private Vitals(String host, Place place, KeyLines<VitalsKey> lines, EtcdMetrics etcd) {
     this.host = host;
-    this.shell = shell;
+    this.place = place;
     this.lines = lines;
     this.etcd = etcd;
   }
 
   /** Returns a listener for the script's lines that passes on each complete report. */
-  public static Consumer<String> listener(String host, PiShell shell, Consumer<Vitals> receiver) {
+  public static Consumer<String> listener(String host, Place place, Consumer<Vitals> receiver) {
     List<String> lines = new ArrayList<>();
     return line -> {
       if (line.equals(END)) {
-        receiver.accept(new Vitals(host, shell, lines));
+        receiver.accept(new Vitals(host, place, lines));
         lines.clear();
       } else if (lines.size() < MOST_LINES) {
         lines.add(line);
@@ -65,8 +67,13 @@ public final class Vitals {
     return host;
   }
 
-  public PiShell shell() {
-    return shell;
+  public Place place() {
+    return place;
+  }
+
+  /** Returns a line for root's shell on this Pi. */
+  public Remedy shell(String line) {
+    return Remedy.shell(line).at(place);
   }
 
   public EtcdMetrics etcd() {
@@ -263,7 +270,7 @@ public final class Vitals {
 
   /** Returns this report for the `up` that holds the lock itself. */
   public Vitals withoutLock() {
-    return new Vitals(host, shell, lines.without(VitalsKey.UP), etcd);
+    return new Vitals(host, place, lines.without(VitalsKey.UP), etcd);
   }
 
   /**

@@ -2,21 +2,21 @@ package io.github.etcdbootstrap.core.status;
 
 import io.github.etcdbootstrap.core.port.AlertState;
 import io.github.etcdbootstrap.core.port.Layout;
-import io.github.etcdbootstrap.core.port.OwnersCommands;
-import io.github.etcdbootstrap.core.port.ReaderRemedy;
+import io.github.etcdbootstrap.core.port.Remedies;
 import io.github.etcdbootstrap.core.status.Finding.Severity;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.Shell;
 import java.util.List;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Turns the problems that a Pi has found by its own rules into findings with a command. */
-public record VitalsFindings(Vitals vitals, OwnersCommands commands) {
+public record VitalsFindings(Vitals vitals) {
   /** Returns the warnings about power and heat. */
   public List<Finding> powerAndHeat() {
-    String shutdown = ". To switch it off for that: " + commands.of(ReaderRemedy.shutDown(name()));
+    Remedy shutdown = Remedy.of(". To switch it off for that: %s", Remedies.shutDown(name()));
     return Stream.concat(vitals.problems(VitalsKey.POWER), vitals.problems(VitalsKey.HEAT))
-        .map(problem -> finding(Severity.WARNING, problem, advice -> advice + shutdown))
+        .map(problem -> finding(Severity.WARNING, problem, shutdown::after))
         .toList();
   }
 
@@ -37,9 +37,7 @@ public record VitalsFindings(Vitals vitals, OwnersCommands commands) {
 
   /** Returns the warnings of a kind that the Pi sends with their commands. */
   private Stream<Finding> withCommand(VitalsKey kind) {
-    return vitals
-        .problems(kind)
-        .map(problem -> finding(Severity.WARNING, problem, vitals.shell()::of));
+    return vitals.problems(kind).map(problem -> finding(Severity.WARNING, problem, vitals::shell));
   }
 
   /** Returns all problems of the Pi. */
@@ -58,7 +56,7 @@ public record VitalsFindings(Vitals vitals, OwnersCommands commands) {
                 FindingKind.SNAPSHOTS,
                 VitalsKey.BACKUP_TROUBLE,
                 "%s has trouble with its snapshots: %s",
-                "fix that, then: " + vitals.shell().of(Layout.SNAPSHOT_SCRIPT.value())),
+                vitals.shell(Layout.SNAPSHOT_SCRIPT.value()).after("fix that, then: ")),
             warning(
                 FindingKind.UNSENT,
                 VitalsKey.UNSENT,
@@ -77,41 +75,49 @@ public record VitalsFindings(Vitals vitals, OwnersCommands commands) {
     return finding(
         severity,
         problem,
-        advice -> advice + ". The largest folders: " + vitals.shell().of(largest));
+        advice -> Remedy.of("%s. The largest folders: %s", advice, vitals.shell(largest)));
   }
 
   private Finding lowMemory(MachineProblem problem) {
-    String largest = vitals.shell().of("top -b -m -n 1 | head -n 15");
+    Remedy largest = vitals.shell("top -b -m -n 1 | head -n 15");
     return finding(
-        Severity.WARNING, problem, advice -> advice + ". The largest programs: " + largest);
+        Severity.WARNING,
+        problem,
+        advice -> Remedy.of("%s. The largest programs: %s", advice, largest));
   }
 
   private Finding outOfMemory(MachineProblem problem) {
-    String killed = vitals.shell().of("dmesg | grep Killed");
-    return finding(Severity.WARNING, problem, advice -> advice + ". What was killed: " + killed);
+    Remedy killed = vitals.shell("dmesg | grep Killed");
+    return finding(
+        Severity.WARNING, problem, advice -> Remedy.of("%s. What was killed: %s", advice, killed));
   }
 
   private Finding missingDisk(MachineProblem problem) {
     String mount = "mount %s && rc-service etcd restart".formatted(Shell.quote(problem.subject()));
     return finding(
-        Severity.FAILURE, problem, advice -> advice + ", then: " + vitals.shell().of(mount));
+        Severity.FAILURE,
+        problem,
+        advice -> Remedy.of("%s, then: %s", advice, vitals.shell(mount)));
   }
 
   private Finding readOnlyDisk(MachineProblem problem) {
-    String cure =
+    Remedy cure =
         problem.subject().equals("/")
-            ? ": " + commands.of(ReaderRemedy.replaceCard(name()))
-            : ", or check its cable; then: " + commands.of(ReaderRemedy.reboot(name()));
-    return finding(Severity.FAILURE, problem, advice -> advice + cure);
+            ? Remedies.replaceCard(name()).after(": ")
+            : Remedy.of(", or check its cable; then: %s", Remedies.reboot(name()));
+    return finding(Severity.FAILURE, problem, cure::after);
   }
 
-  private String unsentRemedy() {
-    String retry = vitals.shell().of(AlertState.TRY);
-    return "if the address is wrong, %s\notherwise fix the cause, then: %s"
-        .formatted(commands.of(ReaderRemedy.CORRECT_ALERT), retry);
+  private Remedy unsentRemedy() {
+    Remedy retry = vitals.shell(AlertState.TRY);
+    return Remedy.when(
+        "if the address is wrong, ",
+        "%s\notherwise fix the cause, then: %s",
+        Remedies.CORRECT_ALERT,
+        retry);
   }
 
-  private Stream<Finding> warning(FindingKind kind, VitalsKey key, String form, String remedy) {
+  private Stream<Finding> warning(FindingKind kind, VitalsKey key, String form, Remedy remedy) {
     return vitals
         .texts(key)
         .limit(1)
@@ -123,11 +129,9 @@ public record VitalsFindings(Vitals vitals, OwnersCommands commands) {
 
   /** `up` repairs what comes without a remedy. */
   private Finding finding(
-      Severity severity, MachineProblem problem, UnaryOperator<String> complete) {
-    String remedy =
-        problem.remedy().isEmpty()
-            ? commands.of(ReaderRemedy.REPAIR_ALL)
-            : complete.apply(problem.remedy());
+      Severity severity, MachineProblem problem, Function<String, Remedy> complete) {
+    Remedy remedy =
+        problem.remedy().isEmpty() ? Remedies.REPAIR_ALL : complete.apply(problem.remedy());
     return new Finding(FindingKind.MACHINE, severity, problem.cause(), remedy);
   }
 }

@@ -16,7 +16,11 @@ public class BadInput extends RuntimeException {
 
   private final transient List<Problem> problems;
 
-  public BadInput(String cause, CharSequence remedy) {
+  public BadInput(String cause, String remedy) {
+    this(cause, Remedy.of(remedy));
+  }
+
+  public BadInput(String cause, Remedy remedy) {
     this(List.of(new Problem(cause, remedy)));
   }
 

@@ -4,20 +4,20 @@ package io.github.etcdbootstrap.core.text;
  * A problem, as it is shown to the owner.
  *
  * @param cause the file, key and value that are wrong, in one line
- * @param fix what to do about it
  */
-public record Problem(String cause, Remedy fix) {
-  public Problem(String cause, CharSequence remedy) {
+public record Problem(String cause, Remedy remedy) {
+  /** Creates a problem that is cured by hand. */
+  public Problem(String cause, String remedy) {
     this(cause, Remedy.of(remedy));
   }
 
-  /** Returns the text of the remedy. */
-  public String remedy() {
-    return fix.text();
+  /** Returns the cause and the remedy as one line. */
+  public Remedy inOneLine() {
+    return remedy.after(cause + "; ");
   }
 
   @Override
   public String toString() {
-    return cause + "\n  " + fix.text();
+    return cause + "\n  " + RemedyPrinter.PLAIN.text(remedy);
   }
 }

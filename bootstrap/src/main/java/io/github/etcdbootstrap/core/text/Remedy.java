@@ -1,66 +1,189 @@
 package io.github.etcdbootstrap.core.text;
 
-import java.util.Optional;
+import io.github.etcdbootstrap.core.text.RemedyPart.ByReader;
+import io.github.etcdbootstrap.core.text.RemedyPart.Command;
+import io.github.etcdbootstrap.core.text.RemedyPart.Command.Kind;
+import io.github.etcdbootstrap.core.text.RemedyPart.Condition;
+import io.github.etcdbootstrap.core.text.RemedyPart.Words;
+import java.util.ArrayList;
+import java.util.Formattable;
+import java.util.Formatter;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Function;
 
 /**
- * What to do about a problem. Wherever a remedy is expected, a plain text will do, unless it has a
- * command that must be typed on one particular host: `up` then tells the owner how to get there.
- * Words are added with {@link #between} or {@link #then}: a `+` would drop the host, so
- * `RemedyTest` forbids it.
+ * What to do about a problem: commands with their places, things to do by hand, and conditions.
+ * Only a {@link RemedyPrinter} makes text of a remedy. This class has no `toString`, so that Error
+ * Prone rejects a remedy in a string.
  */
-public record Remedy(String text, Optional<HostCommand> command) implements CharSequence {
-  /**
-   * A command, and where it is typed.
-   *
-   * @param member the member on whose host it is typed; none for the host that has the problem
-   */
-  public record HostCommand(String line, Optional<String> member) {}
+public final class Remedy {
+  public static final Remedy NONE = of("");
 
-  public static Remedy of(CharSequence words) {
-    return words instanceof Remedy remedy ? remedy : new Remedy(words.toString(), Optional.empty());
+  /** This program without a command, which repairs a Pi: `run %s on each Pi`. */
+  public static final Remedy PROGRAM = program("");
+
+  private final List<RemedyPart> parts = new ArrayList<>();
+
+  /** Joins adjacent words, so that remedies that read alike are equal. */
+  public Remedy(List<? extends RemedyPart> given) {
+    for (RemedyPart part : given) {
+      int last = parts.size() - 1;
+      if (part instanceof Words next && last >= 0 && parts.get(last) instanceof Words before) {
+        parts.set(last, new Words(before.text() + next.text()));
+      } else if (!part.equals(new Words(""))) {
+        parts.add(part);
+      }
+    }
   }
 
-  /** Returns words followed by a command for the shell of the host that has the problem. */
-  public static Remedy here(String words, String command) {
-    return new Remedy(words + command, Optional.of(new HostCommand(command, Optional.empty())));
+  public static Remedy of(String words) {
+    return new Remedy(List.of(new Words(words)));
   }
 
-  /** Returns words followed by a command of this program for the host of that member. */
-  public static Remedy on(String member, String words, String command) {
-    return new Remedy(words + command, Optional.of(new HostCommand(command, Optional.of(member))));
+  /** Works like {@link String#format}, but an argument that is a remedy keeps its parts. */
+  public static Remedy of(String format, Object... arguments) {
+    List<RemedyPart> parts = new ArrayList<>();
+    StringBuilder words = new StringBuilder();
+    Object[] values = arguments.clone();
+    for (int i = 0; i < values.length; i++) {
+      if (values[i] instanceof Remedy inner) {
+        Formattable insertion =
+            (formatter, flags, width, precision) -> {
+              parts.add(new Words(words.toString()));
+              parts.addAll(inner.parts);
+              words.setLength(0);
+            };
+        values[i] = insertion;
+      }
+    }
+    parts.add(new Words(new Formatter(words, Locale.ROOT).format(format, values).toString()));
+    return new Remedy(parts);
   }
 
-  /** Returns the same remedy between further words. */
-  public Remedy between(String before, String after) {
-    return new Remedy(before + text + after, command);
+  /** Returns a condition, which ends with its punctuation, and the steps that depend on it. */
+  public static Remedy when(String condition, Remedy steps) {
+    return new Remedy(List.of(new Condition(condition))).then(steps);
+  }
+
+  public static Remedy when(String condition, String format, Object... arguments) {
+    return when(condition, of(format, arguments));
+  }
+
+  public static Remedy command(Kind kind, String line, Place place) {
+    return new Remedy(List.of(new Command(kind, line, place)));
+  }
+
+  /** Returns a command of this program for the owner's machine. */
+  public static Remedy owners(String line) {
+    return command(Kind.OWNERS, line, Place.HERE);
+  }
+
+  /** Returns a command of this program for the Pi that has the problem. */
+  public static Remedy program(String line) {
+    return command(Kind.PROGRAM, line, Place.HERE);
+  }
+
+  /** Returns a line for root's shell on the Pi that has the problem. */
+  public static Remedy shell(String line) {
+    return command(Kind.SHELL, line, Place.HERE);
+  }
+
+  /** Returns words followed by {@link #shell}. */
+  public static Remedy here(String words, String line) {
+    return shell(line).after(words);
+  }
+
+  /** Returns a command of this program for that member's Pi, after words that say so. */
+  public static Remedy on(String member, String line) {
+    return of("on %s: %s", member, program(line).at(Place.of(member)));
+  }
+
+  public static Remedy join(String separator, List<Remedy> all) {
+    return all.stream().reduce((first, next) -> first.then(separator).then(next)).orElse(NONE);
+  }
+
+  public Remedy then(Remedy next) {
+    return of("%s%s", this, next);
   }
 
   public Remedy then(String words) {
-    return between("", words);
+    return then(of(words));
   }
 
-  /** Returns both remedies as one, with the first command that needs a host. */
-  public Remedy and(String separator, Remedy next) {
-    return new Remedy(text + separator + next.text, command.or(next::command));
+  public Remedy after(String words) {
+    return of(words).then(this);
+  }
+
+  /** Returns the same commands for another Pi. */
+  public Remedy at(Place place) {
+    return withCommands(one -> command(one.kind(), one.line(), place));
+  }
+
+  /** Returns the same commands with further options or hosts. */
+  public Remedy with(String options) {
+    return withCommands(one -> command(one.kind(), one.line() + " " + options, one.place()));
+  }
+
+  public Remedy withCommands(Function<Command, Remedy> replacement) {
+    List<RemedyPart> replaced = new ArrayList<>();
+    for (RemedyPart part : parts) {
+      replaced.addAll(part instanceof Command one ? replacement.apply(one).parts : List.of(part));
+    }
+    return new Remedy(replaced);
+  }
+
+  /** Returns the steps that this reader has to take. */
+  public Remedy forReader(Reader reader) {
+    List<RemedyPart> chosen = new ArrayList<>();
+    for (RemedyPart part : parts) {
+      if (part instanceof ByReader choice) {
+        chosen.addAll(choice.steps().get(reader).forReader(reader).parts);
+      } else {
+        chosen.add(part);
+      }
+    }
+    return new Remedy(chosen);
+  }
+
+  /** Splits this remedy at its line breaks. An empty remedy has no line. */
+  public List<Remedy> lines() {
+    List<Remedy> lines = new ArrayList<>();
+    List<RemedyPart> line = new ArrayList<>();
+    for (RemedyPart part : parts) {
+      String[] pieces = part instanceof Words words ? words.text().split("\n", -1) : new String[0];
+      for (int i = 0; i < pieces.length - 1; i++) {
+        line.add(new Words(pieces[i]));
+        lines.add(new Remedy(line));
+        line.clear();
+      }
+      line.add(part instanceof Words ? new Words(pieces[pieces.length - 1]) : part);
+    }
+    if (!isEmpty()) {
+      lines.add(new Remedy(line));
+    }
+    return lines;
+  }
+
+  public List<RemedyPart> parts() {
+    return List.copyOf(parts);
+  }
+
+  public List<Command> commands() {
+    return parts.stream().filter(Command.class::isInstance).map(Command.class::cast).toList();
+  }
+
+  public boolean isEmpty() {
+    return parts.isEmpty();
   }
 
   @Override
-  public int length() {
-    return text.length();
+  public boolean equals(Object other) {
+    return other instanceof Remedy remedy && parts.equals(remedy.parts);
   }
 
   @Override
-  public char charAt(int index) {
-    return text.charAt(index);
-  }
-
-  @Override
-  public CharSequence subSequence(int start, int end) {
-    return text.subSequence(start, end);
-  }
-
-  @Override
-  public String toString() {
-    return text;
+  public int hashCode() {
+    return parts.hashCode();
   }
 }

@@ -9,6 +9,7 @@ import io.github.etcdbootstrap.core.port.MembershipChanges.CallAnswer;
 import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.port.RefusedChange;
 import io.github.etcdbootstrap.core.port.World;
+import io.github.etcdbootstrap.core.text.Remedy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -186,14 +187,14 @@ record CheckedMemberCall(
   }
 
   private Refusal refusal(CallAnswer last, boolean mayPass) {
-    List<String> commands = new ArrayList<>();
+    List<Remedy> commands = new ArrayList<>();
     if (last.kind() == CallAnswer.Kind.UNHEALTHY) {
       commands.add(
-          "some members cannot reach each other: if cluster.yml has manage-hosts, run"
-              + " etcd-bootstrap on each of them first, since its /etc/hosts may lack another"
-              + " member");
+          Remedy.of(
+              "some members cannot reach each other: if cluster.yml has manage-hosts, run %s on each of them first, since its /etc/hosts may lack another member",
+              Remedy.PROGRAM));
     }
-    commands.add(Refusal.SEE_STATUS + ", then run again");
+    commands.add(Refusal.SEE_STATUS.then(", then run again"));
     return new Refusal(what + " did not succeed: " + last.reason(), List.of(), commands, mayPass);
   }
 

@@ -16,9 +16,10 @@ import java.util.stream.Stream;
  * etcd 3.5.2 and 3.5.35.
  */
 public final class EtcdLogCauses {
-  private static final String REPLACE =
-      "run etcd-bootstrap on this host: it moves the data aside and replaces the member from its"
-          + " peers";
+  private static final Remedy REPLACE =
+      Remedy.of(
+          "run %s on this host: it moves the data aside and replaces the member from its peers",
+          Remedy.PROGRAM);
 
   /** etcd only waits then, and does not log this line as an error. */
   private static final String LOCKED = "db file is flocked by another process";
@@ -29,7 +30,7 @@ public final class EtcdLogCauses {
               "couldn't find local name|missing from --initial-advertise-peer-urls"
                   + "|member count is unequal|no match found for existing member",
               "the list of members for its first start differs from the cluster's",
-              "run etcd-bootstrap on this host again: it reads the list again"),
+              Remedy.of("run %s on this host again: it reads the list again", Remedy.PROGRAM)),
           rule(
               "cannot fetch cluster info from peer urls",
               "it must ask its peers for its first start, but none answers",
@@ -41,25 +42,29 @@ public final class EtcdLogCauses {
           rule(
               "the member has been permanently removed from the cluster",
               "the cluster has removed this member",
-              "run etcd-bootstrap on this host: it joins again as a new member"),
+              Remedy.of("run %s on this host: it joins again as a new member", Remedy.PROGRAM)),
           rule(
               "invalid downgrade",
               "its cluster already runs a later minor version of etcd",
-              "set the version that the others run in cluster.yml, and run etcd-bootstrap here"),
+              Remedy.of(
+                  "set the version that the others run in cluster.yml, and run %s here",
+                  Remedy.PROGRAM)),
           rule(
               "cluster ID mismatch",
               "it and a peer belong to different clusters",
-              "`etcd-bootstrap status` shows the cluster of each: run etcd-bootstrap on the host"
-                  + " that is in the wrong one"),
+              Remedy.of(
+                  "`%s` shows the cluster of each: run %s on the host that is in the wrong one",
+                  Remedy.program("status"), Remedy.PROGRAM)),
           rule(
               "certificate has expired or is not yet valid",
               "a certificate has expired, or is not valid yet by this host's clock",
-              "check `date` on both hosts, then `etcd-bootstrap certs check`; once the seed has"
-                  + " valid certificates, run again on every host"),
+              Remedy.of(
+                  "check `date` on both hosts, then `%s`; once the seed has valid certificates, run again on every host",
+                  Remedy.owners("certs check"))),
           rule(
               "private key does not match public key",
               "a certificate in /etc/etcd and its key do not match",
-              "run etcd-bootstrap on this host: it copies the pair from the seed"),
+              Remedy.of("run %s on this host: it copies the pair from the seed", Remedy.PROGRAM)),
           // This must come before the next rule: for an unsupported signature etcd logs both
           // lines.
           rule(
@@ -68,8 +73,9 @@ public final class EtcdLogCauses {
                   + "|not authorized to sign for this name|parent certificate cannot sign"
                   + "|unsupported certificate curve",
               "a certificate has a form that this etcd does not accept",
-              "`etcd-bootstrap certs check --seed FOLDER` names it; issue it again, then run again"
-                  + " on every host"),
+              Remedy.of(
+                  "`%s` names it; issue it again, then run again on every host",
+                  Remedy.owners("certs check --seed FOLDER"))),
           rule(
               "certificate signed by unknown authority|unknown certificate authority",
               "one side's certificate is from a CA that the other side does not trust",
@@ -99,8 +105,9 @@ public final class EtcdLogCauses {
               "its data differs from a peer's, and etcd does not say whose is wrong",
               Remedy.here("`", "etcdctl endpoint hashkv --cluster")
                   .then(
-                      "` shows it: stop etcd on the host whose hash differs from the majority's, move the"
-                          + " folder `member` in its data folder aside, and run etcd-bootstrap there")),
+                      Remedy.of(
+                          "` shows it: stop etcd on the host whose hash differs from the majority's, move the folder `member` in its data folder aside, and run %s there",
+                          Remedy.PROGRAM))),
           rule(
               "etcdserver: corrupt cluster",
               "the members have different data, and the alarm CORRUPT is raised",
@@ -108,12 +115,13 @@ public final class EtcdLogCauses {
           rule(
               "expected IP in URL for binding",
               "a URL to listen on has a name instead of an address",
-              "run etcd-bootstrap on this host: it writes conf.yml again"),
+              Remedy.of("run %s on this host: it writes conf.yml again", Remedy.PROGRAM)),
           rule(
               "error unmarshaling JSON|error converting YAML|failed to verify flags",
               "it cannot read its configuration",
-              "run etcd-bootstrap on this host: it writes conf.yml again; if that does not help,"
-                  + " check conf.yml.in in the seed and `tuning` in cluster.yml"),
+              Remedy.of(
+                  "run %s on this host: it writes conf.yml again; if that does not help, check conf.yml.in in the seed and `tuning` in cluster.yml",
+                  Remedy.PROGRAM)),
           rule(
               LOCKED,
               "another etcd uses this data",
@@ -138,12 +146,13 @@ public final class EtcdLogCauses {
           rule(
               "permission denied|read-only file system",
               "it may not read or write a file that it needs",
-              "run etcd-bootstrap on this host: it corrects the files' owner; a card that turned"
-                  + " read-only must be replaced"),
+              Remedy.of(
+                  "run %s on this host: it corrects the files' owner; a card that turned read-only must be replaced",
+                  Remedy.PROGRAM)),
           rule(
               "no such file or directory",
               "a file that its configuration names is missing",
-              "run etcd-bootstrap on this host: it writes that file again"));
+              Remedy.of("run %s on this host: it writes that file again", Remedy.PROGRAM)));
 
   private EtcdLogCauses() {}
 
@@ -168,13 +177,17 @@ public final class EtcdLogCauses {
         ? Optional.of(
             new Problem(
                 "it was stopped, and has not been started since",
-                "run etcd-bootstrap on this host"))
+                Remedy.of("run %s on this host", Remedy.PROGRAM)))
         : of(log);
   }
 
-  private record Rule(Pattern line, String cause, CharSequence remedy) {}
+  private record Rule(Pattern line, String cause, Remedy remedy) {}
 
-  private static Rule rule(String line, String cause, CharSequence remedy) {
+  private static Rule rule(String line, String cause, String byHand) {
+    return rule(line, cause, Remedy.of(byHand));
+  }
+
+  private static Rule rule(String line, String cause, Remedy remedy) {
     return new Rule(Pattern.compile(line), cause, remedy);
   }
 
@@ -184,7 +197,9 @@ public final class EtcdLogCauses {
         .findFirst()
         .filter(l -> l.isAttempt() && !l.isStart() && !l.isLaunch())
         .map(l -> l.text().replaceFirst("^\\S+ ", "").split("; run etcd-bootstrap", 2)[0])
-        .map(why -> new Problem(EtcdLog.shown(why), "run etcd-bootstrap on this host"));
+        .map(
+            why ->
+                new Problem(EtcdLog.shown(why), Remedy.of("run %s on this host", Remedy.PROGRAM)));
   }
 
   /**

@@ -134,7 +134,7 @@ final class FirstStart {
     return new HostFailure(
         what + cause.map(p -> ": " + p.cause()).orElse("") + end,
         cause
-            .map(Problem::fix)
+            .map(Problem::remedy)
             .orElse(Remedy.of("look for the cause in " + Layout.LOG + ", then run again"))
             .then(andThen));
   }

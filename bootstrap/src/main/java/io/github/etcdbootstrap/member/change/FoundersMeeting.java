@@ -11,6 +11,7 @@ import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.port.RefusedChange;
 import io.github.etcdbootstrap.core.port.World;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.member.facts.PeerFault;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -110,15 +111,18 @@ public final class FoundersMeeting {
       } else if (deadline.isOver()) {
         throw new RefusedChange(didNotCome());
       }
-      String reason =
+      Remedy reason =
           state == State.LISTENING
-              ? "to hear whether this cluster already runs"
-              : "for "
-                  + describe(awaited())
-                  + (beforeAdvice.isOver() && !world.report().isForUp()
-                      ? ": run etcd-bootstrap there too, and let port 2380 through its firewall"
-                      : "");
-      world.report().waiting(reason, deadline);
+              ? Remedy.of("to hear whether this cluster already runs")
+              : Remedy.of(
+                  "for %s%s",
+                  describe(awaited()),
+                  beforeAdvice.isOver() && !world.report().isForUp()
+                      ? Remedy.of(
+                          ": run %s there too, and let port 2380 through its firewall",
+                          Remedy.PROGRAM)
+                      : Remedy.NONE);
+      world.report().waiting(world.report().printer().text(reason), deadline);
       boolean isSoon = state == State.WAITING && !beforeAdvice.isOver();
       world.clock().sleep(hasSaidMet || isSoon ? SHORT_STEP : STEP);
     }
@@ -226,15 +230,17 @@ public final class FoundersMeeting {
             .failures()
             .map(last -> PeerFault.among(last.pages(), world.host(), last.self()))
             .orElse(List.of());
-    List<String> remedies = new ArrayList<>(PeerFault.remedies(faults, world.report().isForUp()));
+    List<Remedy> remedies = new ArrayList<>(PeerFault.remedies(faults, world.report().isForUp()));
     if (remedies.isEmpty() || !world.report().isForUp()) {
       remedies.add(
-          "the seed is not shared, so no member starts before all are there: run etcd-bootstrap on all of them within the same %d minutes"
-              .formatted(LONGEST.toMinutes()));
+          Remedy.of(
+              "the seed is not shared, so no member starts before all are there: run %s on all of them within the same %s minutes",
+              Remedy.PROGRAM, LONGEST.toMinutes()));
       remedies.add(
-          "or, only if none of them has ever run: use one seed for all hosts"
-              + mountedReadOnly()
-              + "; then they can start one after another");
+          Remedy.of(
+              "or, only if none of them has ever run: use one seed for all hosts"
+                  + mountedReadOnly()
+                  + "; then they can start one after another"));
     }
     return Refusal.mayPass(
         "the first start needs all members at the same time, but within %s not all were there: %s"
@@ -271,7 +277,7 @@ public final class FoundersMeeting {
         "%s has run before: %s, which joined its cluster later, is calling it"
             .formatted(ownMark.name(), later),
         List.of("this copy of the seed is older than that member, and does not list it"),
-        "take " + Refusal.CURRENT_SEED);
+        Refusal.CURRENT_SEED.after("take "));
   }
 
   private static Refusal tooLate(List<String> started) {

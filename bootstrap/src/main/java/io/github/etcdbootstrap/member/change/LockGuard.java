@@ -74,7 +74,7 @@ public final class LockGuard {
       }
       throw new RefusedChange(
           Refusal.mayPass(
-              why + ", so " + forWhat + " must wait", Refusal.SEE_STATUS + ", then run again"));
+              why + ", so " + forWhat + " must wait", Refusal.SEE_STATUS.then(", then run again")));
     }
   }
 

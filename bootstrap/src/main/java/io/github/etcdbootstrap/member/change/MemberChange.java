@@ -17,6 +17,7 @@ import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.port.RefusedChange;
 import io.github.etcdbootstrap.core.port.World;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.member.facts.VoterNote;
 import io.github.etcdbootstrap.member.quorum.QuorumCheck;
 import java.time.Duration;
@@ -223,8 +224,9 @@ public sealed interface MemberChange extends Change {
         } else if (deadline.isOver()) {
           throw new HostFailure(
               "%2$s does not know yet that member %1$s was removed".formatted(id, names(behind)),
-              "run `etcd-bootstrap leave` again once it answers; etcd keeps running here until"
-                  + " then");
+              Remedy.of(
+                  "run `%s` again once it answers; etcd keeps running here until then",
+                  Remedy.program("leave")));
         }
         world
             .report()

@@ -42,11 +42,10 @@ public final class ReleaseInstall {
       throw new HostFailure(
           e.problem().cause(),
           e.problem()
-              .fix()
-              .between(
+              .remedy()
+              .after(
                   "the seed may have it, but the copy on this card does not: plug in the stick with the"
-                      + " seed, or mount it, then run again; or ",
-                  ""),
+                      + " seed, or mount it, then run again; or "),
           e);
     }
   }

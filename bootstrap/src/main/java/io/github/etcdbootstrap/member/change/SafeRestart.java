@@ -6,6 +6,7 @@ import io.github.etcdbootstrap.core.port.Deadline;
 import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.port.RefusedChange;
 import io.github.etcdbootstrap.core.port.World;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.member.quorum.AlarmAdvice;
 import io.github.etcdbootstrap.member.quorum.QuorumCheck;
 import java.net.URI;
@@ -67,7 +68,7 @@ record SafeRestart(
           Refusal.mayPass(
               "etcd needs a restart (%s), but the cluster has an alarm and this run is unattended"
                   .formatted(why),
-              Refusal.SEE_STATUS + ", then run again without --unattended"));
+              Refusal.SEE_STATUS.then(", then run again without --unattended")));
     }
   }
 
@@ -152,8 +153,8 @@ record SafeRestart(
             + " could lose its quorum",
         List.of(describe(status)),
         status.wasAsked()
-            ? "fix " + name + " first: run etcd-bootstrap there, then again here"
-            : "add " + name + " to cluster.yml, then run again",
+            ? Remedy.of("fix %s first: run %s there, then again here", name, Remedy.PROGRAM)
+            : Remedy.of("add " + name + " to cluster.yml, then run again"),
         QuorumCheck.ifGone(status.member()));
   }
 

@@ -4,6 +4,7 @@ import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.World;
+import io.github.etcdbootstrap.core.text.Remedy;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
@@ -69,7 +70,7 @@ public sealed interface ServiceChange extends Change {
       try {
         world.host().runScript(Layout.QUEUE_SCRIPT);
       } catch (HostFailure e) {
-        world.report().warning(e.problem().cause() + ": " + e.problem().remedy());
+        world.report().warning(Remedy.of("%s: %s", e.problem().cause(), e.problem().remedy()));
       }
     }
   }

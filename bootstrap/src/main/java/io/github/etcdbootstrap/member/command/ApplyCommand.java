@@ -11,6 +11,7 @@ import io.github.etcdbootstrap.core.port.MessageText;
 import io.github.etcdbootstrap.core.port.RefusedChange;
 import io.github.etcdbootstrap.core.port.RunOptions;
 import io.github.etcdbootstrap.core.port.UnlistedMember;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.member.facts.PeerFault;
 import io.github.etcdbootstrap.member.membership.DisasterRecovery;
 import io.github.etcdbootstrap.member.membership.Evidence;
@@ -85,11 +86,12 @@ public final class ApplyCommand extends MemberCommand implements Callable<Intege
    * Prints the refusal of `plan`, or else that `apply` comes next. That looks at everything again.
    */
   private boolean planPasses() {
-    try (MemberConsole console = new MemberConsole(options.colors())) {
+    try (MemberConsole console = new MemberConsole(options)) {
       RunRequest request = request(decisions.toRunOptions(), new WaitOption());
       Plan plan = sessions.open(request, Sessions.Purpose.LOOK, console).planWithData();
       plan.refusal()
-          .ifPresentOrElse(console::result, () -> console.tell(Message.Kind.COMMAND, "apply"));
+          .ifPresentOrElse(
+              console::result, () -> console.tell(Message.Kind.COMMAND, Remedy.of("apply")));
       return plan.refusal().isEmpty();
     }
   }
@@ -97,10 +99,9 @@ public final class ApplyCommand extends MemberCommand implements Callable<Intege
   public static int apply(MemberCommand command, RunRequest request) {
     return command.changeHost(
         request.options().leave() ? "leave" : "apply",
-        new ApplyReport(command.options.colors(), command.options.verbose),
+        new ApplyReport(command.options),
         request,
-        (report, session) ->
-            new Run(report, session, request.options(), command.options.seedArgument()).run());
+        (report, session) -> new Run(report, session, request.options()).run());
   }
 
   private static final class Run {
@@ -109,19 +110,18 @@ public final class ApplyCommand extends MemberCommand implements Callable<Intege
     private final NodeConfig config;
     private final boolean unattended;
     private final Optional<String> removed;
-    private final String seedArgument;
-    private final Set<String> printed = new HashSet<>();
-    private boolean isFirstPlan = true;
-    private Optional<String> finalHint = Optional.empty();
 
-    Run(ApplyReport console, Session session, RunOptions options, String seedArgument) {
+    private final Set<Remedy> printed = new HashSet<>();
+    private boolean isFirstPlan = true;
+    private Optional<Remedy> finalHint = Optional.empty();
+
+    Run(ApplyReport console, Session session, RunOptions options) {
       this.console = console;
       this.session = session;
       this.config = session.config();
       console.config = config;
       this.unattended = options.unattended();
       this.removed = options.gone().filter(name -> !name.equals(config.self().name().value()));
-      this.seedArgument = seedArgument;
     }
 
     int run() {
@@ -161,10 +161,10 @@ public final class ApplyCommand extends MemberCommand implements Callable<Intege
       if (console.isForUp()) {
         unlisted.forEach(member -> console.log.note(member.cause()));
       }
-      console.unlisted(session, unlisted, seedArgument);
+      console.unlisted(session, unlisted);
     }
 
-    private void warnOnce(String warning) {
+    private void warnOnce(Remedy warning) {
       if (printed.add(warning)) {
         console.log.warning(warning);
       }
@@ -175,7 +175,7 @@ public final class ApplyCommand extends MemberCommand implements Callable<Intege
       console.members = Evidence.of(session.facts(), config).voters().withInventory();
       finalHint = finalHint.or(() -> EtcHosts.hint(plan, session.facts(), config));
       if (isFirstPlan && !plan.isEmpty()) {
-        List<String> atTheEnd = console.verbose ? List.of() : session.versionNotes().warnings();
+        List<Remedy> atTheEnd = console.verbose ? List.of() : session.versionNotes().warnings();
         session.warnings(plan).stream()
             .filter(warning -> !atTheEnd.contains(warning))
             .forEach(this::warnOnce);
@@ -188,8 +188,11 @@ public final class ApplyCommand extends MemberCommand implements Callable<Intege
     private int finish(Reconciler.Outcome outcome) {
       session.facts().certificates().expiring().forEach(this::warnOnce);
       session.remarks().addressWarning().ifPresent(this::warnOnce);
-      VolatileRoot.of(session.world().host()).map(VolatileRoot::warning).ifPresent(this::warnOnce);
-      DesiredState.chrony(session.facts()).warning().ifPresent(this::warnOnce);
+      VolatileRoot.of(session.world().host())
+          .map(VolatileRoot::warning)
+          .map(Remedy::of)
+          .ifPresent(this::warnOnce);
+      DesiredState.chrony(session.facts()).warning().map(Remedy::of).ifPresent(this::warnOnce);
       if (outcome.firstRun()) {
         // The disk's speed is printed once in a member's life: all members' settings depend on it.
         phase("disk", DiskLatency.measure(session.world().host(), config).words());
@@ -214,7 +217,7 @@ public final class ApplyCommand extends MemberCommand implements Callable<Intege
       return exit;
     }
 
-    private int nothingToChange(List<String> warnings) {
+    private int nothingToChange(List<Remedy> warnings) {
       console.unreachable(session.faults(session.facts().silentPeers()));
       if (console.verbose) {
         warnings.forEach(this::warnOnce);
@@ -226,16 +229,17 @@ public final class ApplyCommand extends MemberCommand implements Callable<Intege
               .filter(warning -> !printed.contains(warning))
               .count();
       return console.finished(
-          "nothing to change: " + MemberConsole.healthyWords(config) + warningCount(hidden));
+          Remedy.of(
+              "nothing to change: %s%s", MemberConsole.healthyWords(config), warningCount(hidden)));
     }
 
-    private static String warningCount(long count) {
+    private static Remedy warningCount(long count) {
       if (count == 0) {
-        return "";
+        return Remedy.NONE;
       } else if (count == 1) {
-        return " (1 warning: `etcd-bootstrap plan` shows it)";
+        return Remedy.of(" (1 warning: `%s` shows it)", Remedy.program("plan"));
       }
-      return " (%d warnings: `etcd-bootstrap plan` shows them)".formatted(count);
+      return Remedy.of(" (%s warnings: `%s` shows them)", count, Remedy.program("plan"));
     }
 
     private int healthy(boolean first) {
@@ -297,8 +301,9 @@ public final class ApplyCommand extends MemberCommand implements Callable<Intege
       String count = "%d of %d up".formatted(health.up(), health.up() + silent.size());
       return console.finished(
           console.isForUp() || next.isEmpty()
-              ? count + ", not yet: " + MemberConsole.names(silent)
-              : count + "; run etcd-bootstrap on the next: " + MemberConsole.names(next));
+              ? Remedy.of(count + ", not yet: " + MemberConsole.names(silent))
+              : Remedy.of(
+                  "%s; run %s on the next: %s", count, Remedy.PROGRAM, MemberConsole.names(next)));
     }
 
     /**
@@ -308,8 +313,8 @@ public final class ApplyCommand extends MemberCommand implements Callable<Intege
     private int cannotWrite(Outage outage) {
       console.outage(session, outage);
       if (outage.mayBeLost()) {
-        List<String> recovery = DisasterRecovery.ofSurvivor(session.facts(), config);
-        console.tell(Message.Kind.ADVICE, MessageText.footer(recovery).stripTrailing());
+        List<Remedy> recovery = DisasterRecovery.ofSurvivor(session.facts(), config);
+        console.tell(Message.Kind.ADVICE, Remedy.join("\n", MessageText.footer(recovery)));
       }
       if (unattended) {
 

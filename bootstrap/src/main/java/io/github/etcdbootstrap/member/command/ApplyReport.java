@@ -1,5 +1,6 @@
 package io.github.etcdbootstrap.member.command;
 
+import io.github.etcdbootstrap.core.command.CommonOptions;
 import io.github.etcdbootstrap.core.message.Message;
 import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.model.Member;
@@ -9,6 +10,7 @@ import io.github.etcdbootstrap.core.port.Cluster.MemberStatus;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.Step;
 import io.github.etcdbootstrap.core.port.UnlistedMember;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.member.change.FileChange;
 import io.github.etcdbootstrap.member.change.FirstStartChange;
 import io.github.etcdbootstrap.member.change.ServiceChange;
@@ -60,9 +62,9 @@ public final class ApplyReport extends MemberConsole {
 
   private boolean hasStarted;
 
-  ApplyReport(boolean colors, boolean verbose) {
-    super(colors);
-    this.verbose = verbose;
+  ApplyReport(CommonOptions options) {
+    super(options);
+    this.verbose = options.verbose;
   }
 
   @Override
@@ -100,10 +102,10 @@ public final class ApplyReport extends MemberConsole {
   }
 
   /** Prints the reason for an upgrade, and each of its steps on a line of its own. */
-  void newerEtcd(String advice) {
+  void newerEtcd(Remedy advice) {
     String name = "newer etcd";
-    log.note(name + ": " + advice);
-    List<String> clauses = List.of(advice.split("; "));
+    log.note(name + ": " + printer().byName().text(advice));
+    List<String> clauses = List.of(printer().text(advice).split("; "));
     phase(name, clauses.get(0));
     clauses.stream().skip(1).forEach(step -> phase("", step));
   }
@@ -167,7 +169,9 @@ public final class ApplyReport extends MemberConsole {
         !isAlone && isKnown && hosts.isEmpty() && silent.isEmpty() && areUnlistedUp(statuses);
     result(
         painted("green", words) + (areAllUp ? " All %d members are up.".formatted(count()) : ""));
-    result(Message.Kind.ADVICE, (isKnown && attended ? next(hosts, first) : "") + "\n");
+    result(
+        Message.Kind.ADVICE,
+        Remedy.of("%s\n", isKnown && attended ? next(hosts, first) : Remedy.NONE));
   }
 
   private int count() {
@@ -179,10 +183,10 @@ public final class ApplyReport extends MemberConsole {
         .allMatch(member -> member.state() == UnlistedMember.State.UP);
   }
 
-  private static String next(String hosts, boolean first) {
+  private static Remedy next(String hosts, boolean first) {
     return !hosts.isEmpty()
-        ? " Next: run the same command on " + hosts + "."
-        : first ? " To check: etcd-bootstrap status" : "";
+        ? Remedy.of(" Next: run the same command on " + hosts + ".")
+        : first ? Remedy.program("status").after(" To check: ") : Remedy.NONE;
   }
 
   /**

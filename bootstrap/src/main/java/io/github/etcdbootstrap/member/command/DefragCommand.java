@@ -30,7 +30,7 @@ public final class DefragCommand extends MemberCommand implements Callable<Integ
   @Override
   public Integer call() {
     RunOptions decisions = unattended ? RunOptions.UNATTENDED : RunOptions.NONE;
-    MemberConsole console = new MemberConsole(options.colors());
+    MemberConsole console = new MemberConsole(options);
     return changeHost("defrag", console, request(decisions, wait), DefragCommand::run);
   }
 

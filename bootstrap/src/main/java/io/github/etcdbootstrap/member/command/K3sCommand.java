@@ -12,14 +12,15 @@ import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.MessageText;
-import io.github.etcdbootstrap.core.port.ReaderRemedy;
 import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.port.RefusedChange;
+import io.github.etcdbootstrap.core.port.Remedies;
 import io.github.etcdbootstrap.core.program.Program;
 import io.github.etcdbootstrap.core.release.PinnedReleases;
 import io.github.etcdbootstrap.core.seed.FilesForUp;
 import io.github.etcdbootstrap.core.text.Enumeration;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.member.facts.Facts;
 import io.github.etcdbootstrap.member.facts.LastWriter;
 import io.github.etcdbootstrap.member.k3s.AlpineSetup;
@@ -63,7 +64,7 @@ public final class K3sCommand extends MemberCommand implements Callable<Integer>
 
   @Override
   public Integer call() {
-    return changeHost("k3s", new MemberConsole(options.colors()), request(), this::run);
+    return changeHost("k3s", new MemberConsole(options), request(), this::run);
   }
 
   private int run(MemberConsole console, Session session) {
@@ -76,7 +77,7 @@ public final class K3sCommand extends MemberCommand implements Callable<Integer>
     if (why.isPresent()) {
       throw new HostFailure(
           session.config().self().name() + " is not a healthy member: " + why.get(),
-          "run etcd-bootstrap on this host first");
+          Remedy.of("run %s on this host first", Remedy.PROGRAM));
     }
     return startOver ? startOver(console, session) : setUp(console, session);
   }
@@ -89,7 +90,8 @@ public final class K3sCommand extends MemberCommand implements Callable<Integer>
         throw new RefusedChange(own.get());
       } else if (!console
           .prompt()
-          .confirm(MessageText.body(own.get()) + "Start K3s without them?")) {
+          .confirm(
+              console.printer().text(MessageText.body(own.get())) + "\nStart K3s without them?")) {
         console.result("nothing was changed\n");
         return ExitCode.FAILED;
       }
@@ -109,8 +111,7 @@ public final class K3sCommand extends MemberCommand implements Callable<Integer>
     if (!setup.isInstalled()) {
       EtcdVersion running = etcd(session);
       EtcdUpgrade upgrade = EtcdUpgrade.from(running, PinnedReleases.load()::newestOf);
-      Optional<String> tooOld =
-          VersionNotes.beforeK3s(running, session.commands().of(ReaderRemedy.upgradeEtcd(upgrade)));
+      Optional<Remedy> tooOld = VersionNotes.beforeK3s(running, Remedies.upgradeEtcd(upgrade));
       tooOld.ifPresent(console::warning);
       setup.warnings().forEach(console::warning);
       String line = aside.map(command -> command + "; ").orElse("") + install;
@@ -133,7 +134,7 @@ public final class K3sCommand extends MemberCommand implements Callable<Integer>
 
   private static void warn(MemberConsole console, Problem problem) {
     console.warning(problem.cause());
-    console.tell(Message.Kind.WARNING, problem.fix().between(MessageText.TO_DO, ""));
+    console.tell(Message.Kind.WARNING, MessageText.toDo(problem.remedy()));
   }
 
   private static void show(MemberConsole console, K3sNeeds needs) {
@@ -149,8 +150,8 @@ public final class K3sCommand extends MemberCommand implements Callable<Integer>
 
   /** Prints the command that the owner has to run next. `up` runs it. */
   private static void next(MemberConsole console, String command) {
-    console.result(Message.Kind.ADVICE, NEXT + "\n  ");
-    console.result(Message.Kind.COMMAND, command + "\n");
+    console.result(Message.Kind.ADVICE, Remedy.of(NEXT + "\n  "));
+    console.result(Message.Kind.COMMAND, Remedy.of(command + "\n"));
   }
 
   /** Returns the version of etcd that runs. */

@@ -1,5 +1,6 @@
 package io.github.etcdbootstrap.member.command;
 
+import io.github.etcdbootstrap.core.command.CommonOptions;
 import io.github.etcdbootstrap.core.command.Console;
 import io.github.etcdbootstrap.core.message.Message;
 import io.github.etcdbootstrap.core.message.WaysBack;
@@ -9,12 +10,10 @@ import io.github.etcdbootstrap.core.model.NodeConfig;
 import io.github.etcdbootstrap.core.port.Cluster.MemberStatus;
 import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.Host;
-import io.github.etcdbootstrap.core.port.IssueCommands;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.MessageText;
-import io.github.etcdbootstrap.core.port.OwnersCommands;
-import io.github.etcdbootstrap.core.port.ReaderRemedy;
 import io.github.etcdbootstrap.core.port.Refusal;
+import io.github.etcdbootstrap.core.port.Remedies;
 import io.github.etcdbootstrap.core.port.Renumbering;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.port.UnlistedMember;
@@ -46,23 +45,27 @@ public class MemberConsole extends Console {
   /** The host's log of runs; null if this run does not change the host. */
   RunLog log;
 
-  public MemberConsole(boolean colors) {
-    super(colors);
+  public MemberConsole(CommonOptions options) {
+    super(options);
   }
 
   /** The host's log gets each problem and warning with its remedy. */
   @Override
-  public void tell(Message.Kind kind, CharSequence text) {
+  public void tell(Message.Kind kind, Remedy text) {
     super.tell(kind, text);
     if (log != null && LOGGED.contains(kind)) {
-      log.noteOnce(text.toString().replaceAll("\\e\\[[0-9;]*m", ""));
+      log.noteOnce(printer().byName().text(text).replaceAll("\\e\\[[0-9;]*m", ""));
     }
   }
 
   /** Prints the result of a run, and writes it to the host's log. */
   int finished(String words) {
-    log.note(words);
-    result(words + "\n");
+    return finished(Remedy.of(words));
+  }
+
+  int finished(Remedy words) {
+    log.note(printer().byName().text(words));
+    result(words.then("\n"));
     return ExitCode.OK;
   }
 
@@ -105,7 +108,7 @@ public class MemberConsole extends Console {
     Optional<Problem> disk = DiskTrouble.find(host, session.config().dataDir());
     disk.ifPresent(p -> tell(MessageText.evidence(p.cause())));
     Optional<Problem> cause = disk.or(() -> causeInLog(host));
-    cause.map(Problem::fix).ifPresent(this::toDo);
+    cause.map(Problem::remedy).ifPresent(this::toDo);
     return cause.isPresent();
   }
 
@@ -128,7 +131,7 @@ public class MemberConsole extends Console {
             .toList();
     others.forEach(fault -> tell(MessageText.evidence(fault.words())));
     if (outage.unresolved().areAny()) {
-      toDo(UnresolvedNames.remedy(session.commands()));
+      toDo(UnresolvedNames.REMEDY);
     }
     if (!outage.unlisted().isEmpty()) {
       toDo(UnlistedMember.switchOn(outage.unlisted().stream().map(UnlistedMember::name).toList()));
@@ -142,25 +145,23 @@ public class MemberConsole extends Console {
   private void waysBack(Session session, Renumbering moved) {
     Seed seed = session.world().seed();
     if (isForUp()) {
-      tell(Message.Kind.ADDRESSES, moved.data());
-    } else if (session.commands().usesUp()) {
-      toDo("to see the way back, " + session.commands().of(ReaderRemedy.UP));
+      tell(Message.Kind.ADDRESSES, Remedy.of(moved.data()));
+    } else if (session.reader().usesUp()) {
+      toDo(Remedies.NEEDS_UP.after("to see the way back, "));
     } else {
-      String place = seed.isOnCard() ? IssueCommands.USUAL_SEED : Shell.quote(seed.place());
-      String issue =
-          "on your own machine: etcd-bootstrap seed init --seed %s --ca-dir seed-ca"
-              .formatted(place);
+      String place = seed.isOnCard() ? Remedies.USUAL_SEED : Shell.quote(seed.place());
+      Remedy issue = Remedies.elsewhere("seed init --seed %s --ca-dir seed-ca".formatted(place));
+      Remedy apply = Remedy.program("apply --seed " + place);
       toDo(
           "take one of these two ways, with the seed of the stick or share at %s wherever you type"
               .formatted(place));
-      List<String> ways =
+      List<Remedy> ways =
           new WaysBack(moved)
               .lines(
                   place + "/" + ClusterSpec.FILE,
-                  pis ->
-                      List.of(issue, "on %s: etcd-bootstrap apply --seed %s".formatted(pis, place)),
-                  "here: etcd-bootstrap restore --seed " + place);
-      tell(Message.Kind.ADVICE, MessageText.footer(ways).stripTrailing());
+                  pis -> List.of(issue, Remedy.of("on %s: %s", pis, apply)),
+                  Remedy.program("restore --seed " + place).after("here: "));
+      tell(Message.Kind.ADVICE, Remedy.join("\n", MessageText.footer(ways)));
     }
   }
 
@@ -171,23 +172,17 @@ public class MemberConsole extends Console {
         .forEach(remedy -> tell(Message.Kind.WARNING, MessageText.toDo(remedy)));
   }
 
-  /**
-   * Names the members that etcd has and cluster.yml lacks, each with the ways to end that.
-   *
-   * @param seedOption the option that names the seed, as it was typed
-   */
-  void unlisted(Session session, List<UnlistedMember> members, String seedOption) {
+  /** Names the members that etcd has and cluster.yml lacks, each with the ways to end that. */
+  void unlisted(Session session, List<UnlistedMember> members) {
     Seed seed = session.world().seed();
     for (UnlistedMember member : members) {
       if (isForUp()) {
-        tell(Message.Kind.UNLISTED, member.data());
+        tell(Message.Kind.UNLISTED, Remedy.of(member.data()));
       } else {
-        Finding finding =
-            Finding.of(member, OwnersCommands.onPi(seedOption, session.world()), seed.isOnCard());
+        Finding finding = Finding.of(member, seed.isOnCard());
         warning(finding.text());
         finding
             .remedy()
-            .text()
             .lines()
             .forEach(step -> tell(Message.Kind.WARNING, MessageText.toDo(step)));
       }
@@ -201,8 +196,8 @@ public class MemberConsole extends Console {
       tell(painted("yellow", "warning:") + " " + alarms.get().reason());
       alarms.get().evidence().forEach(seen -> tell(MessageText.evidence(seen)));
     }
-    for (Remedy step : session.alarmSteps(statuses, session.commands())) {
-      tell(Message.Kind.ADVICE, step.between(MessageText.TO_DO, ""));
+    for (Remedy step : session.alarmSteps(statuses)) {
+      tell(Message.Kind.ADVICE, MessageText.toDo(step));
     }
     return alarms.isPresent();
   }

@@ -5,6 +5,7 @@ import io.github.etcdbootstrap.core.status.Finding;
 import io.github.etcdbootstrap.core.status.Overview;
 import io.github.etcdbootstrap.core.status.Vitals;
 import io.github.etcdbootstrap.core.text.Json;
+import io.github.etcdbootstrap.core.text.RemedyPrinter;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
@@ -14,7 +15,7 @@ import java.util.Optional;
 final class OverviewJson {
   private OverviewJson() {}
 
-  static void addTo(JsonObject json, Overview overview) {
+  static void addTo(JsonObject json, Overview overview, RemedyPrinter printer) {
     JsonObject all =
         Json.object(
             "allIsWell", overview.worst().isEmpty(),
@@ -23,27 +24,27 @@ final class OverviewJson {
             "problems",
                 overview.findings().stream()
                     .filter(Finding::isProblem)
-                    .map(OverviewJson::json)
+                    .map(one -> json(one, printer))
                     .toList(),
             "notes",
                 overview.findings().stream()
                     .filter(one -> !one.isProblem())
-                    .map(OverviewJson::json)
+                    .map(one -> json(one, printer))
                     .toList());
     JsonObject lines = new JsonObject();
     for (Overview.Fact fact : overview.facts()) {
       String time = fact.time().map(Instant::toString).orElse(null);
-      lines.add(fact.key(), Json.object("text", fact.text(), "time", time));
+      lines.add(fact.key(), Json.object("text", printer.text(fact.text()), "time", time));
     }
     all.add("facts", lines);
     all.entrySet().forEach(field -> json.add(field.getKey(), field.getValue()));
   }
 
-  private static JsonObject json(Finding finding) {
+  private static JsonObject json(Finding finding, RemedyPrinter printer) {
     return Json.object(
         "severity", finding.severity().name().toLowerCase(Locale.ROOT),
         "text", finding.text(),
-        "remedy", finding.remedy().text());
+        "remedy", printer.text(finding.remedy()));
   }
 
   private static JsonObject json(Overview.Pi pi) {

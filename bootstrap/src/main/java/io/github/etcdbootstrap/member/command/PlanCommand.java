@@ -23,17 +23,17 @@ public final class PlanCommand extends MemberCommand implements Callable<Integer
 
   @Override
   public Integer call() {
-    try (MemberConsole console = new MemberConsole(options.colors())) {
+    try (MemberConsole console = new MemberConsole(options)) {
       Session session =
           sessions.open(
               request(decisions.toRunOptions(), new WaitOption()), Sessions.Purpose.LOOK, console);
       Plan plan = session.planWithData();
       session.warnings(plan).forEach(console::warning);
-      console.unlisted(session, session.unlistedMembers(), options.seedArgument());
+      console.unlisted(session, session.unlistedMembers());
       session.remarks().leftOut().ifPresent(console::note);
       if (json) {
         String host = session.config().self().name().value();
-        console.json(PlanJson.of(host, plan));
+        console.json(PlanJson.of(host, plan, console.printer().byName()));
       } else {
         plan.refusal().ifPresentOrElse(console::result, () -> console.result(plan.text()));
         if (plan.takesOver()) {

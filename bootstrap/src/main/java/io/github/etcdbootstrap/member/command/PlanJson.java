@@ -4,7 +4,7 @@ import com.google.gson.JsonObject;
 import io.github.etcdbootstrap.core.port.AlertState;
 import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.text.Json;
-import io.github.etcdbootstrap.core.text.Remedy;
+import io.github.etcdbootstrap.core.text.RemedyPrinter;
 import io.github.etcdbootstrap.member.change.Change;
 import io.github.etcdbootstrap.member.facts.SnapshotAge;
 import io.github.etcdbootstrap.member.k3s.AddressHolder;
@@ -21,11 +21,11 @@ import java.util.stream.Stream;
 final class PlanJson {
   private PlanJson() {}
 
-  static JsonObject of(String host, Plan plan) {
+  static JsonObject of(String host, Plan plan, RemedyPrinter printer) {
     return Json.object(
         "host", host,
         "changes", plan.changes().stream().map(PlanJson::of).toList(),
-        "refusal", plan.refusal().map(PlanJson::of).orElse(null),
+        "refusal", plan.refusal().map(refusal -> of(refusal, printer)).orElse(null),
         "row", plan.row().orElse(null));
   }
 
@@ -36,14 +36,14 @@ final class PlanJson {
         "summary", change.describe());
   }
 
-  private static JsonObject of(Refusal refusal) {
+  private static JsonObject of(Refusal refusal, RemedyPrinter printer) {
     return Json.object(
         "reason", refusal.reason(),
         "evidence", refusal.evidence(),
         "commands",
             Stream.of(refusal.remedies(), refusal.footer())
                 .flatMap(List::stream)
-                .map(Remedy::text)
+                .map(printer::text)
                 .toList());
   }
 
@@ -113,12 +113,12 @@ final class PlanJson {
    * Returns the comparison with the other members, for `verify`; null if they could not be
    * compared.
    */
-  static JsonObject of(DataComparison data) {
+  static JsonObject of(DataComparison data, RemedyPrinter printer) {
     boolean compared = data.verdict() != DataComparison.Verdict.UNKNOWN;
     return Json.object(
         "same", compared ? data.verdict() == DataComparison.Verdict.SAME : null,
         "verdict", data.words(),
         "seen", data.hashes(),
-        "commands", data.commands());
+        "commands", data.commands().stream().map(printer::text).toList());
   }
 }

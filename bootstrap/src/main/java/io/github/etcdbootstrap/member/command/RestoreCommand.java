@@ -10,10 +10,12 @@ import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.Host;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.RefusedChange;
+import io.github.etcdbootstrap.core.port.Remedies;
 import io.github.etcdbootstrap.core.port.RunOptions;
 import io.github.etcdbootstrap.core.port.Voter;
 import io.github.etcdbootstrap.core.program.Program;
 import io.github.etcdbootstrap.core.seed.ClusterFile;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.TimeFormat;
 import io.github.etcdbootstrap.member.facts.SnapshotAge;
 import io.github.etcdbootstrap.member.membership.RestoreCheck;
@@ -75,7 +77,7 @@ public final class RestoreCommand extends MemberCommand implements Callable<Inte
   @Override
   public Integer call() {
     RunRequest request = request(RunOptions.NONE, wait);
-    return changeHost("restore", new MemberConsole(options.colors()), request, this::run);
+    return changeHost("restore", new MemberConsole(options), request, this::run);
   }
 
   private int run(MemberConsole console, Session session) {
@@ -99,7 +101,9 @@ public final class RestoreCommand extends MemberCommand implements Callable<Inte
     boolean ofK3s = source.map(s -> s.content().ofK3s()).orElseGet(() -> hasK3s(session));
     int exit = finish(console, session, ofK3s);
     if (source.isEmpty() && !console.isForUp()) {
-      console.result("To restore other data: rc-service etcd stop; etcd-bootstrap restore FILE\n");
+      console.result(
+          Remedy.of(
+              "To restore other data: rc-service etcd stop; %s\n", Remedy.program("restore FILE")));
     }
     return exit;
   }
@@ -193,25 +197,19 @@ public final class RestoreCommand extends MemberCommand implements Callable<Inte
     return ExitCode.OK;
   }
 
-  private static String next(Session session, boolean ofK3s) {
+  private static Remedy next(Session session, boolean ofK3s) {
     NodeConfig config = session.config();
-    Optional<String> newer =
-        session
-            .versionNotes()
-            .summary()
-            .filter(any -> config.spec().version().compareTo(SAFE_ALONE) < 0);
-    String others = "Next, with new cards or old ones: run etcd-bootstrap on %s\n";
-    if (session.commands().usesUp()) {
-      others =
-          "Next, for %s, with new cards or old ones, on the machine that has the seed:"
-              + " java -jar etcd-bootstrap.jar up\n";
+    Optional<Remedy> newer = session.versionNotes().summary();
+    Remedy next = Remedy.NONE;
+    if (newer.isPresent() && config.spec().version().compareTo(SAFE_ALONE) < 0) {
+      next =
+          Remedy.of(
+              "While it is the only member, a power cut can lose writes. Note that etcd %s\n",
+              newer.get());
     }
-    return newer
-            .map(
-                "While it is the only member, a power cut can lose writes. Note that etcd %s\n"
-                    ::formatted)
-            .orElse("")
-        + (config.others().isEmpty() ? "" : others.formatted(MemberConsole.names(config.others())))
-        + (ofK3s ? K3S : "");
+    if (!config.others().isEmpty()) {
+      next = next.then(Remedies.joinAfterRestore(MemberConsole.names(config.others())));
+    }
+    return next.then(ofK3s ? K3S : "");
   }
 }

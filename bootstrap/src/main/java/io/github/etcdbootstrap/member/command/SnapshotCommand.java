@@ -16,6 +16,7 @@ import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.program.Program;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Json;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.core.text.TimeFormat;
 import io.github.etcdbootstrap.member.plan.DatabaseContent;
@@ -47,7 +48,7 @@ public final class SnapshotCommand extends MemberCommand {
     JsonObject json();
 
     /** Returns the reasons why the list may be incomplete. */
-    List<String> warnings();
+    List<Remedy> warnings();
 
     /** Returns false if nothing was found, but some hosts could not be asked. */
     boolean isKnown();
@@ -100,7 +101,7 @@ public final class SnapshotCommand extends MemberCommand {
   int list(@Option(names = "--json", description = "Print them as JSON.") boolean json) {
     Optional<Listing> listing = overSsh().map(OverSsh::list);
     if (listing.isPresent()) {
-      try (MemberConsole console = new MemberConsole(options.colors())) {
+      try (MemberConsole console = new MemberConsole(options)) {
         listing.get().warnings().forEach(console::warning);
         if (json) {
           console.json(listing.get().json());
@@ -177,7 +178,7 @@ public final class SnapshotCommand extends MemberCommand {
   }
 
   private int withConsole(Consumer<MemberConsole> work) {
-    try (MemberConsole console = new MemberConsole(options.colors())) {
+    try (MemberConsole console = new MemberConsole(options)) {
       work.accept(console);
       return ExitCode.OK;
     }
@@ -191,7 +192,7 @@ public final class SnapshotCommand extends MemberCommand {
             () ->
                 new BadInput(
                     "there is no snapshot in " + Layout.SNAPSHOTS,
-                    "save one: etcd-bootstrap snapshot save"));
+                    Remedy.program("snapshot save").after("save one: ")));
   }
 
   private static String describe(HostPath file, DatabaseContent content) {

@@ -9,9 +9,8 @@ import io.github.etcdbootstrap.core.model.DiskWarning;
 import io.github.etcdbootstrap.core.port.Cluster.MemberStatus;
 import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.MessageText;
-import io.github.etcdbootstrap.core.port.OwnersCommands;
-import io.github.etcdbootstrap.core.port.ReaderRemedy;
 import io.github.etcdbootstrap.core.port.Refusal;
+import io.github.etcdbootstrap.core.port.Remedies;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.program.SystemClock;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
@@ -21,6 +20,7 @@ import io.github.etcdbootstrap.core.status.OverviewScreen;
 import io.github.etcdbootstrap.core.status.PiProbe;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Json;
+import io.github.etcdbootstrap.core.text.Reader;
 import io.github.etcdbootstrap.member.k3s.AddressHolder;
 import io.github.etcdbootstrap.member.k3s.VolumeStatus;
 import io.github.etcdbootstrap.member.plan.Outage;
@@ -83,7 +83,7 @@ public final class StatusCommand extends MemberCommand implements Callable<Integ
     if (watch && json) {
       throw new BadInput("--watch cannot be combined with --json", "leave one of the two out");
     }
-    try (MemberConsole console = new MemberConsole(options.colors())) {
+    try (MemberConsole console = new MemberConsole(options)) {
       PiProbe probe = currentReader(console).probe();
       try (probe) {
         if (unattended) {
@@ -105,21 +105,22 @@ public final class StatusCommand extends MemberCommand implements Callable<Integ
   private int watch(MemberConsole console) {
     SystemClock clock = new SystemClock();
     StatusWatch answers = StatusWatch.start(() -> currentReader(console), clock);
-    new WatchScreen(options.colors()).show(answers::overview, console.isTerminal(), clock);
+    new WatchScreen(options.colors(), console.printer())
+        .show(answers::overview, console.isTerminal(), clock);
     return ExitCode.OK;
   }
 
   /** Asks everybody once, and leaves the connections to the Pis open. */
   public Overview read() {
-    StatusReader current = currentReader(new MemberConsole(false));
+    StatusReader current = currentReader(new MemberConsole(options));
     return current.overview(current.ask());
   }
 
   /** Returns the overview as plain text, for a report. */
   public String overview() {
-    PiProbe probe = currentReader(new MemberConsole(false)).probe();
+    PiProbe probe = currentReader(new MemberConsole(options)).probe();
     try (probe) {
-      return new OverviewScreen(read(), false).text();
+      return new OverviewScreen(read(), false, options.printer().byName()).text();
     }
   }
 
@@ -129,10 +130,6 @@ public final class StatusCommand extends MemberCommand implements Callable<Integ
       Optional<Session> outside = sessions.fromOutside(request(), console);
       Session session =
           outside.orElseGet(() -> sessions.open(request(), Sessions.Purpose.ASK, console));
-      OwnersCommands commands =
-          outside.isEmpty()
-              ? OwnersCommands.onPi(options.seedArgument(), session.world())
-              : OwnersCommands.onLaptop(options.seedArgument());
       reader =
           outside.isEmpty()
               ? new StatusReader(
@@ -140,13 +137,13 @@ public final class StatusCommand extends MemberCommand implements Callable<Integ
                   sessions.ownVitals(session.config().self()),
                   SentFiles.NONE,
                   List::of,
-                  commands)
+                  session.reader())
               : new StatusReader(
                   session,
                   reader == null ? overSsh.apply(options.ownersSeed()) : reader.probe(),
                   sent.apply(options.ownersSeed()),
                   () -> new SpareCards(options.ownersSeed()).names(),
-                  commands);
+                  Reader.LAPTOP);
       seedOfReader = seedOf(session);
     }
     return reader;
@@ -160,7 +157,7 @@ public final class StatusCommand extends MemberCommand implements Callable<Integ
 
   private int show(MemberConsole console) {
     Session session = reader.session();
-    boolean isOnPi = reader.commands().isOnPi();
+    boolean isOnPi = reader.isOnPi();
     Answers answers = reader.ask();
     MemberStates members = answers.members();
     Optional<ClusterRecords> records = answers.records();
@@ -179,10 +176,10 @@ public final class StatusCommand extends MemberCommand implements Callable<Integ
         disks.forEach(disk -> worn.addProperty(disk.member(), disk.text()));
         shown.add("wornDisks", worn);
       }
-      OverviewJson.addTo(shown, overview);
+      OverviewJson.addTo(shown, overview, console.printer().byName());
       console.json(shown);
     } else {
-      console.result(new OverviewScreen(overview, options.colors()).text());
+      console.result(new OverviewScreen(overview, options.colors(), console.printer()).text());
       if (options.verbose || !console.isTerminal()) {
         console.result(
             "\n"
@@ -204,7 +201,7 @@ public final class StatusCommand extends MemberCommand implements Callable<Integ
     reader.session().expiringCertificates().forEach(console::warning);
     for (DiskWarning disk : disks) {
       console.warning(disk.text());
-      console.toDo(reader.commands().of(ReaderRemedy.replaceCard(disk.member())));
+      console.toDo(Remedies.replaceCard(disk.member()));
     }
   }
 
@@ -219,7 +216,7 @@ public final class StatusCommand extends MemberCommand implements Callable<Integ
     } else if (!console.isTerminal()) {
       AlarmAdvice.refusal(members.all()).map(Refusal::reason).ifPresent(console::warning);
     }
-    members.forbidden().map(MessageText::of).map(String::stripTrailing).ifPresent(console::tell);
+    members.forbidden().map(MessageText::of).ifPresent(console::tell);
     if (members.conflict().isPresent()) {
       console.tell("error:", members.conflict().get());
     } else if (outage.isPresent()

@@ -10,7 +10,7 @@ import io.github.etcdbootstrap.core.port.Cluster.ListedMember;
 import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.MessageText;
-import io.github.etcdbootstrap.core.port.ReaderRemedy;
+import io.github.etcdbootstrap.core.port.Remedies;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.status.VitalsFindings;
 import io.github.etcdbootstrap.core.text.Problem;
@@ -52,12 +52,12 @@ public final class VerifyCommand extends MemberCommand implements Callable<Integ
 
   @Override
   public Integer call() {
-    try (MemberConsole console = new MemberConsole(options.colors())) {
+    try (MemberConsole console = new MemberConsole(options)) {
       Sessions.Purpose purpose = again ? Sessions.Purpose.ASK : Sessions.Purpose.VERIFY;
       Session session = sessions.open(request(), purpose, console);
       Plan plan = session.plan();
       if (!unattended) {
-        List<String> bugs = options.verbose ? List.of() : session.versionNotes().warnings();
+        List<Remedy> bugs = options.verbose ? List.of() : session.versionNotes().warnings();
         session.warnings(plan).stream()
             .filter(warning -> !bugs.contains(warning))
             .forEach(console::warning);
@@ -65,14 +65,14 @@ public final class VerifyCommand extends MemberCommand implements Callable<Integ
             .versionNotes()
             .summary()
             .filter(any -> !options.verbose)
-            .ifPresent(words -> console.note("etcd " + words));
+            .ifPresent(words -> console.note("etcd " + console.printer().text(words)));
         session.remarks().leftOut().ifPresent(console::note);
         warnOfPowerAndHeat(console, session);
         Agent.on(session.world().host())
             .ifPresent(
                 agent -> {
                   console.warning(agent.cause());
-                  console.toDo(agent.fix());
+                  console.toDo(agent.remedy());
                 });
       }
       VerifyResults findings = VerifyResults.look(session, plan, !again);
@@ -114,17 +114,16 @@ public final class VerifyCommand extends MemberCommand implements Callable<Integ
       }
       Cluster.OwnHealth health = session.facts().health();
       if (health.healthy()) {
-        disk.map(Problem::fix).ifPresent(console::toDo);
+        disk.map(Problem::remedy).ifPresent(console::toDo);
       }
       if (alerts.trouble().isPresent()) {
-        console.toDo(
-            "if the address is wrong, " + session.commands().of(ReaderRemedy.CORRECT_ALERT));
+        console.toDo(Remedy.when("if the address is wrong, ", Remedies.CORRECT_ALERT));
         console.toDo(Remedy.here("otherwise fix the cause, then: ", AlertState.TRY));
       }
       if (!health.healthy()) {
         console.notHealthy(session, health.alarm());
       }
-      console.unlisted(session, findings.unlisted(), options.seedArgument());
+      console.unlisted(session, findings.unlisted());
       if (plan.refusal().isPresent()) {
         return ExitCode.REFUSED;
       }
@@ -143,9 +142,7 @@ public final class VerifyCommand extends MemberCommand implements Callable<Integ
             false,
             reading ->
                 reading.vitals().stream()
-                    .flatMap(
-                        vitals ->
-                            new VitalsFindings(vitals, session.commands()).powerAndHeat().stream())
+                    .flatMap(vitals -> new VitalsFindings(vitals).powerAndHeat().stream())
                     .forEach(
                         finding -> {
                           console.warning(finding.text());
@@ -159,10 +156,13 @@ public final class VerifyCommand extends MemberCommand implements Callable<Integ
     Optional<AddressHolder> holder =
         AddressHolder.find(findings.session().world(), config.members());
     if (json) {
-      JsonObject verdict = PlanJson.of(config.self().name().value(), findings.plan());
+      JsonObject verdict =
+          PlanJson.of(config.self().name().value(), findings.plan(), console.printer().byName());
       verdict.addProperty("healthy", findings.whyNotHealthy().isEmpty());
       findings.served().ifPresent(s -> verdict.add("certificates", PlanJson.of(s)));
-      findings.data().ifPresent(d -> verdict.add("data", PlanJson.of(d)));
+      findings
+          .data()
+          .ifPresent(d -> verdict.add("data", PlanJson.of(d, console.printer().byName())));
       verdict.add("snapshots", PlanJson.of(findings.snapshots()));
       verdict.add("alerts", PlanJson.of(alerts));
       verdict.add("disk", PlanJson.of(disk));
@@ -175,7 +175,7 @@ public final class VerifyCommand extends MemberCommand implements Callable<Integ
             .whyNotHealthy()
             .map(reason -> config.self().name() + " is not healthy: " + reason)
             .orElseGet(() -> MemberConsole.healthyWords(config));
-    console.result(findings.plan().text() + health + "\n");
+    console.result(Remedy.of("%s%s\n", findings.plan().text(), health));
     findings.served().ifPresent(s -> console.result(s.words() + "\n"));
     findings.data().ifPresent(d -> console.result(d.words() + "\n"));
     findings.volumes().forEach(line -> console.result(line + "\n"));

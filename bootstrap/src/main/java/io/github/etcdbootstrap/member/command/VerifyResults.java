@@ -6,6 +6,7 @@ import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.port.UnlistedMember;
 import io.github.etcdbootstrap.core.port.World;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.RemedyPrinter;
 import io.github.etcdbootstrap.core.text.TimeFormat;
 import io.github.etcdbootstrap.member.facts.SnapshotAge;
 import io.github.etcdbootstrap.member.k3s.VolumeStatus;
@@ -133,6 +134,7 @@ record VerifyResults(
   List<String> problemsForCron(Optional<String> slowDisk) {
     List<String> lines = problems();
     session.facts().certificates().expiring().stream()
+        .map(RemedyPrinter.PLAIN::text)
         .map(line -> line.replaceFirst(", in \\d+ days", ""))
         .filter(line -> !lines.contains(line))
         .forEach(lines::add);

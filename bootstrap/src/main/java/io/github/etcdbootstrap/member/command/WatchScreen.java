@@ -1,11 +1,11 @@
 package io.github.etcdbootstrap.member.command;
 
-import io.github.etcdbootstrap.core.message.CommandNames;
 import io.github.etcdbootstrap.core.port.Clock;
 import io.github.etcdbootstrap.core.program.Keyboard;
 import io.github.etcdbootstrap.core.program.TerminalSize;
 import io.github.etcdbootstrap.core.status.Overview;
 import io.github.etcdbootstrap.core.status.OverviewScreen;
+import io.github.etcdbootstrap.core.text.RemedyPrinter;
 import io.github.etcdbootstrap.core.text.Terminal;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -29,11 +29,13 @@ final class WatchScreen {
 
   private final PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
   private final boolean colors;
+  private final RemedyPrinter printer;
   private final Keyboard keyboard = new Keyboard(System.in);
   private boolean isClosed;
 
-  WatchScreen(boolean colors) {
+  WatchScreen(boolean colors, RemedyPrinter printer) {
     this.colors = colors;
+    this.printer = printer;
   }
 
   void show(Supplier<Overview> overviews, boolean isTerminal, Clock clock) {
@@ -46,8 +48,7 @@ final class WatchScreen {
         !out.checkError() && !keyboard.hasQuit();
         clock.sleep(BETWEEN_FRAMES)) {
       Overview overview = overviews.get();
-      List<String> lines =
-          CommandNames.here().rewrite(new OverviewScreen(overview, colors).text()).lines().toList();
+      List<String> lines = new OverviewScreen(overview, colors, printer).text().lines().toList();
       String time = "%tT".formatted(clock.now().atZone(ZoneId.systemDefault()));
       Object states =
           List.of(

@@ -18,6 +18,7 @@ import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.Lineage;
 import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.grpc.Channel;
 import io.grpc.Deadline;
 import io.grpc.StatusRuntimeException;
@@ -70,8 +71,11 @@ record ClusterKeys(VoterFinder voters) {
       throw new HostFailure(
           "the cluster's key " + name + ": " + e.getStatus().getDescription(),
           MemberCalls.isAlarm(e)
-              ? "do what `etcd-bootstrap status` prints for this alarm, then run again"
-              : "run again when a quorum of members is healthy: see `etcd-bootstrap status`",
+              ? Remedy.of(
+                  "do what `%s` prints for this alarm, then run again", Remedy.program("status"))
+              : Remedy.of(
+                  "run again when a quorum of members is healthy: see `%s`",
+                  Remedy.program("status")),
           e);
     }
   }

@@ -12,6 +12,7 @@ import io.etcd.jetcd.api.RequestOp;
 import io.etcd.jetcd.api.TxnRequest;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.Keys;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.grpc.StatusRuntimeException;
 import java.net.URI;
 import java.util.List;
@@ -128,7 +129,7 @@ record MemberKeys(GrpcChannels channels, URI url) implements Keys {
       channels.requirePermission(e);
       throw new HostFailure(
           "a request to etcd at " + url + " failed: " + MemberCalls.words(e),
-          "run `etcd-bootstrap verify` on this host",
+          Remedy.of("run `%s` on this host", Remedy.program("verify")),
           e);
     }
   }

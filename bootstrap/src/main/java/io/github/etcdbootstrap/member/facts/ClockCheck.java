@@ -147,13 +147,15 @@ public final class ClockCheck {
             "date -u -s \"%s\"".formatted(second.replace('T', ' ').replace("Z", ""))));
     if (certain.isEmpty() && later.isEmpty()) {
       commands.add(
-          Remedy.here(
-              "or, if this clock is right, correct only the line `when`: ",
-              "sed -i 's/^when:.*/when: \"%s\"/' ".formatted(now)
-                  + notes.stream()
-                      .map(n -> Shell.quote(n.file))
-                      .distinct()
-                      .collect(Collectors.joining(" "))));
+          Remedy.when(
+              "or, if this clock is right, ",
+              Remedy.here(
+                  "correct only the line `when`: ",
+                  "sed -i 's/^when:.*/when: \"%s\"/' ".formatted(now)
+                      + notes.stream()
+                          .map(n -> Shell.quote(n.file))
+                          .distinct()
+                          .collect(Collectors.joining(" ")))));
     }
     commands.add(Remedy.of("then run again"));
     return commands;

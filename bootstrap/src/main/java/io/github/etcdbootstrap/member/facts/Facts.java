@@ -247,14 +247,15 @@ public record Facts(
     /**
      * Returns ways to free space for a member that starts empty and receives the whole database.
      */
-    public List<CharSequence> waysToMakeRoom() {
-      return Stream.<CharSequence>concat(
+    public List<Remedy> waysToMakeRoom() {
+      return Stream.concat(
               movedAside.stream()
                   .map(
                       old ->
-                          Remedy.here(
-                              "if it is not needed: ", "rm -r " + Shell.quote(old.value()))),
-              Stream.of("free some space on %s, then run again".formatted(mount.point())))
+                          Remedy.when(
+                              "if it is not needed: ",
+                              Remedy.shell("rm -r " + Shell.quote(old.value())))),
+              Stream.of(Remedy.of("free some space on %s, then run again", mount.point())))
           .toList();
     }
 

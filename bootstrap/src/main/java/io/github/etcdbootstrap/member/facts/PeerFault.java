@@ -4,6 +4,7 @@ import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.port.Cluster.PeerPage;
 import io.github.etcdbootstrap.core.port.Host;
 import io.github.etcdbootstrap.core.port.Layout;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.TlsFault;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -81,7 +82,7 @@ public record PeerFault(Member peer, Kind kind, String seen) {
    *
    * @param isForUp true if `up` shows them, which has just run on each host that it reaches
    */
-  public static List<String> remedies(List<PeerFault> faults, boolean isForUp) {
+  public static List<Remedy> remedies(List<PeerFault> faults, boolean isForUp) {
     return faults.stream()
         .map(PeerFault::kind)
         .distinct()
@@ -97,21 +98,29 @@ public record PeerFault(Member peer, Kind kind, String seen) {
         .collect(Collectors.joining(", "));
   }
 
-  private static String remedy(Kind kind, String names, boolean isForUp) {
-    String run = "run etcd-bootstrap on " + names;
+  private static Remedy remedy(Kind kind, String names, boolean isForUp) {
+    Remedy run = Remedy.of("run %s on %s", Remedy.PROGRAM, names);
     return switch (kind) {
       case ABSENT ->
-          "check power, cable, address and card of "
-              + names
-              + (isForUp ? "" : "; then run etcd-bootstrap on each that is still silent");
-      case BLOCKED -> OPEN_PORTS;
-      case REFUSED -> (isForUp ? "" : run + "; ") + "if etcd runs there, " + OPEN_PORTS;
+          Remedy.of(
+              "check power, cable, address and card of %s%s",
+              names,
+              isForUp
+                  ? Remedy.NONE
+                  : Remedy.of("; then run %s on each that is still silent", Remedy.PROGRAM));
+      case BLOCKED -> Remedy.of(OPEN_PORTS);
+      case REFUSED ->
+          Remedy.of("%sif etcd runs there, %s", isForUp ? Remedy.NONE : run.then("; "), OPEN_PORTS);
       case EXPIRED ->
-          isForUp ? "check `date` on each Pi" : run + ", with renewed certificates in the seed";
+          isForUp
+              ? Remedy.of("check `date` on each Pi")
+              : run.then(", with renewed certificates in the seed");
       case UNTRUSTED ->
-          "check `date` on each Pi" + (isForUp ? "" : ", then " + run + " with the same seed");
-      case NO_TLS -> "see \"A cluster without TLS\" in docs/each-pi.md";
-      case BUSY -> "if that lasts, look at %s on %s".formatted(Layout.LOG, names);
+          Remedy.of(
+              "check `date` on each Pi%s",
+              isForUp ? Remedy.NONE : Remedy.of(", then %s with the same seed", run));
+      case NO_TLS -> Remedy.of("see \"A cluster without TLS\" in docs/each-pi.md");
+      case BUSY -> Remedy.when("if that lasts, ", "look at %s on %s", Layout.LOG, names);
     };
   }
 }

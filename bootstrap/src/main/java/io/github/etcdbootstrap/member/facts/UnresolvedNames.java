@@ -3,9 +3,9 @@ package io.github.etcdbootstrap.member.facts;
 import io.github.etcdbootstrap.core.model.IpAddress;
 import io.github.etcdbootstrap.core.model.NodeConfig;
 import io.github.etcdbootstrap.core.port.Host;
-import io.github.etcdbootstrap.core.port.OwnersCommands;
-import io.github.etcdbootstrap.core.port.ReaderRemedy;
+import io.github.etcdbootstrap.core.port.Remedies;
 import io.github.etcdbootstrap.core.text.Enumeration;
+import io.github.etcdbootstrap.core.text.Remedy;
 import java.util.List;
 import java.util.Map;
 
@@ -41,8 +41,8 @@ public record UnresolvedNames(List<String> names) {
     return form.formatted(Enumeration.and(names)) + ", and the members find each other by name";
   }
 
-  public static String remedy(OwnersCommands commands) {
-    return "start your name server, or do without it, which needs no quorum: "
-        + commands.of(ReaderRemedy.editing("set `manage-hosts: true`"));
-  }
+  public static final Remedy REMEDY =
+      Remedy.of(
+          "start your name server, or do without it, which needs no quorum: %s",
+          Remedies.editing("set `manage-hosts: true`"));
 }

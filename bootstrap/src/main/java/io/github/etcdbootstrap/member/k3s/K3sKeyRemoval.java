@@ -10,6 +10,7 @@ import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.port.RefusedChange;
 import io.github.etcdbootstrap.core.port.World;
+import io.github.etcdbootstrap.core.text.Remedy;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Comparator;
@@ -88,6 +89,7 @@ public final class K3sKeyRemoval {
     return Refusal.stands(
         "K3s still runs on a host, and writes to this cluster",
         List.of(newest().newest() + " was written just now"),
-        List.of("on every K3s server: rc-service k3s stop", "then run again"));
+        List.of(
+            Remedy.of("on every K3s server: rc-service k3s stop"), Remedy.of("then run again")));
   }
 }

@@ -7,7 +7,6 @@ import io.github.etcdbootstrap.core.model.NodeFile;
 import io.github.etcdbootstrap.core.model.Ownership;
 import io.github.etcdbootstrap.core.port.FileState;
 import io.github.etcdbootstrap.core.port.Host;
-import io.github.etcdbootstrap.core.port.MessageText;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.port.World;
 import io.github.etcdbootstrap.core.text.BadInput;
@@ -38,7 +37,7 @@ record NodeSettingsSetup(World world) {
         update(setting);
       } catch (BadInput e) {
         Problem wrong = e.problems().get(0);
-        world.report().warning(wrong.cause() + "\n" + MessageText.toDo(wrong.remedy()));
+        world.report().warning(wrong.cause(), wrong.remedy());
       }
     }
   }

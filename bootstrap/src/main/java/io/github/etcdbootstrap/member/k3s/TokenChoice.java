@@ -76,26 +76,26 @@ final class TokenChoice {
    *
    * @param removal what to do if it is the wrong one
    */
-  private record Candidate(Token token, String place, CharSequence removal) {}
+  private record Candidate(Token token, String place, Remedy removal) {}
 
   /** Looks for tokens in their order of priority: the owner's settings come before our own file. */
   private void look(String kept) {
     String there = "remove it there";
     for (ServerSettings.Entry said : settings.of("token-file")) {
       Optional<String> text = ServerSettings.path(said.value()).flatMap(settings::text);
-      add(text.orElse(""), said.place(), there);
+      add(text.orElse(""), said.place(), Remedy.of(there));
     }
     settings.of("token").stream()
         .sorted(Comparator.comparing(said -> said.file().equals(K3sCommandLine.FILE)))
-        .forEach(said -> add(said.value(), said.place(), there));
+        .forEach(said -> add(said.value(), said.place(), Remedy.of(there)));
     String stop = settings.isInstalled() ? "rc-service k3s stop; " : "";
     settings
         .text(HostPath.of(kept))
-        .ifPresent(t -> add(t, kept, Remedy.here("", stop + settings.aside())));
+        .ifPresent(t -> add(t, kept, Remedy.shell(stop + settings.aside())));
     Seed seed = world.seed();
     String shared = seed.nameOf(Seed.K3S_TOKEN);
     SavedTokens.read(seed, Seed.K3S_TOKEN, encrypted)
-        .ifPresent(t -> add(t, shared, "remove that file"));
+        .ifPresent(t -> add(t, shared, Remedy.of("remove that file")));
     for (String name : SavedTokens.among(world.host().list(Layout.SNAPSHOTS))) {
       HostPath file = Layout.SNAPSHOTS.child(name);
       settings.text(file).ifPresent(t -> addSaved(t, file.value()));
@@ -110,17 +110,16 @@ final class TokenChoice {
    */
   private void addSaved(String text, String place) {
     if (SavedTokens.opens(text, encrypted)) {
-      add(text, place, "");
+      add(text, place, Remedy.NONE);
     }
   }
 
-  private void add(String text, String place, CharSequence removal) {
+  private void add(String text, String place, Remedy removal) {
     Optional<Token> token = Token.of(text.strip());
     if (token.isPresent()) {
       found.add(new Candidate(token.get(), place, removal));
     } else {
-      Remedy fix =
-          Remedy.of(removal).between("write only the token there, or ", ", then run again");
+      Remedy fix = Remedy.of("write only the token there, or %s, then run again", removal);
       unusable.add(new Problem(place + " has no token that a K3s server accepts", fix));
     }
   }
@@ -138,16 +137,15 @@ final class TokenChoice {
     if (isRight(leading)) {
       return List.of();
     }
-    String remedy =
+    Remedy remedy =
         found.stream()
             .filter(this::isRight)
             .findFirst()
-            .map(right -> ", then run again: the right one is in " + right.place())
-            .orElseGet(() -> "; then " + copy());
+            .map(right -> Remedy.of(", then run again: the right one is in " + right.place()))
+            .orElseGet(() -> copy().after("; then "));
     return List.of(
         new Problem(
-            leading.place() + " is not the token " + which(),
-            Remedy.of(leading.removal()).then(remedy)));
+            leading.place() + " is not the token " + which(), leading.removal().then(remedy)));
   }
 
   Token token() {
@@ -186,7 +184,7 @@ final class TokenChoice {
    * Returns the command that copies the token from another host. A server that has run stores the
    * token in its data folder; before that, only its settings contain it.
    */
-  private String copy() {
+  private Remedy copy() {
     if (encrypted.isEmpty()) {
       String from =
           config.members().stream()
@@ -194,15 +192,17 @@ final class TokenChoice {
               .map(m -> m.address().toString())
               .findFirst()
               .orElse(firstHost());
-      return "copy it, %s; or, if that host does not need it any more: etcdctl del %s"
-          .formatted(copy(K3sCommandLine.FILE, from), FIRST);
+      return Remedy.of(
+          "copy it, %s; or, if that host does not need it any more: etcdctl del %s",
+          copy(K3sCommandLine.FILE, from), FIRST);
     }
-    return config.others().stream()
-        .findFirst()
-        .map(other -> copy(settings.dataDir().child("token"), other.address().toString()))
-        .map(command -> "copy it from a server on which K3s runs, " + command)
-        .orElse("write it into " + ServerSettings.CONFIG + ": `token: …`")
-        .concat("; if it is lost: etcd-bootstrap k3s --start-over");
+    String copy =
+        config.others().stream()
+            .findFirst()
+            .map(other -> copy(settings.dataDir().child("token"), other.address().toString()))
+            .map(command -> "copy it from a server on which K3s runs, " + command)
+            .orElse("write it into " + ServerSettings.CONFIG + ": `token: …`");
+    return Remedy.program("k3s --start-over").after(copy + "; if it is lost: ");
   }
 
   /** The command runs on the owner's machine, since the hosts have no ssh keys for each other. */

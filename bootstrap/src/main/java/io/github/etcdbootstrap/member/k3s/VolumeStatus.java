@@ -32,13 +32,13 @@ import java.util.function.Predicate;
  * @param findings what is wrong, or worth knowing
  * @param written the bytes that the last night's copies have added
  */
-public record VolumeStatus(List<Row> rows, List<Finding> findings, long written, Instant now) {
+public record VolumeStatus(
+    List<Row> rows, List<Finding> findings, long written, Instant now, boolean isKnown) {
   /** The trouble of each volume while copies are off. */
   public static final String OFF = "copies are off";
 
-  private static final String UNREADABLE = "the copies of K3s' volumes cannot be checked: ";
-
-  public static final VolumeStatus NONE = new VolumeStatus(List.of(), List.of(), 0, Instant.EPOCH);
+  public static final VolumeStatus NONE =
+      new VolumeStatus(List.of(), List.of(), 0, Instant.EPOCH, true);
 
   /**
    * A volume.
@@ -109,9 +109,9 @@ public record VolumeStatus(List<Row> rows, List<Finding> findings, long written,
           new CopyPlaces(config.members(), keys::value),
           world.clock().now());
     } catch (BadInput e) {
-      String text = UNREADABLE + e.getMessage();
+      String text = "the copies of K3s' volumes cannot be checked: " + e.getMessage();
       Finding unknown = new Finding("", SafeText.text(text, NodeCopies.LONGEST_TEXT), true);
-      return new VolumeStatus(List.of(), List.of(unknown), 0, world.clock().now());
+      return new VolumeStatus(List.of(), List.of(unknown), 0, world.clock().now(), false);
     }
   }
 
@@ -172,7 +172,8 @@ public record VolumeStatus(List<Row> rows, List<Finding> findings, long written,
             .toList(),
         List.copyOf(findings),
         nodes.stream().map(node -> node.value.copies()).mapToLong(VolumeReport::written).sum(),
-        now);
+        now,
+        true);
   }
 
   /** Returns whether the seed says that each node copies its volumes. A damaged file does not. */
@@ -228,11 +229,6 @@ public record VolumeStatus(List<Row> rows, List<Finding> findings, long written,
                     .filter(member -> node.isOn(member.name().value(), member.address().value())))
         .findFirst()
         .orElse(config.members().get(0));
-  }
-
-  /** Returns false if the volumes could not be read. */
-  public boolean isKnown() {
-    return findings.stream().noneMatch(finding -> finding.text.startsWith(UNREADABLE));
   }
 
   public List<String> problems() {

@@ -7,6 +7,7 @@ import io.github.etcdbootstrap.core.port.Host;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.PortConflicts;
 import io.github.etcdbootstrap.core.port.Refusal;
+import io.github.etcdbootstrap.core.port.Remedies;
 import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.member.facts.Facts;
@@ -25,22 +26,22 @@ record DataLocation(Facts facts, NodeConfig config) implements Evidence {
       return refuse(
           "%s is on %s: everything there is gone at the next boot"
               .formatted(dir, data().mount().type()),
-          "mount a disk there, or set data-dir in cluster.yml to a folder on one");
+          Remedy.of("mount a disk there, or set data-dir in cluster.yml to a folder on one"));
     } else if (data().missingMount().isPresent()) {
       return Optional.of(notMounted(data().missingMount().get()));
     } else if (isOnAnotherDisk()) {
       return refuse(
           "the data of this member is on another disk, " + data().otherDisk().get() + RISK,
-          "mount that disk at " + dir + ", then run again",
-          Remedy.here(
-              "or, if that disk is gone for good: ",
-              "rm " + Layout.DATA_DISK + " && etcd-bootstrap apply"));
+          Remedy.of("mount that disk at " + dir + ", then run again"),
+          Remedy.when("or, if that disk is gone for good: ", Remedy.shell("rm " + Layout.DATA_DISK))
+              .then(" && ")
+              .then(Remedies.APPLY));
     } else if (!data().otherProcesses().isEmpty()) {
       Host.Process stranger = data().otherProcesses().get(0);
       return refuse(
           "%s is in use by %s (PID %d), which the service etcd did not start"
               .formatted(dir, stranger.program(), stranger.pid()),
-          "stop it the way it was started, then run again");
+          Remedy.of("stop it the way it was started, then run again"));
     } else if (isServiceOff() && unexpectedListener().isPresent()) {
       return Optional.of(
           Refusal.mayPass(
@@ -73,20 +74,23 @@ record DataLocation(Facts facts, NodeConfig config) implements Evidence {
               fstab,
               "etcd runs with data from the folder itself, which may be newer than the data on that"
                   + " disk"),
-          "to keep the data that etcd uses now: %s, then run again".formatted(forget),
+          Remedy.of("to keep the data that etcd uses now: %s, then run again", forget),
           Remedy.here(
-              "or, to use that disk, while the other members are healthy, since this one gets its"
-                  + " data from them: ",
-              "rc-service etcd stop && mount %s && %s && etcd-bootstrap apply"
-                  .formatted(point, giveUp)));
+                  "or, to use that disk, while the other members are healthy, since this one gets its"
+                      + " data from them: ",
+                  "rc-service etcd stop && mount %s && %s".formatted(point, giveUp))
+              .then(" && ")
+              .then(Remedies.APPLY));
     }
     return Refusal.stands(
         reason,
         List.of(fstab),
-        Remedy.here("", "mount " + point).then(", then run again"),
+        Remedy.shell("mount " + point).then(", then run again"),
         // That line in fstab keeps etcd from starting until the older data is moved aside.
-        Remedy.here("only if that disk is gone for good: ", "rc-service etcd stop; " + giveUp),
-        "then %s, and run again".formatted(forget));
+        Remedy.when(
+            "only if that disk is gone for good: ",
+            Remedy.shell("rc-service etcd stop; " + giveUp)),
+        Remedy.of("then %s, and run again", forget));
   }
 
   /** If the data was found in another folder, that is reported instead. */
@@ -109,13 +113,15 @@ record DataLocation(Facts facts, NodeConfig config) implements Evidence {
     return Refusal.stands(
         "the data is in %s, but cluster.yml says %s".formatted(folder, dir),
         seen,
-        "if all members have their data there, set `data-dir: " + folder + "` in cluster.yml",
+        Remedy.of(
+            "if all members have their data there, set `data-dir: " + folder + "` in cluster.yml"),
         Remedy.here(
             "otherwise stop etcd, then: ",
             "mkdir -p %1$s && mv %2$s/member %1$s/ && rm -f %3$s"
                 .formatted(Shell.quote(dir), Shell.quote(folder.value()), Layout.DATA_DISK)),
-        "then, before etcd is started again, replace the old folder with the new one in its"
-            + " configuration");
+        Remedy.of(
+            "then, before etcd is started again, replace the old folder with the new one in its"
+                + " configuration"));
   }
 
   private Optional<String> unexpectedListener() {
@@ -130,7 +136,7 @@ record DataLocation(Facts facts, NodeConfig config) implements Evidence {
                     .map(p -> "something answers on %s:2380".formatted(config.self().address())));
   }
 
-  private static Optional<Refusal> refuse(String reason, CharSequence... commands) {
+  private static Optional<Refusal> refuse(String reason, Remedy... commands) {
     return Optional.of(Refusal.stands(reason, commands));
   }
 }

@@ -10,6 +10,7 @@ import io.github.etcdbootstrap.core.port.Cluster.ListedMember;
 import io.github.etcdbootstrap.core.port.Cluster.PeerPage;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.Refusal;
+import io.github.etcdbootstrap.core.port.Remedies;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.Shell;
@@ -28,16 +29,20 @@ import java.util.stream.Stream;
  * by continuing, and what the owner can do.
  */
 record DefaultRefusal(Facts facts, NodeConfig config) implements Evidence {
-  private static final String NOT_MOUNTED =
-      "is the disk with the data not mounted? Mount it, then run again";
+  private static final Remedy NOT_MOUNTED =
+      Remedy.when("is the disk with the data not mounted? ", "Mount it, then run again");
 
-  private static final String RUN_WHERE_IT_IS_HEALTHY =
-      "if this is the right seed, run etcd-bootstrap on a healthy host of that data's cluster: it"
-          + " writes birth.yml into the seed, or says how; then run here again";
+  private static final Remedy RUN_WHERE_IT_IS_HEALTHY =
+      Remedy.when(
+          "if this is the right seed, ",
+          "run %s on a healthy host of that data's cluster: it writes birth.yml into the seed, or says how; then run here again",
+          Remedy.PROGRAM);
 
-  private static final String ALL_COPIED =
-      "only if ALL cards were copied while ALL members were off, and no original runs any more,"
-          + " type on each host: etcd-bootstrap apply --trust-copy";
+  private static final Remedy ALL_COPIED =
+      Remedy.when(
+          "only if ALL cards were copied while ALL members were off, and no original runs any more, ",
+          "type on each host: %s",
+          Remedy.program("apply --trust-copy"));
 
   private static final String NEVER_STARTED =
       "only if no member ever started: move birth.yml aside in every copy of the seed, and run"
@@ -52,7 +57,7 @@ record DefaultRefusal(Facts facts, NodeConfig config) implements Evidence {
   Refusal refusal() {
     return seed()
         .unreadableBirth()
-        .map(p -> Refusal.mayPass(p.cause(), p.fix()))
+        .map(p -> Refusal.mayPass(p.cause(), p.remedy()))
         .or(() -> birth().map(this::withBirth))
         .orElseGet(this::withoutBirth);
   }
@@ -65,17 +70,19 @@ record DefaultRefusal(Facts facts, NodeConfig config) implements Evidence {
               .formatted(data().otherDisk().orElse("")),
           describeMarksAndPeers(),
           NOT_MOUNTED,
-          "start the other members, then run again: this one gets its data from them",
+          Remedy.of("start the other members, then run again: this one gets its data from them"),
           ALL_COPIED);
     } else if (kind == Data.Kind.UNKNOWN) {
       return Refusal.mayPass(
           "the data of the etcd that runs here is damaged: it does not say which member it belongs"
               + " to",
           describeMarksAndPeers(),
-          Remedy.here("if you may need that data, save it first: ", "etcdctl snapshot save FILE"),
-          Remedy.here(
-              "then stop etcd, so that its data can be checked: ",
-              "rc-service etcd stop; etcd-bootstrap apply"));
+          Remedy.when(
+              "if you may need that data, ",
+              Remedy.here("save it first: ", "etcdctl snapshot save FILE")),
+          Remedy.here("then stop etcd, so that its data can be checked: ", "rc-service etcd stop")
+              .then("; ")
+              .then(Remedies.APPLY));
     } else if (kind == Data.Kind.CORRUPT) {
       return lostQuorum(
           "the data of this member cannot be used (%s), and no quorum is reachable to replace it"
@@ -94,7 +101,8 @@ record DefaultRefusal(Facts facts, NodeConfig config) implements Evidence {
         : Refusal.mayPass(
             reason,
             describeMarksAndPeers(),
-            "run etcd-bootstrap on the members of the cluster first, then here again");
+            Remedy.of(
+                "run %s on the members of the cluster first, then here again", Remedy.PROGRAM));
   }
 
   private Refusal renumbered(Founder self) {
@@ -105,11 +113,13 @@ record DefaultRefusal(Facts facts, NodeConfig config) implements Evidence {
         ? Refusal.mayPass(
             reason + ", and no quorum is reachable to change that",
             describeMarksAndPeers(),
-            "run etcd-bootstrap on the other members, so that they form a quorum, then here again:"
-                + " it tells the cluster the new address",
-            "or put the old address and domain back into cluster.yml, and give this host that"
-                + " address",
-            "if all addresses have changed: " + DisasterRecovery.RENUMBERED)
+            Remedy.of(
+                "run %s on the other members, so that they form a quorum, then here again: it tells the cluster the new address",
+                Remedy.PROGRAM),
+            Remedy.of(
+                "or put the old address and domain back into cluster.yml, and give this host that"
+                    + " address"),
+            Remedy.when("if all addresses have changed: ", DisasterRecovery.RENUMBERED))
         : Refusal.mayPass(
             reason,
             describeMarksAndPeers(),
@@ -193,7 +203,7 @@ record DefaultRefusal(Facts facts, NodeConfig config) implements Evidence {
   /** The seed has no birth, so it does not know the data or the etcd on this host. */
   private Refusal withoutBirth() {
     if (data().kind() == Data.Kind.COPY) {
-      List<CharSequence> commands = new ArrayList<>(List.of(NOT_MOUNTED, RUN_WHERE_IT_IS_HEALTHY));
+      List<Remedy> commands = new ArrayList<>(List.of(NOT_MOUNTED, RUN_WHERE_IT_IS_HEALTHY));
       if (facts.quorumOfData().isEmpty()) {
         commands.add(ALL_COPIED);
       }
@@ -214,16 +224,19 @@ record DefaultRefusal(Facts facts, NodeConfig config) implements Evidence {
   private Refusal birthLost() {
     Optional<Birth> kept = facts.keptBirth();
     String file = Layout.KEPT_SEED.child(Birth.FILE).value();
-    List<CharSequence> commands = new ArrayList<>();
-    commands.add(
-        kept.map(
-                birth ->
-                    "if this is the right seed, restore that cluster's birth.yml and mark its"
-                        + " members as started: "
-                        + putBack(birth, file))
-            .orElse(
-                "if this is the right seed, run etcd-bootstrap on a host that ran in that"
-                    + " cluster: it puts birth.yml back from its own copy, or says how"));
+    List<Remedy> commands = new ArrayList<>();
+    if (kept.isPresent()) {
+      commands.add(
+          Remedy.of(
+              "if this is the right seed, restore that cluster's birth.yml and mark its members as started: "
+                  + putBack(kept.get(), file)));
+    } else {
+      commands.add(
+          Remedy.when(
+              "if this is the right seed, ",
+              "run %s on a host that ran in that cluster: it puts birth.yml back from its own copy, or says how",
+              Remedy.PROGRAM));
+    }
     commands.addAll(startOver(file, kept));
     return Refusal.mayPass(
         "the seed in %s does not know the cluster that this host belongs to"
@@ -232,24 +245,29 @@ record DefaultRefusal(Facts facts, NodeConfig config) implements Evidence {
         commands);
   }
 
-  private List<CharSequence> startOver(String file, Optional<Birth> kept) {
+  private List<Remedy> startOver(String file, Optional<Birth> kept) {
     if (facts.peers().flatMap(Facts.Peers::list).isPresent()) {
-      return List.of("if it is not, run with the right one: etcd-bootstrap apply --seed FOLDER");
+      return List.of(
+          Remedy.when(
+              "if it is not, ",
+              "run with the right one: %s",
+              Remedy.program("apply --seed FOLDER")));
     }
     String place = Shell.quote(seed().place());
     String stamp = facts.draws().stamp();
     String forget = "cp %s %s/birth-%s.yml".formatted(file, place, stamp);
     String marks = forgetMarks(place + "/" + Seed.MARKS, stamp, kept);
-    List<CharSequence> ways = new ArrayList<>();
+    List<Remedy> ways = new ArrayList<>();
     ways.add(
-        "or, to give up that cluster's data and start over, on every host: rc-service etcd stop");
+        Remedy.of(
+            "or, to give up that cluster's data and start over, on every host: rc-service etcd stop"));
     if (kept.isEmpty()) {
-      ways.add("then, on one that has this file: " + forget);
-      ways.add(Remedy.here("or, if none has it: ", marks));
+      ways.add(Remedy.of("then, on one that has this file: " + forget));
+      ways.add(Remedy.when("or, if none has it: ", Remedy.shell(marks)));
     } else {
-      ways.add("then: " + (marks.isEmpty() ? forget : forget + "; " + marks));
+      ways.add(Remedy.of("then: " + (marks.isEmpty() ? forget : forget + "; " + marks)));
     }
-    ways.add("then run again on each");
+    ways.add(Remedy.of("then run again on each"));
     return ways;
   }
 
@@ -289,9 +307,9 @@ record DefaultRefusal(Facts facts, NodeConfig config) implements Evidence {
   }
 
   private Remedy giveUp() {
-    return Remedy.here(
+    return Remedy.when(
         "if you do not need it: ",
-        "rc-service etcd stop; " + new DisasterRecovery(facts, config).giveUpData());
+        Remedy.shell("rc-service etcd stop; " + new DisasterRecovery(facts, config).giveUpData()));
   }
 
   private Refusal unknownData() {
@@ -307,17 +325,19 @@ record DefaultRefusal(Facts facts, NodeConfig config) implements Evidence {
       return Refusal.mayPass(
           "this card once held etcd data that this program did not create; it is not there now",
           describeMarks(),
-          "is a disk not mounted? Mount it, then run again",
-          Remedy.here(
-              "if you do not need that data any more: ", "rm %s/*.found".formatted(Layout.MARKS)));
+          Remedy.when("is a disk not mounted? ", "Mount it, then run again"),
+          Remedy.when(
+              "if you do not need that data any more: ",
+              Remedy.shell("rm %s/*.found".formatted(Layout.MARKS))));
     }
     return Refusal.mayPass(
         "a peer answers, so no new cluster is started, but this seed knows no cluster to join",
         describePeers(),
-        "does a cluster run there? Run etcd-bootstrap on one of its members first: it writes"
-            + " that cluster's birth.yml into its seed"
-            + (seed().shared() ? "" : "; then copy that birth.yml into this seed, too"),
-        "check the certificates and logs of the peers named above, then run again");
+        Remedy.of(
+            "does a cluster run there? Run %s on one of its members first: it writes that cluster's birth.yml into its seed%s",
+            Remedy.PROGRAM,
+            seed().shared() ? "" : "; then copy that birth.yml into this seed, too"),
+        Remedy.of("check the certificates and logs of the peers named above, then run again"));
   }
 
   private Refusal ofUnknownCluster() {
@@ -328,10 +348,11 @@ record DefaultRefusal(Facts facts, NodeConfig config) implements Evidence {
       return Refusal.mayPass(
           "a cluster runs here, but its member list cannot be read with this seed's client.pem",
           describePeers(),
-          "if this cluster does not accept client.pem, put a certificate that it accepts into the"
-              + " seed, with its key, then run again",
-          IF_WITHOUT_TLS,
-          "otherwise the cluster may be busy: run again; " + Refusal.SEE_STATUS);
+          Remedy.when(
+              "if this cluster does not accept client.pem, ",
+              "put a certificate that it accepts into the seed, with its key, then run again"),
+          Remedy.of(IF_WITHOUT_TLS),
+          Remedy.of("otherwise the cluster may be busy: run again; %s", Refusal.SEE_STATUS));
     }
     return Refusal.mayPass(
         (facts.service().pids().isEmpty()
@@ -339,10 +360,11 @@ record DefaultRefusal(Facts facts, NodeConfig config) implements Evidence {
                 : "an etcd runs here")
             + ", but no quorum is reachable, so its cluster is unknown",
         describePeers(),
-        "a cluster that was made by hand must be healthy before it is taken over: start etcd on"
-            + " each of its members: rc-service etcd start",
-        "then run again",
-        IF_WITHOUT_TLS,
+        Remedy.of(
+            "a cluster that was made by hand must be healthy before it is taken over: start etcd on"
+                + " each of its members: rc-service etcd start"),
+        Remedy.of("then run again"),
+        Remedy.of(IF_WITHOUT_TLS),
         giveUp());
   }
 }

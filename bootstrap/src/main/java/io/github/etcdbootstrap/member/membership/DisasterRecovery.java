@@ -7,6 +7,7 @@ import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.port.Renumbering;
 import io.github.etcdbootstrap.core.text.Enumeration;
+import io.github.etcdbootstrap.core.text.Place;
 import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.core.text.Shell;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The ways out after a majority of the members is lost. They are only printed: each gives up data,
@@ -22,8 +24,10 @@ import java.util.stream.Collectors;
  */
 public record DisasterRecovery(Facts facts, NodeConfig config) implements Evidence {
   /** The remedy if all addresses have changed at once. `WaysBack` has the commands. */
-  public static final String RENUMBERED =
-      "go back to the old ones, then change one member at a time; on a host that has its data, `etcd-bootstrap status` prints the commands";
+  public static final Remedy RENUMBERED =
+      Remedy.of(
+          "go back to the old ones, then change one member at a time; on a host that has its data, `%s` prints the commands",
+          Remedy.program("status"));
 
   /** The words before a command that changes the seed. */
   static final String IN_EACH_SEED = "in the seed (in each copy, if hosts have their own): ";
@@ -34,12 +38,15 @@ public record DisasterRecovery(Facts facts, NodeConfig config) implements Eviden
   Refusal refusal(String reason) {
     if (Renumbering.of(config, facts.identity(), pages().toList()).isPresent()) {
       return Refusal.mayPass(
-          reason, describeMarksAndPeers(), "the members' addresses have changed: " + RENUMBERED);
+          reason,
+          describeMarksAndPeers(),
+          Remedy.of("the members' addresses have changed: %s", RENUMBERED));
     } else if (isMajorityRunning()) {
       return Refusal.mayPass(
           reason,
           describeMarksAndPeers(),
-          "a quorum of members is up, but does not answer in time: it may be busy; run again",
+          Remedy.of(
+              "a quorum of members is up, but does not answer in time: it may be busy; run again"),
           Refusal.SEE_STATUS);
     }
     List<String> seen = new ArrayList<>(describeMarksAndPeers());
@@ -47,18 +54,21 @@ public record DisasterRecovery(Facts facts, NodeConfig config) implements Eviden
       seen.add(
           member.label() + " was added but never started, and counts as a member that is down");
     }
-    List<String> commands = new ArrayList<>();
+    List<Remedy> commands = new ArrayList<>();
     if (!slowOrStarting().isEmpty()) {
-      commands.add(waitFor(slowOrStarting()));
+      commands.add(Remedy.of(waitFor(slowOrStarting())));
     }
     commands.add(
-        "start the other members (check power, cables and firewalls), so that they form a quorum; then run"
-            + " etcd-bootstrap on each that is not healthy");
-    commands.add("is a disk not mounted? Mount it, then run again");
+        Remedy.of(
+            "start the other members (check power, cables and firewalls), so that they form a quorum; then run %s on each that is not healthy",
+            Remedy.PROGRAM));
+    commands.add(Remedy.when("is a disk not mounted? ", "Mount it, then run again"));
     if (!seed().shared()) {
       commands.add(
-          "if members have joined since this copy of the seed was made, take "
-              + Refusal.CURRENT_SEED);
+          Remedy.when(
+              "if members have joined since this copy of the seed was made, ",
+              "take %s",
+              Refusal.CURRENT_SEED));
     }
     return new Refusal(reason, seen, commands, facts.quorum().isEmpty()).with(lastResort());
   }
@@ -67,8 +77,8 @@ public record DisasterRecovery(Facts facts, NodeConfig config) implements Eviden
    * Returns the last resort for a host that has its data, but waits for other members that may
    * never come back.
    */
-  public static List<String> ofSurvivor(Facts facts, NodeConfig config) {
-    return new DisasterRecovery(facts, config).lastResort().stream().map(String::valueOf).toList();
+  public static List<Remedy> ofSurvivor(Facts facts, NodeConfig config) {
+    return new DisasterRecovery(facts, config).lastResort();
   }
 
   /**
@@ -107,7 +117,7 @@ public record DisasterRecovery(Facts facts, NodeConfig config) implements Eviden
    * Only one host may restore, and the others join it: so there is no second cluster. It is this
    * host if its data is valid, and otherwise one that runs.
    */
-  private List<CharSequence> lastResort() {
+  private List<Remedy> lastResort() {
     Optional<Member> other =
         data().kind() == Facts.Data.Kind.VALID ? Optional.empty() : running().stream().findFirst();
     List<String> lost = new ArrayList<>();
@@ -123,22 +133,25 @@ public record DisasterRecovery(Facts facts, NodeConfig config) implements Eviden
         .forEach(lost::add);
     if (other.isEmpty() && !canRestore()) {
       return List.of(
-          "This host has no valid data from which the cluster could be restored.",
-          "Only if too many members are gone for good, restore a snapshot from elsewhere:",
-          "  " + restore(" FILE", lost),
-          ASKS_FIRST,
-          "To start over without any data instead, type on every host:",
-          "  rc-service etcd stop",
-          "then, " + IN_EACH_SEED.strip(),
-          "  " + putBirthAside(),
-          "and then run etcd-bootstrap on each host.");
+          Remedy.of("This host has no valid data from which the cluster could be restored."),
+          Remedy.when(
+              "Only if too many members are gone for good, ", "restore a snapshot from elsewhere:"),
+          restore(" FILE", lost).after("  "),
+          Remedy.of(ASKS_FIRST),
+          Remedy.of("To start over without any data instead, type on every host:"),
+          Remedy.of("  rc-service etcd stop"),
+          Remedy.of("then, " + IN_EACH_SEED.strip()),
+          Remedy.of("  " + putBirthAside()),
+          Remedy.of("and then run %s on each host.", Remedy.PROGRAM));
     }
     String name = other.orElse(config.self()).name().value();
     return List.of(
-        "Only if too many members are gone for good: restore the cluster on the host that was up",
-        "last. On %s:".formatted(name),
-        Remedy.on(name, "  ", restore("", lost)),
-        ASKS_FIRST);
+        Remedy.when(
+            "Only if too many members are gone for good: ",
+            "restore the cluster on the host that was up"),
+        Remedy.of("last. On %s:", name),
+        restore("", lost).at(Place.of(name)).after("  "),
+        Remedy.of(ASKS_FIRST));
   }
 
   /** This host has valid data, or a snapshot. */
@@ -156,9 +169,8 @@ public record DisasterRecovery(Facts facts, NodeConfig config) implements Eviden
   }
 
   /** Returns the command that restores the cluster without these members. */
-  public static String restore(String file, List<String> lost) {
-    return "etcd-bootstrap restore"
-        + file
-        + lost.stream().map(name -> " --lost " + Shell.quote(name)).collect(Collectors.joining());
+  public static Remedy restore(String file, List<String> lost) {
+    Stream<String> options = lost.stream().map(name -> " --lost " + Shell.quote(name));
+    return Remedy.program("restore" + file + options.collect(Collectors.joining()));
   }
 }

@@ -133,7 +133,7 @@ record FoundingRules(Facts facts, NodeConfig config) implements Evidence {
         list.members().stream().map(m -> "%s \"%s\"".formatted(m.id(), m.name())).toList(),
         Remedy.here(
             "start that member, or remove it with your own etcdctl: ", "etcdctl member remove ID"),
-        "then run again");
+        Remedy.of("then run again"));
   }
 
   /**
@@ -149,7 +149,7 @@ record FoundingRules(Facts facts, NodeConfig config) implements Evidence {
                     describePeers(),
                     "mount the seed writable for this one run",
                     INTO_EVERY_COPY)
-                .with(birth.toContent().text().lines().toList()));
+                .with(birth.toContent().text().lines().map(Remedy::of).toList()));
   }
 
   /**
@@ -282,7 +282,9 @@ record FoundingRules(Facts facts, NodeConfig config) implements Evidence {
               "the seed in %s knows only clusters that were given up, and an unattended run does not"
                       .formatted(seed.place())
                   + " start a new one",
-              "to start over, run etcd-bootstrap yourself, without --unattended, on one host"));
+              Remedy.of(
+                  "to start over, run %s yourself, without --unattended, on one host",
+                  Remedy.PROGRAM)));
     }
     Facts.Draws draws = facts.draws();
     String self = config.self().name().value();
@@ -304,7 +306,7 @@ record FoundingRules(Facts facts, NodeConfig config) implements Evidence {
                 "use one seed for all hosts: a USB stick that you carry from one to the next, or an NFS"
                     + " share, exported with no_root_squash: ",
                 MOUNT_SHARE),
-            INTO_EVERY_COPY)
-        .with(birth.toContent().text().lines().toList());
+            Remedy.of(INTO_EVERY_COPY))
+        .with(birth.toContent().text().lines().map(Remedy::of).toList());
   }
 }

@@ -10,6 +10,7 @@ import io.github.etcdbootstrap.core.port.Cluster.MemberList;
 import io.github.etcdbootstrap.core.port.Cluster.PeerPage;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.Refusal;
+import io.github.etcdbootstrap.core.port.Remedies;
 import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.member.facts.Facts;
@@ -34,21 +35,22 @@ record IdentityCheck(Facts facts, NodeConfig config) implements Evidence {
               Remedy.here(
                   "to rename it, type this and run again; its data comes back from the others: ",
                   forgetCard()),
-              "or give it its old name again, on the Pi and in cluster.yml"));
+              Remedy.of("or give it its old name again, on the Pi and in cluster.yml")));
     } else if (installed.isPresent()) {
       return refuse(
           "%s says this card belongs to %s, but by name and address this host is %s"
               .formatted(Layout.INSTALL, installed.get(), self),
           List.of(
-              "give the host its old name and address, or put the right card in",
-              Remedy.here("only if you do not need this card's data: ", forgetCard())));
+              Remedy.of("give the host its old name and address, or put the right card in"),
+              Remedy.when(
+                  "only if you do not need this card's data: ", Remedy.shell(forgetCard()))));
     }
     Optional<ListedMember> listed = listedUnderAnotherName(self);
     if (listed.isPresent()) {
       return refuse(
           "the data here belongs to %s (ID %s), but this host is %s"
               .formatted(listed.get().name(), listed.get().id(), self),
-          List.of("put the right card in", ifNotNeeded()));
+          List.of(Remedy.of("put the right card in"), ifNotNeeded()));
     }
     return facts
         .peers()
@@ -81,14 +83,17 @@ record IdentityCheck(Facts facts, NodeConfig config) implements Evidence {
         .formatted(new DisasterRecovery(facts, config).giveUpData(), Layout.INSTALL);
   }
 
-  private List<String> whichToSwitchOff(IpAddress other) {
+  private List<Remedy> whichToSwitchOff(IpAddress other) {
     boolean copy = data().kind() == Data.Kind.COPY;
     return data().hasWal() && !copy
-        ? List.of("switch one of the two off for good")
+        ? List.of(Remedy.of("switch one of the two off for good"))
         : List.of(
-            "this card %s: leave the host at %s on, and switch this one off"
-                .formatted(copy ? "is a copy" : "has no data", other),
-            "or, if this host replaces it: switch the other one off for good, then run again here");
+            Remedy.of(
+                "this card %s: leave the host at %s on, and switch this one off",
+                copy ? "is a copy" : "has no data", other),
+            Remedy.when(
+                "or, if this host replaces it: ",
+                "switch the other one off for good, then run again here"));
   }
 
   private Optional<ListedMember> listedUnderAnotherName(String self) {
@@ -98,7 +103,7 @@ record IdentityCheck(Facts facts, NodeConfig config) implements Evidence {
         .findFirst();
   }
 
-  private static Optional<Refusal> refuse(String reason, List<? extends CharSequence> commands) {
+  private static Optional<Refusal> refuse(String reason, List<Remedy> commands) {
     String risk = ": two cards of one member could make the cluster lose writes";
     return Optional.of(Refusal.stands(reason + risk, List.of(), commands));
   }
@@ -191,11 +196,12 @@ record IdentityCheck(Facts facts, NodeConfig config) implements Evidence {
     // Data that was restored on one host alone makes a cluster of one, which is its own majority.
     boolean whole = facts.quorum().isEmpty() && datas.filter(this::isOfMajority).isPresent();
     String who = ownData ? ownData(whole) : peer.orElseThrow().peer().name() + " runs a different";
-    List<CharSequence> commands =
+    List<Remedy> commands =
         seed().isKeptCopy()
             ? List.of(
-                "the copy of the seed on this card may be older than that cluster: plug in the"
-                    + " stick with the seed, then run again")
+                Remedy.of(
+                    "the copy of the seed on this card may be older than that cluster: plug in the"
+                        + " stick with the seed, then run again"))
             : outOfForeign(whole, ownData, here);
     boolean othersMayTellMore = !ownData || facts.quorum().isEmpty();
     return new Refusal(who + " cluster than this seed's", seen, commands, othersMayTellMore);
@@ -214,35 +220,44 @@ record IdentityCheck(Facts facts, NodeConfig config) implements Evidence {
    * @param whole a majority of the members runs that cluster
    * @param here an etcd of it runs on this host
    */
-  private List<CharSequence> outOfForeign(boolean whole, boolean ownData, boolean here) {
-    List<CharSequence> commands = new ArrayList<>();
+  private List<Remedy> outOfForeign(boolean whole, boolean ownData, boolean here) {
+    List<Remedy> commands = new ArrayList<>();
     if (ownData && facts.keptBirth().filter(this::isOfItsCluster).isPresent()) {
       commands.add(
-          "if this is a new stick for these hosts, or an old copy of their seed, put the right"
-              + " birth.yml back, which is kept on this card: rm %s && etcd-bootstrap apply"
-                  .formatted(Shell.quote(seed().place() + "/" + Birth.FILE)));
+          Remedy.when(
+              "if this is a new stick for these hosts, or an old copy of their seed, ",
+              "put the right birth.yml back, which is kept on this card: rm %s && %s",
+              Shell.quote(seed().place() + "/" + Birth.FILE),
+              Remedies.APPLY));
     }
-    commands.add("is this the right seed for these hosts? If not, run again with the right one");
+    commands.add(
+        Remedy.when(
+            "is this the right seed for these hosts? ", "If not, run again with the right one"));
     String takeOn =
         DisasterRecovery.IN_EACH_SEED + new DisasterRecovery(facts, config).putBirthAside();
-    String then = "then run etcd-bootstrap on each of its members, which takes that cluster over";
+    Remedy then =
+        Remedy.of(
+            "then run %s on each of its members, which takes that cluster over", Remedy.PROGRAM);
     if (whole) {
-      commands.add("if you restored or rebuilt the cluster by hand, " + takeOn);
+      commands.add(Remedy.of("if you restored or rebuilt the cluster by hand, " + takeOn));
       commands.add(then);
       return commands;
     } else if (ownData) {
       commands.add(ifNotNeeded());
     } else if (here) {
       commands.add(
-          Remedy.here(
-              "if it is, and you do not need the etcd here: ",
-              "rc-service etcd stop; etcd-bootstrap apply"));
+          Remedy.when(
+                  "if it is, and you do not need the etcd here: ",
+                  Remedy.shell("rc-service etcd stop"))
+              .then("; ")
+              .then(Remedies.APPLY));
     }
     if (facts.quorum().isEmpty()) {
       commands.add(
-          "only if you want to keep that other cluster, and give up the data of this seed's"
-              + " members, "
-              + takeOn);
+          Remedy.of(
+              "only if you want to keep that other cluster, and give up the data of this seed's"
+                  + " members, "
+                  + takeOn));
       commands.add(then);
     }
     return commands;
@@ -259,8 +274,9 @@ record IdentityCheck(Facts facts, NodeConfig config) implements Evidence {
 
   private Remedy ifNotNeeded() {
     String aside = new DisasterRecovery(facts, config).giveUpData();
-    return Remedy.here(
-        "if you do not need this data: ",
-        "rc-service etcd stop; " + aside + " && etcd-bootstrap apply");
+    return Remedy.when(
+            "if you do not need this data: ", Remedy.shell("rc-service etcd stop; " + aside))
+        .then(" && ")
+        .then(Remedies.APPLY);
   }
 }

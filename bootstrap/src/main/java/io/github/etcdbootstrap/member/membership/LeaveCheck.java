@@ -5,6 +5,7 @@ import io.github.etcdbootstrap.core.model.NodeConfig;
 import io.github.etcdbootstrap.core.port.Cluster.ListedMember;
 import io.github.etcdbootstrap.core.port.Cluster.MemberList;
 import io.github.etcdbootstrap.core.port.Refusal;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.member.facts.Facts;
 import io.github.etcdbootstrap.member.quorum.QuorumCheck;
 import java.util.List;
@@ -31,8 +32,9 @@ public record LeaveCheck(Facts facts, NodeConfig config) implements Evidence {
       return new Decision.Refuse(
           Refusal.stands(
               "the seed in " + seed().place() + " knows no cluster that this host could leave",
-              "run `etcd-bootstrap apply` first: it takes the cluster over, or says what is"
-                  + " wrong"));
+              Remedy.of(
+                  "run `%s` first: it takes the cluster over, or says what is wrong",
+                  Remedy.program("apply"))));
     } else if (hasLeft()) {
       return facts.hasNoMember()
           ? new Decision.Keep()
@@ -81,8 +83,9 @@ public record LeaveCheck(Facts facts, NodeConfig config) implements Evidence {
         "%s is a member, but cluster.yml does not list it at %s, so it cannot be asked about the"
                 .formatted(QuorumCheck.name(member), String.join(", ", member.peerUrls()))
             + " removal",
-        "put it back into cluster.yml, then run again; remove a member from that file only after"
-            + " it has left",
+        Remedy.of(
+            "put it back into cluster.yml, then run again; remove a member from that file only after"
+                + " it has left"),
         QuorumCheck.ifGone(member));
   }
 }

@@ -8,6 +8,7 @@ import io.github.etcdbootstrap.core.port.Cluster.ListedMember;
 import io.github.etcdbootstrap.core.port.Host;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.Refusal;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.member.facts.Facts;
 import io.github.etcdbootstrap.member.quorum.QuorumCheck;
@@ -30,14 +31,17 @@ record OwnMember(Facts facts, NodeConfig config) implements Evidence {
   }
 
   private Refusal left(boolean listed) {
-    List<String> commands = new ArrayList<>();
+    List<Remedy> commands = new ArrayList<>();
     if (data().hasWal() && seed().isKeptCopy()) {
-      commands.add("to move its old data aside, plug in the stick with the seed, then run again");
+      commands.add(
+          Remedy.of("to move its old data aside, plug in the stick with the seed, then run again"));
     } else if (data().hasWal() && facts.options().unattended()) {
-      commands.add("to move its old data aside, run etcd-bootstrap yourself, without --unattended");
+      commands.add(
+          Remedy.of(
+              "to move its old data aside, run %s yourself, without --unattended", Remedy.PROGRAM));
     }
     String first = seed().isKeptCopy() ? "plug in the stick with the seed, then " : "";
-    commands.add("to bring it back: " + first + "etcd-bootstrap apply --rejoin");
+    commands.add(Remedy.of("to bring it back: %s%s", first, Remedy.program("apply --rejoin")));
     return Refusal.stands(
         config.self().name()
             + (listed
@@ -91,7 +95,7 @@ record OwnMember(Facts facts, NodeConfig config) implements Evidence {
             config.self().name()
                 + " was removed from the cluster, and an unattended run does not bring it back",
             describePeers(),
-            "to bring it back, run etcd-bootstrap yourself, without --unattended"));
+            Remedy.of("to bring it back, run %s yourself, without --unattended", Remedy.PROGRAM)));
   }
 
   /**
@@ -105,10 +109,12 @@ record OwnMember(Facts facts, NodeConfig config) implements Evidence {
                 Refusal.mayPass(
                     "the cluster still has %s at %s, which is the address of %s now"
                         .formatted(m.name(), String.join(", ", m.peerUrls()), config.self().name()),
-                    "run etcd-bootstrap on %s first, so that the cluster learns its new address;"
-                            .formatted(m.name())
-                        + " then here again",
-                    "if the two hosts swap addresses, give one of them a third address first"));
+                    Remedy.of(
+                        "run %s on %s first, so that the cluster learns its new address; then here again",
+                        Remedy.PROGRAM, m.name()),
+                    Remedy.when(
+                        "if the two hosts swap addresses, ",
+                        "give one of them a third address first")));
   }
 
   /**
@@ -147,8 +153,9 @@ record OwnMember(Facts facts, NodeConfig config) implements Evidence {
                   + " has lost its data again after an unattended run replaced it: its card may be"
                   + " failing",
               describePeers(),
-              "check the card (dmesg) or use a new one, then run etcd-bootstrap yourself, without"
-                  + " --unattended"));
+              Remedy.of(
+                  "check the card (dmesg) or use a new one, then run %s yourself, without --unattended",
+                  Remedy.PROGRAM)));
     }
     QuorumCheck voters = voterCheck(own.get(0).id());
     boolean addLater = !voters.dead().isEmpty();

@@ -4,6 +4,7 @@ import io.github.etcdbootstrap.core.model.NodeConfig;
 import io.github.etcdbootstrap.core.port.Cluster.ListedMember;
 import io.github.etcdbootstrap.core.port.Cluster.MemberList;
 import io.github.etcdbootstrap.core.port.Refusal;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.member.facts.Facts;
 import io.github.etcdbootstrap.member.quorum.QuorumCheck;
 import java.util.List;
@@ -54,8 +55,9 @@ public record RemovalCheck(Facts facts, NodeConfig config, String name) implemen
             peer ->
                 Refusal.stands(
                     "%s is not gone: it runs at %s".formatted(name, peer.address()),
-                    "run there: etcd-bootstrap leave",
-                    "or, if it was stolen, make sure that it cannot reach your network, then run"
-                        + " this again"));
+                    Remedy.program("leave").after("run there: "),
+                    Remedy.when(
+                        "or, if it was stolen, ",
+                        "make sure that it cannot reach your network, then run this again")));
   }
 }

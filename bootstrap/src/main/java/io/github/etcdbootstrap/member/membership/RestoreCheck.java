@@ -7,6 +7,7 @@ import io.github.etcdbootstrap.core.model.NodeConfig;
 import io.github.etcdbootstrap.core.port.Cluster.MemberList;
 import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.port.Renumbering;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.member.facts.Facts;
 import java.util.List;
 import java.util.Optional;
@@ -107,9 +108,10 @@ public record RestoreCheck(Facts facts, NodeConfig config) implements Evidence {
         Refusal.stands(
             "the cluster has a quorum again, so the interrupted restore is not needed",
             describePeers(),
-            "in %s, delete the birth-*.yml that is the same as birth.yml; keep birth.yml"
-                .formatted(seed().place()),
-            "then run etcd-bootstrap on each host"));
+            Remedy.of(
+                "in %s, delete the birth-*.yml that is the same as birth.yml; keep birth.yml",
+                seed().place()),
+            Remedy.of("then run %s on each host", Remedy.PROGRAM)));
   }
 
   private boolean hasQuorum(EtcdId cluster) {
@@ -137,9 +139,9 @@ public record RestoreCheck(Facts facts, NodeConfig config) implements Evidence {
           Refusal.stands(
               "the cluster has a quorum, so it needs no restore",
               describePeers(),
-              "if one member is not healthy, run etcd-bootstrap there",
-              "to go back to a snapshot, type on every host: rc-service etcd stop",
-              "then, on this one: " + DisasterRecovery.restore(" FILE", otherNames()),
+              Remedy.when("if one member is not healthy, ", "run %s there", Remedy.PROGRAM),
+              Remedy.of("to go back to a snapshot, type on every host: rc-service etcd stop"),
+              Remedy.of("then, on this one: %s", DisasterRecovery.restore(" FILE", otherNames())),
               Refusal.SEE_STATUS));
     }
     if (isMajorityRunning()
@@ -148,15 +150,15 @@ public record RestoreCheck(Facts facts, NodeConfig config) implements Evidence {
           Refusal.stands(
               Renumbering.CAUSE,
               describePeers(),
-              "to lose nothing, " + DisasterRecovery.RENUMBERED,
-              "or type on every other host: rc-service etcd stop; then run again"));
+              DisasterRecovery.RENUMBERED.after("to lose nothing, "),
+              Remedy.of("or type on every other host: rc-service etcd stop; then run again")));
     }
     return isMajorityRunning()
         ? Optional.of(
             Refusal.mayPass(
                 "a quorum of members is up, but does not answer in time: it may be busy",
                 describePeers(),
-                "run again",
+                Remedy.of("run again"),
                 Refusal.SEE_STATUS))
         : Optional.empty();
   }

@@ -91,27 +91,23 @@ public record TwoClusters(List<Lineage> lineages, Facts.SeedFacts seed, NodeConf
                 .formatted(old, String.join(", ", running), writtenSince(old, later)),
             "a host that joins the later cluster keeps its earlier data in %s/aside"
                 .formatted(config.dataDir()));
-    List<CharSequence> commands = new ArrayList<>();
+    List<Remedy> commands = new ArrayList<>();
     if (!hasMajority(later.clusterId())) {
       commands.add(lacksMajority(itsOwn, later));
     }
-    running.forEach(
-        name ->
-            commands.add(Remedy.on(name, "on " + name + ": ", "etcd-bootstrap apply --rejoin")));
+    running.forEach(name -> commands.add(Remedy.on(name, "apply --rejoin")));
     return Refusal.stands(
         "two clusters run at the same time: the abandoned one has regained its quorum",
         seen,
         commands);
   }
 
-  private CharSequence lacksMajority(List<String> itsOwn, Birth later) {
-    return itsOwn.isEmpty()
-        ? "switch on %s, and run etcd-bootstrap there".formatted(later.by())
-        : Remedy.on(
-            itsOwn.get(0),
-            "the later cluster has no quorum: put the cards of its other members back in; only if"
-                + " they are gone for good, on %s: ".formatted(itsOwn.get(0)),
-            "etcd-bootstrap restore");
+  private Remedy lacksMajority(List<String> itsOwn, Birth later) {
+    if (itsOwn.isEmpty()) {
+      return Remedy.of("switch on %s, and run %s there", later.by(), Remedy.PROGRAM);
+    }
+    return Remedy.when("only if they are gone for good, ", Remedy.on(itsOwn.get(0), "restore"))
+        .after("the later cluster has no quorum: put the cards of its other members back in; ");
   }
 
   private List<String> names(Predicate<Lineage> which) {

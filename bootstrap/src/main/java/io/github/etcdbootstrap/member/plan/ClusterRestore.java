@@ -226,7 +226,7 @@ public final class ClusterRestore {
         .obstacle(file.value(), config.spec().version(), config.quota())
         .ifPresent(
             problem -> {
-              throw givenUp(problem.cause(), problem.fix());
+              throw givenUp(problem.cause(), problem.remedy());
             });
   }
 
@@ -238,8 +238,11 @@ public final class ClusterRestore {
       throw givenUp(
           "this host's own data cannot be used, but %s is up and has newer data than a snapshot"
               .formatted(name),
-          Remedy.on(name, "on " + name + ": ", "etcd-bootstrap restore"),
-          "or, if its data cannot be used either, here: etcd-bootstrap restore FILE");
+          Remedy.on(name, "restore"),
+          Remedy.when(
+              "or, if its data cannot be used either, ",
+              "here: %s",
+              Remedy.program("restore FILE")));
     }
     for (SavedSnapshot saved : SavedSnapshot.all(world.host())) {
       try {
@@ -250,12 +253,13 @@ public final class ClusterRestore {
     }
     throw givenUp(
         "there is no data on this host from which the cluster can be restored",
-        "run etcd-bootstrap restore on a host that has data, or a snapshot (`etcd-bootstrap"
-            + " snapshot list` shows them)",
-        "or name a file: etcd-bootstrap restore FILE");
+        Remedy.of(
+            "run %s on a host that has data, or a snapshot (`%s` shows them)",
+            Remedy.program("restore"), Remedy.program("snapshot list")),
+        Remedy.program("restore FILE").after("or name a file: "));
   }
 
-  private RefusedChange givenUp(String why, CharSequence... ways) {
+  private RefusedChange givenUp(String why, Remedy... ways) {
     giveUp();
     return new RefusedChange(Refusal.stands(why, notes, ways));
   }

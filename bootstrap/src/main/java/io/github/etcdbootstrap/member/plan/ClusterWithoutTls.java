@@ -25,19 +25,15 @@ record ClusterWithoutTls(Facts facts, NodeConfig config) implements Evidence {
             .formatted(config.self().address().inUrl(), SNAPSHOT);
     String setAside = "rc-service etcd stop; " + new DisasterRecovery(facts, config).giveUpData();
     List<String> others = config.others().stream().map(member -> member.name().value()).toList();
-    List<CharSequence> steps = new ArrayList<>();
+    List<Remedy> steps = new ArrayList<>();
     steps.add(
         Remedy.here(
             "to move its data into a new cluster, stop its clients, such as K3s; then here: ",
             save));
     steps.add(Remedy.here("once that is saved, on each Pi: ", setAside));
-    steps.add(
-        Remedy.on(
-            config.self().name().value(),
-            "then here: ",
-            DisasterRecovery.restore(" " + SNAPSHOT, others)));
+    steps.add(DisasterRecovery.restore(" " + SNAPSHOT, others).after("then here: "));
     if (!others.isEmpty()) {
-      steps.add("then run etcd-bootstrap on " + String.join(", ", others));
+      steps.add(Remedy.of("then run %s on %s", Remedy.PROGRAM, String.join(", ", others)));
     }
     return Refusal.stands(
         "this cluster does not use TLS, so it cannot be taken over", describePeers(), steps);

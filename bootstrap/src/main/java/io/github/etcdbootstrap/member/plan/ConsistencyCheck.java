@@ -8,6 +8,7 @@ import io.github.etcdbootstrap.core.model.Ownership;
 import io.github.etcdbootstrap.core.model.VersionNotes;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.World;
+import io.github.etcdbootstrap.core.text.Remedy;
 import java.util.List;
 import java.util.Optional;
 
@@ -37,7 +38,10 @@ public record ConsistencyCheck(World world, NodeConfig config, List<Long> etcd) 
     if (data.odd().contains(config.self().name().value())) {
       return Optional.of(data.words());
     } else if (data.verdict() == DataComparison.Verdict.DIFFERENT) {
-      world.report().warning(data.words() + "; `etcd-bootstrap verify` prints the commands");
+      world
+          .report()
+          .warning(
+              Remedy.of("%s; `%s` prints the commands", data.words(), Remedy.program("verify")));
     } else if (data.verdict() == DataComparison.Verdict.SAME && mayWrite) {
       note();
     }

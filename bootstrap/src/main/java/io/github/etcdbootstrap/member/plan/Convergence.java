@@ -4,6 +4,7 @@ import io.github.etcdbootstrap.core.port.Deadline;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.port.World;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.member.change.Change;
 import io.github.etcdbootstrap.member.change.ChangeResult;
 import io.github.etcdbootstrap.member.change.LockGuard;
@@ -59,7 +60,7 @@ public record Convergence(World world, Supplier<Plan> planner) {
     }
     throw new HostFailure(
         "this host still needs changes after %d rounds".formatted(MOST_ROUNDS),
-        "run `etcd-bootstrap plan` to see which");
+        Remedy.of("run `%s` to see which", Remedy.program("plan")));
   }
 
   /**

@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.member.plan;
 import io.github.etcdbootstrap.core.port.Clock;
 import io.github.etcdbootstrap.core.port.Cluster;
 import io.github.etcdbootstrap.core.port.DataHash;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.member.quorum.AlarmAdvice;
 import java.time.Duration;
 import java.util.Comparator;
@@ -23,7 +24,7 @@ import java.util.stream.Stream;
  * @param commands what to do if they differ
  */
 public record DataComparison(
-    Verdict verdict, String words, List<String> odd, List<String> hashes, List<String> commands) {
+    Verdict verdict, String words, List<String> odd, List<String> hashes, List<Remedy> commands) {
   private static final int ROUNDS = 5;
   private static final Duration BETWEEN = Duration.ofSeconds(1);
 
@@ -96,11 +97,13 @@ public record DataComparison(
           List.of(),
           hashes(all),
           List.of(
-              "it is unknown which data is right: save a copy of each"
-                  + " (ETCDCTL_ENDPOINTS=https://ADDRESS:2379 etcdctl snapshot save FILE), and"
-                  + " compare them",
-              "then, on the host whose data is wrong: rc-service etcd stop, move the folder"
-                  + " `member` of its data aside, and run etcd-bootstrap there"));
+              Remedy.of(
+                  "it is unknown which data is right: save a copy of each"
+                      + " (ETCDCTL_ENDPOINTS=https://ADDRESS:2379 etcdctl snapshot save FILE), and"
+                      + " compare them"),
+              Remedy.of(
+                  "then, on the host whose data is wrong: rc-service etcd stop, move the folder `member` of its data aside, and run %s there",
+                  Remedy.PROGRAM)));
     }
     List<String> odd =
         groups.values().stream()

@@ -13,6 +13,7 @@ import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.port.RefusedChange;
 import io.github.etcdbootstrap.core.port.World;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.member.change.Change;
 import io.github.etcdbootstrap.member.change.FileChange;
 import io.github.etcdbootstrap.member.change.ServiceChange;
@@ -63,7 +64,8 @@ public record Defragmentation(DatabaseSize before, long after, HealthCheck.Verdi
       throw new RefusedChange(
           Refusal.stands(
               "this host needs other changes first",
-              "run etcd-bootstrap here, then run `etcd-bootstrap defrag` again"));
+              Remedy.of(
+                  "run %s here, then run `%s` again", Remedy.PROGRAM, Remedy.program("defrag"))));
     }
     Optional<MemberStatus> own = own(session);
     DatabaseSize before =
@@ -76,7 +78,7 @@ public record Defragmentation(DatabaseSize before, long after, HealthCheck.Verdi
         mount,
         before.inUse() + before.inUse() / 10 + MARGIN,
         "at %s to rewrite the database".formatted(mount.point()),
-        List.of("make room there, then run this again"));
+        List.of(Remedy.of("make room there, then run this again")));
     Change restart =
         Planner.restart(session.facts(), config, "to defragment its database", List.of());
     world.report().applying(restart);

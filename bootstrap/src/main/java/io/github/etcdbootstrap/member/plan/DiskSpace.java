@@ -52,7 +52,7 @@ record DiskSpace(Facts facts, Map<HostPath, RequiredSpace> needs) {
    * @param purpose what the room is for
    * @throws RefusedChange if there is less than {@code bytes}
    */
-  static void require(Host.Mount mount, long bytes, String purpose, List<CharSequence> ways) {
+  static void require(Host.Mount mount, long bytes, String purpose, List<Remedy> ways) {
     if (mount.freeBytes() < bytes) {
       throw new RefusedChange(
           Refusal.stands(
@@ -104,7 +104,7 @@ record DiskSpace(Facts facts, Map<HostPath, RequiredSpace> needs) {
     }
   }
 
-  private CharSequence makeRoom(Host.Mount mount) {
+  private Remedy makeRoom(Host.Mount mount) {
     List<String> asides =
         facts.data().mount().point().equals(mount.point())
             ? facts.data().movedAside().stream().map(aside -> Shell.quote(aside.value())).toList()
@@ -112,7 +112,7 @@ record DiskSpace(Facts facts, Map<HostPath, RequiredSpace> needs) {
     String remedy =
         "make room there, grow it to the size of its card, or mount a larger disk, then run again";
     return asides.isEmpty()
-        ? remedy
+        ? Remedy.of(remedy)
         : Remedy.here(remedy + "; if it is not needed: ", "rm -r " + String.join(" ", asides));
   }
 

@@ -7,6 +7,7 @@ import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.model.MemberName;
 import io.github.etcdbootstrap.core.model.NodeConfig;
 import io.github.etcdbootstrap.core.port.Cluster;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.member.change.MemberChange;
 import io.github.etcdbootstrap.member.facts.Facts;
 import io.github.etcdbootstrap.member.facts.Voters;
@@ -121,7 +122,7 @@ public final class EtcHosts {
    * when etcd-bootstrap runs there. Until then they cannot reach it, and etcd adds another member
    * only while all voters are connected.
    */
-  public static Optional<String> hint(Plan plan, Facts facts, NodeConfig config) {
+  public static Optional<Remedy> hint(Plan plan, Facts facts, NodeConfig config) {
     boolean byName = config.spec().manageHosts() && config.spec().domain().isPresent();
     List<String> others =
         plan.changes().stream()
@@ -133,8 +134,9 @@ public final class EtcHosts {
             .toList();
     return byName && !others.isEmpty() && !isKnown(plan, facts, config)
         ? Optional.of(
-            "run etcd-bootstrap on %s too, before another member is added: their /etc/hosts may lack %s"
-                .formatted(String.join(", ", others), config.self().name()))
+            Remedy.of(
+                "run %s on %s too, before another member is added: their /etc/hosts may lack %s",
+                Remedy.PROGRAM, String.join(", ", others), config.self().name()))
         : Optional.empty();
   }
 

@@ -150,22 +150,23 @@ record MinorStepRule(Facts facts, NodeConfig config, Direction direction, EtcdVe
       return because(
           true,
           "this program does not know that step",
-          "follow etcd's own upgrade guide, from one minor version to the next");
+          Remedy.of("follow etcd's own upgrade guide, from one minor version to the next"));
     }
     return because(
         !floor.get().isOfSameMinor(lower),
         "etcd cannot skip a minor version",
-        "write a version of %s into cluster.yml first, and run etcd-bootstrap on each host"
-            .formatted(floor.get().series()),
-        withUp());
+        Remedy.of(
+            "write a version of %s into cluster.yml first, and run %s on each host",
+            floor.get().series(), Remedy.PROGRAM),
+        Remedy.of(withUp()));
   }
 
   private Optional<Refusal> isUnattended() {
     return because(
         facts.options().unattended(),
         "a run with --unattended does not change the minor version",
-        "run etcd-bootstrap yourself, without --unattended",
-        withUp());
+        Remedy.of("run %s yourself, without --unattended", Remedy.PROGRAM),
+        Remedy.of(withUp()));
   }
 
   private Optional<Refusal> hasNoQuorum() {
@@ -191,7 +192,7 @@ record MinorStepRule(Facts facts, NodeConfig config, Direction direction, EtcdVe
         !learners.isEmpty(),
         names(learners) + " is still joining, and has to finish that first",
         List.of(),
-        "run etcd-bootstrap there, with the version that the others run");
+        Remedy.of("run %s there, with the version that the others run", Remedy.PROGRAM));
   }
 
   private Optional<Refusal> hasUnhealthyMember() {
@@ -203,7 +204,7 @@ record MinorStepRule(Facts facts, NodeConfig config, Direction direction, EtcdVe
         unhealthy.stream()
             .map(s -> s.member().label() + ": " + String.join(", ", s.errors()))
             .toList(),
-        "repair %s first, with the version that ran there".formatted(names(unhealthy)));
+        Remedy.of("repair %s first, with the version that ran there", names(unhealthy)));
   }
 
   /**
@@ -223,8 +224,9 @@ record MinorStepRule(Facts facts, NodeConfig config, Direction direction, EtcdVe
             .formatted(
                 floor, floor.series(), names(below), below.size() == 1 ? "does not" : "do not"),
         below.stream().map(s -> s.member().label() + " runs " + s.version()).toList(),
-        "write such a version into cluster.yml first, and run etcd-bootstrap on each host",
-        withUp());
+        Remedy.of(
+            "write such a version into cluster.yml first, and run %s on each host", Remedy.PROGRAM),
+        Remedy.of(withUp()));
   }
 
   private boolean isTooOld(EtcdVersion version) {
@@ -237,7 +239,8 @@ record MinorStepRule(Facts facts, NodeConfig config, Direction direction, EtcdVe
     return because(
         !MinorStep.isSafe(from, wanted()),
         "going back is only possible to %s or a later %s".formatted(floor, floor.series()),
-        "write such a version into cluster.yml first; from there you can change to any other");
+        Remedy.of(
+            "write such a version into cluster.yml first; from there you can change to any other"));
   }
 
   /**
@@ -255,29 +258,29 @@ record MinorStepRule(Facts facts, NodeConfig config, Direction direction, EtcdVe
         !readable,
         "every member runs %s by now, and an older etcd cannot read its data"
             .formatted(from.series()),
-        "on one host: etcdctl downgrade enable " + series,
+        Remedy.of("on one host: etcdctl downgrade enable " + series),
         Remedy.here(
             "wait until STORAGE VERSION is %s for each: ".formatted(series),
             "etcdctl endpoint status --cluster -w table"),
-        "then run etcd-bootstrap on one host after the other",
-        "or go back to a snapshot from before: etcd-bootstrap snapshot list");
+        Remedy.of("then run %s on one host after the other", Remedy.PROGRAM),
+        Remedy.of("or go back to a snapshot from before: %s", Remedy.program("snapshot list")));
   }
 
   /** Refuses with the version that wrote the data as evidence: most reasons depend on it. */
-  private Optional<Refusal> because(boolean applies, String why, CharSequence... ways) {
+  private Optional<Refusal> because(boolean applies, String why, Remedy... ways) {
     List<String> writer = facts.data().writer().map(LastWriter::evidence).stream().toList();
     return because(applies, why, writer, ways);
   }
 
   private Optional<Refusal> because(
-      boolean applies, String why, List<String> evidence, CharSequence... ways) {
+      boolean applies, String why, List<String> evidence, Remedy... ways) {
     Refusal refusal = Refusal.stands(step() + ": " + why, evidence, ways);
     return Optional.of(refusal).filter(any -> applies);
   }
 
   private Optional<Refusal> notYet(
-      boolean applies, String why, List<String> evidence, String remedy) {
-    String remedyHere = remedy + "; then run etcd-bootstrap here again";
+      boolean applies, String why, List<String> evidence, Remedy remedy) {
+    Remedy remedyHere = Remedy.of("%s; then run %s here again", remedy, Remedy.PROGRAM);
     Refusal refusal = Refusal.mayPass(step() + ": " + why, evidence, remedyHere);
     return Optional.of(refusal).filter(any -> applies);
   }

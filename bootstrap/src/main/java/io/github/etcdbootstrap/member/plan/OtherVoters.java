@@ -6,6 +6,7 @@ import io.github.etcdbootstrap.core.model.NodeConfig;
 import io.github.etcdbootstrap.core.port.Cluster.ListedMember;
 import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.port.Voter;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.member.facts.PeerFault;
@@ -126,22 +127,25 @@ public final class OtherVoters {
               "if that lasts, type there: rc-service etcd stop; then run again"));
     }
     String argument = file.map(path -> " " + Shell.quote(path.value())).orElse("");
-    String restore = DisasterRecovery.restore(argument, names);
+    Remedy restore = DisasterRecovery.restore(argument, names);
     if (areOnlyStopped()) {
       return Optional.of(
           Refusal.stands(
               "etcd seems to be stopped on %s, whose data may be newer"
                   .formatted(String.join(", ", names)),
               seen,
-              "if you have stopped it for this restore, or the cards are new: " + restore,
-              "otherwise check their firewalls, and run etcd-bootstrap on each"));
+              Remedy.when(
+                  "if you have stopped it for this restore, or the cards are new: ", restore),
+              Remedy.of("otherwise check their firewalls, and run %s on each", Remedy.PROGRAM)));
     }
     return Optional.of(
         Refusal.stands(
             reason,
             seen,
-            "check their power, cables, firewalls and cards, and run etcd-bootstrap on each",
-            "only if they are gone for good: " + restore));
+            Remedy.of(
+                "check their power, cables, firewalls and cards, and run %s on each",
+                Remedy.PROGRAM),
+            Remedy.when("only if they are gone for good: ", restore)));
   }
 
   /** A Pi that refuses the connection is on. It runs no etcd, unless its firewall has refused. */

@@ -2,10 +2,13 @@ package io.github.etcdbootstrap.member.plan;
 
 import io.github.etcdbootstrap.core.port.MessageText;
 import io.github.etcdbootstrap.core.port.Refusal;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.member.change.Change;
 import io.github.etcdbootstrap.member.membership.MembershipTable;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The result of planning: an ordered list of changes, or a refusal with its reason. Either may come
@@ -15,17 +18,17 @@ import java.util.Optional;
  *     if the table was not needed
  */
 public record Plan(
-    List<Change> changes, Optional<Refusal> refusal, List<String> warnings, Optional<Integer> row) {
+    List<Change> changes, Optional<Refusal> refusal, List<Remedy> warnings, Optional<Integer> row) {
   public Plan {
     changes = List.copyOf(changes);
     warnings = List.copyOf(warnings);
   }
 
-  public static Plan of(List<Change> changes, List<String> warnings) {
+  public static Plan of(List<Change> changes, List<Remedy> warnings) {
     return new Plan(changes, Optional.empty(), warnings, Optional.empty());
   }
 
-  public static Plan refused(Refusal refusal, List<String> warnings) {
+  public static Plan refused(Refusal refusal, List<Remedy> warnings) {
     return new Plan(List.of(), Optional.of(refusal), warnings, Optional.empty());
   }
 
@@ -50,10 +53,11 @@ public record Plan(
   }
 
   /** Returns a line for each change, or the refusal with its remedy. */
-  public String text() {
-    StringBuilder text = new StringBuilder();
-    refusal.ifPresent(reason -> text.append(MessageText.of(reason)));
-    changes.forEach(change -> text.append(change.describe()).append('\n'));
-    return isEmpty() ? "nothing to change\n" : text.toString();
+  public Remedy text() {
+    if (refusal.isPresent()) {
+      return MessageText.of(refusal.get()).then("\n");
+    }
+    Stream<String> lines = changes.stream().map(change -> change.describe() + "\n");
+    return Remedy.of(isEmpty() ? "nothing to change\n" : lines.collect(Collectors.joining()));
   }
 }

@@ -6,6 +6,7 @@ import io.github.etcdbootstrap.core.model.NodeConfig;
 import io.github.etcdbootstrap.core.port.HostServices.ServiceState.Status;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.Refusal;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.member.change.Change;
 import io.github.etcdbootstrap.member.change.FileChange;
 import io.github.etcdbootstrap.member.change.FirstStartChange;
@@ -265,37 +266,41 @@ public final class Planner {
     return !listed.isEmpty() && listed.stream().noneMatch(urls::contains);
   }
 
-  private List<String> warnings() {
-    List<String> warnings = new ArrayList<>(facts.certificates().expiring());
+  private List<Remedy> warnings() {
+    List<Remedy> warnings = new ArrayList<>(facts.certificates().expiring());
     warnings.addAll(facts.certificates().warnings());
     if (facts.quorum().isPresent()) {
       Evidence.of(facts, config)
           .foreignPeer()
           .ifPresent(
               p ->
-                  warnings.add(p.peer().name() + " belongs to a different cluster than this seed"));
+                  warnings.add(
+                      Remedy.of(
+                          p.peer().name() + " belongs to a different cluster than this seed")));
     }
     if (haveAllMoved()) {
       warnings.add(
-          "no quorum is reachable, and they know each other by addresses that are"
-              + " not in cluster.yml: "
-              + DisasterRecovery.RENUMBERED);
+          Remedy.of(
+              "no quorum is reachable, and they know each other by addresses that are not in cluster.yml: %s",
+              DisasterRecovery.RENUMBERED));
     }
     if (facts.data().hasWal()) {
-      Preflight.names(facts, config).forEach(p -> warnings.add(p.cause() + "; " + p.remedy()));
+      Preflight.names(facts, config).forEach(p -> warnings.add(p.inOneLine()));
     }
-    warnings.addAll(Preflight.alsoElsewhere(facts, config));
-    DesiredState.chrony(facts).warning().ifPresent(warnings::add);
+    Preflight.alsoElsewhere(facts, config).stream().map(Remedy::of).forEach(warnings::add);
+    DesiredState.chrony(facts).warning().map(Remedy::of).ifPresent(warnings::add);
     if (facts.exists(Layout.APK_PROGRAM)) {
       warnings.add(
-          "%s belongs to another installation and is left alone; the service runs %s"
-              .formatted(Layout.APK_PROGRAM, Layout.PROGRAMS.child("etcd")));
+          Remedy.of(
+              "%s belongs to another installation and is left alone; the service runs %s",
+              Layout.APK_PROGRAM, Layout.PROGRAMS.child("etcd")));
     }
     int members = Evidence.of(facts, config).voters().withInventory();
     if (members % 2 == 0) {
       warnings.add(
-          "%d members tolerate no more failures than %d would: use an odd number"
-              .formatted(members, members - 1));
+          Remedy.of(
+              "%d members tolerate no more failures than %d would: use an odd number",
+              members, members - 1));
     }
     return warnings;
   }

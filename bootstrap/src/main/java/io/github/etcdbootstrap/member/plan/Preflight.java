@@ -11,6 +11,7 @@ import io.github.etcdbootstrap.core.port.Host;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.PortConflicts;
 import io.github.etcdbootstrap.core.port.Refusal;
+import io.github.etcdbootstrap.core.port.Remedies;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.core.text.Remedy;
@@ -69,7 +70,7 @@ public final class Preflight {
   static void checkBeside(Refusal clock, Facts facts) {
     List<Problem> others = facts.certificates().problemsAtAnyTime();
     if (!others.isEmpty()) {
-      Remedy remedy = clock.joinedRemedies("; ");
+      Remedy remedy = Remedy.join("; ", clock.remedies());
       List<Problem> all = new ArrayList<>();
       all.add(new Problem(clock.reason(), remedy));
       all.addAll(others);
@@ -236,8 +237,9 @@ public final class Preflight {
                           .formatted(path, SafeText.text(target)),
                       path.equals(dataDir)
                           ? inPlaceOf(path, target)
-                          : "replace the link with the folder that it leads to, or mount the disk"
-                              + " there; then run again"))
+                          : Remedy.of(
+                              "replace the link with the folder that it leads to, or mount the disk"
+                                  + " there; then run again")))
           .ifPresent(problems::add);
     }
 
@@ -248,10 +250,14 @@ public final class Preflight {
     private static Remedy inPlaceOf(HostPath link, String target) {
       String there = target.startsWith("/") ? target : link.parent() + "/" + target;
       String line = Shell.quote("%s %s none bind 0 0".formatted(there, link));
-      return Remedy.here(
-          "only if all members have their data in such a folder, name that as `data-dir` in cluster.yml; otherwise mount it there: ",
-          "rc-service etcd stop; rm %1$s && mkdir %1$s && echo %2$s >>/etc/fstab && mount %1$s && etcd-bootstrap apply"
-              .formatted(link, line));
+      return Remedy.when(
+              "only if all members have their data in such a folder, ",
+              Remedy.here(
+                  "name that as `data-dir` in cluster.yml; otherwise mount it there: ",
+                  "rc-service etcd stop; rm %1$s && mkdir %1$s && echo %2$s >>/etc/fstab && mount %1$s"
+                      .formatted(link, line)))
+          .then(" && ")
+          .then(Remedies.APPLY);
     }
 
     /** Reports a hosts file that could not be read: its other lines would be lost. */

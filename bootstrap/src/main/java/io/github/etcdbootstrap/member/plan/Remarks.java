@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.member.plan;
 
 import io.github.etcdbootstrap.core.port.MessageText;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Remedy;
 import java.util.List;
 import java.util.Optional;
 
@@ -18,7 +19,7 @@ public record Remarks(List<String> warnings, Optional<String> leftOut, Optional<
   }
 
   /** Returns the problem with the address as a warning, for a cluster that runs already. */
-  public Optional<String> addressWarning() {
-    return address.map(problem -> problem.cause() + "\n" + MessageText.toDo(problem.remedy()));
+  public Optional<Remedy> addressWarning() {
+    return address.map(problem -> MessageText.withRemedy(problem.cause(), problem.remedy()));
   }
 }

@@ -6,6 +6,7 @@ import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.port.Renumbering;
 import io.github.etcdbootstrap.core.port.Voter;
 import io.github.etcdbootstrap.core.port.World;
+import io.github.etcdbootstrap.core.text.Place;
 import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.member.facts.Facts;
@@ -60,8 +61,9 @@ record RenumberedRestore(World world, Facts facts, NodeConfig config, LostMember
           Refusal.stands(
               "it is not known which member has the newest data",
               seen,
-              "on %s: etcd-bootstrap apply%s".formatted(names(unknown), seedOption()),
-              "then repeat this command; to do without a member's data, stop its etcd, and add --lost NAME on another Pi"));
+              Remedy.of("on %s: %s", names(unknown), Remedy.program("apply" + seedOption())),
+              Remedy.of(
+                  "then repeat this command; to do without a member's data, stop its etcd, and add --lost NAME on another Pi")));
     }
     Member newest =
         candidates.stream()
@@ -74,12 +76,11 @@ record RenumberedRestore(World world, Facts facts, NodeConfig config, LostMember
         Refusal.stands(
             name + " has the newest data, and the others must stop before it is restored",
             seen,
-            "on %s: rc-service etcd stop".formatted(names(without(newest, candidates))),
-            Remedy.on(
-                name,
-                "then on %s: ".formatted(name),
-                DisasterRecovery.restore(
-                    seedOption(), LostMembers.of(without(newest, config.members())).typed()))));
+            Remedy.of("on %s: rc-service etcd stop", names(without(newest, candidates))),
+            DisasterRecovery.restore(
+                    seedOption(), LostMembers.of(without(newest, config.members())).typed())
+                .at(Place.of(name))
+                .after("then on %s: ".formatted(name))));
   }
 
   private String seedOption() {

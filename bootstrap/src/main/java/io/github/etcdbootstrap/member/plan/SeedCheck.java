@@ -8,7 +8,6 @@ import io.github.etcdbootstrap.core.port.Cluster.MemberStatus;
 import io.github.etcdbootstrap.core.port.Cluster.PeerPage;
 import io.github.etcdbootstrap.core.port.Host;
 import io.github.etcdbootstrap.core.port.Layout;
-import io.github.etcdbootstrap.core.port.OwnersCommands;
 import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.port.SeedComparison;
 import io.github.etcdbootstrap.core.port.World;
@@ -66,7 +65,7 @@ record SeedCheck(World world, NodeConfig config, Facts facts) {
   }
 
   private static SeedComparison comparison(World world, NodeConfig config) {
-    return new SeedComparison(config.spec(), world.seed().place(), OwnersCommands.onPi("", world));
+    return new SeedComparison(config.spec(), world.seed().place());
   }
 
   /** Only a cluster.yml that this card does not have yet is worth asking the members. */

@@ -9,13 +9,13 @@ import io.github.etcdbootstrap.core.model.VersionNotes;
 import io.github.etcdbootstrap.core.port.Certificates;
 import io.github.etcdbootstrap.core.port.Cluster.ListedMember;
 import io.github.etcdbootstrap.core.port.Cluster.MemberStatus;
-import io.github.etcdbootstrap.core.port.OwnersCommands;
 import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.port.RunOptions;
 import io.github.etcdbootstrap.core.port.UnlistedMember;
 import io.github.etcdbootstrap.core.port.World;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Reader;
 import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.member.change.Change;
 import io.github.etcdbootstrap.member.change.FirstStartChange;
@@ -83,8 +83,8 @@ public final class Session {
   }
 
   /** Returns the spelling of remedies for a reader on this host. */
-  public OwnersCommands commands() {
-    return OwnersCommands.onPi("", world);
+  public Reader reader() {
+    return World.readerOn(world.host(), world.seed());
   }
 
   public NodeConfig config() {
@@ -174,7 +174,7 @@ public final class Session {
   }
 
   /** Returns the certificates that expire soon. */
-  public List<String> expiringCertificates() {
+  public List<Remedy> expiringCertificates() {
     return world.certificates().check(config, Certificates.Depth.UNCHANGED).expiring();
   }
 
@@ -213,17 +213,17 @@ public final class Session {
   private Plan withAlarmSteps(Plan plan) {
     boolean isRefusedByAlarm =
         plan.refusal().isPresent()
-            && plan.refusal().get().commands().equals(List.of(AlarmAdvice.SEE_STEPS));
+            && plan.refusal().get().remedies().equals(List.of(AlarmAdvice.SEE_STEPS));
     if (!isRefusedByAlarm) {
       return plan;
     }
     return plan.refusedInstead(
-        plan.refusal().get().withRemedies(alarmSteps(facts.statuses().toList(), commands())));
+        plan.refusal().get().withRemedies(alarmSteps(facts.statuses().toList())));
   }
 
   /** Returns the steps that clear the alarms in these statuses. */
-  public List<Remedy> alarmSteps(List<MemberStatus> statuses, OwnersCommands reader) {
-    return new AlarmSteps(statuses, config, reader, world.releases()::newestOf).all();
+  public List<Remedy> alarmSteps(List<MemberStatus> statuses) {
+    return new AlarmSteps(statuses, config, world.releases()::newestOf).all();
   }
 
   /** Plans, and if there is nothing to change, compares the members' data as a run would do. */
@@ -335,14 +335,16 @@ public final class Session {
   }
 
   /** Returns all warnings: about the etcd version, the seed and the host, and those of the plan. */
-  public List<String> warnings(Plan plan) {
-    List<String> warnings = new ArrayList<>(versionNotes().warnings());
-    warnings.addAll(remarks.warnings());
+  public List<Remedy> warnings(Plan plan) {
+    List<Remedy> warnings = new ArrayList<>(versionNotes().warnings());
+    remarks.warnings().stream().map(Remedy::of).forEach(warnings::add);
     remarks.addressWarning().ifPresent(warnings::add);
-    warnings.addAll(ReplacedSettings.warnings(world.host(), facts, config));
+    ReplacedSettings.warnings(world.host(), facts, config).stream()
+        .map(Remedy::of)
+        .forEach(warnings::add);
     VolatileRoot.of(world.host())
         .filter(root -> root.refusal(facts).isEmpty())
-        .map(VolatileRoot::warning)
+        .map(root -> Remedy.of(root.warning()))
         .ifPresent(warnings::add);
     warnings.addAll(plan.warnings());
     return warnings;

@@ -4,6 +4,7 @@ import io.github.etcdbootstrap.core.model.EtcdVersion;
 import io.github.etcdbootstrap.core.model.NodeConfig;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.Refusal;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.member.facts.Facts;
 import io.github.etcdbootstrap.member.facts.LastWriter;
 import java.util.Optional;
@@ -35,7 +36,7 @@ final class VersionRule {
             .map(LastWriter::version)
             .or(() -> facts.file(Layout.CURRENT).target().flatMap(EtcdVersion::read))
             .filter(description -> description.compareTo(wanted) > 0);
-    Optional<String> confirmation = confirmation(facts, config);
+    Optional<Remedy> confirmation = confirmation(facts, config);
     if (newer.isEmpty() || confirmation.isEmpty()) {
       return Optional.empty();
     }
@@ -48,19 +49,19 @@ final class VersionRule {
         Refusal.stands(
             description + ", but cluster.yml " + wants + wanted,
             written.map(LastWriter::evidence).stream().toList(),
-            "set `version: \"%s\"` under etcd: in cluster.yml, then run again"
-                .formatted(newer.get()),
-            "or, to go back to %s, %s".formatted(wanted, confirmation.get())));
+            Remedy.of(
+                "set `version: \"%s\"` under etcd: in cluster.yml, then run again", newer.get()),
+            Remedy.of("or, to go back to %s, %s", wanted, confirmation.get())));
   }
 
   /** Returns how to confirm that the older version is wanted; empty if that is already clear. */
-  private static Optional<String> confirmation(Facts facts, NodeConfig config) {
+  private static Optional<Remedy> confirmation(Facts facts, NodeConfig config) {
     if (!config.spec().versionNamed()) {
-      return Optional.of("write that version there");
+      return Optional.of(Remedy.of("write that version there"));
     } else if (isTakenOver(facts)) {
-      return Optional.of("run once with the newer version first");
+      return Optional.of(Remedy.of("run once with the newer version first"));
     }
-    return Optional.of("run etcd-bootstrap yourself, without --unattended")
+    return Optional.of(Remedy.of("run %s yourself, without --unattended", Remedy.PROGRAM))
         .filter(any -> facts.options().unattended());
   }
 

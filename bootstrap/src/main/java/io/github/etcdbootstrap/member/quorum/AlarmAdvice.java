@@ -6,6 +6,7 @@ import io.github.etcdbootstrap.core.port.Cluster.ListedMember;
 import io.github.etcdbootstrap.core.port.Cluster.MemberStatus;
 import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.port.RefusedChange;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.member.facts.Alarm;
 import java.util.List;
@@ -24,8 +25,8 @@ public final class AlarmAdvice {
   public static final String DISARM = "etcdctl alarm disarm";
 
   /** The remedy of a rule, which does not know who reads it. A plan gets the steps in its place. */
-  public static final String SEE_STEPS =
-      "do what `etcd-bootstrap status` prints for this alarm, then run again";
+  public static final Remedy SEE_STEPS =
+      Remedy.of("do what `%s` prints for this alarm, then run again", Remedy.program("status"));
 
   private AlarmAdvice() {}
 
@@ -104,11 +105,11 @@ public final class AlarmAdvice {
    * @param where names the host, as in "on pi2"
    * @param meanwhile the step to take while that etcd is stopped
    */
-  public static List<String> replaceDamaged(String where, String meanwhile) {
+  public static List<Remedy> replaceDamaged(String where, String meanwhile) {
     return List.of(
-        where + ": rc-service etcd stop",
-        "there move the folder `member` in the data folder aside",
-        meanwhile,
-        where + ": run etcd-bootstrap, which replaces the member from its peers");
+        Remedy.of(where + ": rc-service etcd stop"),
+        Remedy.of("there move the folder `member` in the data folder aside"),
+        Remedy.of(meanwhile),
+        Remedy.of("%s: run %s, which replaces the member from its peers", where, Remedy.PROGRAM));
   }
 }

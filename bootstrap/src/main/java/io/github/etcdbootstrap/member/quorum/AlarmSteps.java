@@ -5,8 +5,7 @@ import io.github.etcdbootstrap.core.model.EtcdUpgrade;
 import io.github.etcdbootstrap.core.model.EtcdVersion;
 import io.github.etcdbootstrap.core.model.NodeConfig;
 import io.github.etcdbootstrap.core.port.Cluster.MemberStatus;
-import io.github.etcdbootstrap.core.port.OwnersCommands;
-import io.github.etcdbootstrap.core.port.ReaderRemedy;
+import io.github.etcdbootstrap.core.port.Remedies;
 import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.member.facts.Alarm;
 import java.util.ArrayList;
@@ -21,10 +20,7 @@ import java.util.function.UnaryOperator;
  * @param newest returns the newest known release of the same minor version
  */
 public record AlarmSteps(
-    List<MemberStatus> statuses,
-    NodeConfig config,
-    OwnersCommands commands,
-    UnaryOperator<EtcdVersion> newest) {
+    List<MemberStatus> statuses, NodeConfig config, UnaryOperator<EtcdVersion> newest) {
   /** The time that etcdctl gets: its default of 5 s is too short for slow cards. */
   private static final String ETCDCTL = "etcdctl --command-timeout=10m ";
 
@@ -50,16 +46,16 @@ public record AlarmSteps(
     if (alarms.isEmpty()) {
       return List.of();
     }
-    List<CharSequence> steps = new ArrayList<>(versionChange());
+    List<Remedy> steps = new ArrayList<>(versionChange());
     // Several full databases need the steps only once.
     alarms.stream().map(this::wayOut).distinct().forEach(steps::addAll);
-    return steps.stream().map(Remedy::of).toList();
+    return steps;
   }
 
   /**
    * Another minor version is refused during an alarm, so the change stays within the running one.
    */
-  private List<String> versionChange() {
+  private List<Remedy> versionChange() {
     List<EtcdVersion> running =
         statuses.stream()
             .flatMap(status -> EtcdVersion.read(status.version()).stream())
@@ -67,22 +63,25 @@ public record AlarmSteps(
             .toList();
     Optional<EtcdVersion> unsafe = running.stream().filter(this::isUnsafe).findFirst();
     if (unsafe.isPresent()) {
-      String upgrade =
-          "first upgrade etcd, since the next steps can damage a member with %s; %s"
-              .formatted(unsafe.get(), changeTo(newest.apply(unsafe.get())));
-      return canRestart() ? List.of(upgrade) : List.of(upgrade, RESTART_BY_HAND);
+      Remedy upgrade =
+          Remedy.of(
+              "first upgrade etcd, since the next steps can damage a member with %s; %s",
+              unsafe.get(), changeTo(newest.apply(unsafe.get())));
+      return canRestart() ? List.of(upgrade) : List.of(upgrade, Remedy.of(RESTART_BY_HAND));
     }
     boolean wantsOtherMinor =
         !running.isEmpty() && running.stream().noneMatch(config.spec().version()::isOfSameMinor);
     if (wantsOtherMinor) {
       return List.of(
-          "first go back to the version that runs; " + changeTo(running.get(running.size() - 1)));
+          Remedy.of(
+              "first go back to the version that runs; %s",
+              changeTo(running.get(running.size() - 1))));
     }
     return List.of();
   }
 
-  private String changeTo(EtcdVersion version) {
-    return commands.of(ReaderRemedy.upgradeEtcd(EtcdUpgrade.to(version)));
+  private Remedy changeTo(EtcdVersion version) {
+    return Remedies.upgradeEtcd(EtcdUpgrade.to(version));
   }
 
   private boolean isUnsafe(EtcdVersion version) {
@@ -110,7 +109,7 @@ public record AlarmSteps(
                 new DatabaseSize(status.dbSize(), status.dbSizeInUse()).isNear(config.quota()));
   }
 
-  private List<CharSequence> wayOut(Alarm alarm) {
+  private List<Remedy> wayOut(Alarm alarm) {
     return switch (alarm.kind()) {
       case AlarmAdvice.NO_SPACE -> makeRoom();
       case "CORRUPT" -> replaceCorrupt(alarm);
@@ -122,24 +121,26 @@ public record AlarmSteps(
     };
   }
 
-  private List<CharSequence> makeRoom() {
+  private List<Remedy> makeRoom() {
     if (hasRoom()) {
       return List.of(
           Remedy.here(
               "there is room now. Once all members run with this cluster.yml: ",
               AlarmAdvice.DISARM));
     }
-    List<CharSequence> steps = new ArrayList<>(List.of(Remedy.here("", COMPACT)));
+    List<Remedy> steps = new ArrayList<>(List.of(Remedy.shell(COMPACT)));
     statuses.stream()
         .filter(status -> !status.version().isEmpty())
         .map(this::defragment)
         .forEach(steps::add);
     if (!canRestart()) {
-      steps.add(Remedy.here("", AlarmAdvice.DISARM));
+      steps.add(Remedy.shell(AlarmAdvice.DISARM));
     }
     steps.add(
-        "if the alarm stays or comes back, delete keys that you do not need and repeat these steps; or "
-            + commands.of(ReaderRemedy.raiseQuota(config.quota())));
+        Remedy.when(
+            "if the alarm stays or comes back, ",
+            "delete keys that you do not need and repeat these steps; or %s",
+            Remedies.raiseQuota(config.quota())));
     return steps;
   }
 
@@ -147,20 +148,19 @@ public record AlarmSteps(
   private Remedy defragment(MemberStatus status) {
     String name = status.member().name();
     if (canRestart()) {
-      return Remedy.on(name, "on " + name + ": ", "etcd-bootstrap defrag");
+      return Remedy.on(name, "defrag");
     }
-    return Remedy.here("", "ETCDCTL_ENDPOINTS=" + status.endpoint() + " " + ETCDCTL + "defrag");
+    return Remedy.shell("ETCDCTL_ENDPOINTS=" + status.endpoint() + " " + ETCDCTL + "defrag");
   }
 
-  private List<CharSequence> replaceCorrupt(Alarm alarm) {
+  private List<Remedy> replaceCorrupt(Alarm alarm) {
     String where = "on the host whose hash differs from the majority's";
     if (alarm.member().isPresent()) {
       where = "on " + AlarmAdvice.name(alarm.member().get(), statuses);
     }
-    List<CharSequence> steps = new ArrayList<>();
+    List<Remedy> steps = new ArrayList<>();
     steps.add(
-        Remedy.here(
-            "",
+        Remedy.shell(
             "etcdctl endpoint hashkv --cluster   # the member whose hash differs is the damaged one"));
     steps.addAll(AlarmAdvice.replaceDamaged(where, AlarmAdvice.DISARM + "   # on another host"));
     return steps;

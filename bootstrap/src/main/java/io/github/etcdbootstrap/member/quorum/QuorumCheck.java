@@ -72,7 +72,8 @@ public record QuorumCheck(
                     "%s (%s) is still catching up, and etcd adds only one member at a time"
                         .formatted(name(m), m.id()),
                     List.of(name(m) + " at " + String.join(", ", m.peerUrls())),
-                    "run etcd-bootstrap there until it has caught up, then here again",
+                    Remedy.of(
+                        "run %s there until it has caught up, then here again", Remedy.PROGRAM),
                     ifGone(m)));
   }
 
@@ -86,14 +87,16 @@ public record QuorumCheck(
                 Refusal.mayPass(
                     "%s never started, and no member can be added until it has"
                         .formatted(describe(m)),
-                    "run etcd-bootstrap there first, then here again",
+                    Remedy.of("run %s there first, then here again", Remedy.PROGRAM),
                     ifGone(m)));
   }
 
   /** Returns the command that removes a member whose host will never come back. */
-  public static String ifGone(ListedMember member) {
-    return "or, if %s is gone for good, type on a healthy member: etcdctl member remove %s"
-        .formatted(name(member), member.id());
+  public static Remedy ifGone(ListedMember member) {
+    return Remedy.when(
+        "or, if %s is gone for good, ".formatted(name(member)),
+        "type on a healthy member: etcdctl member remove %s",
+        member.id());
   }
 
   private Refusal tooFew(Purpose purpose) {
@@ -104,8 +107,9 @@ public record QuorumCheck(
           "this is the only member, and without it there is no cluster",
           Remedy.here(
               "to give up the cluster: ", "rc-service etcd stop; rc-update del etcd default"),
-          Remedy.here(
-              "if the card was made with `bake`, also: ", "rc-update del etcd-bootstrap default"));
+          Remedy.when(
+              "if the card was made with `bake`, ",
+              Remedy.here("also: ", "rc-update del etcd-bootstrap default")));
     } else if (dead.stream().noneMatch(this::wasAsked)) {
       return notAsked(dead, names, purpose);
     } else if (purpose == Purpose.JOIN) {
@@ -113,7 +117,7 @@ public record QuorumCheck(
           "no member can be added while %s %s down: etcd requires that all voters are connected"
               .formatted(names, dead.size() == 1 ? "is" : "are"),
           describe(dead),
-          remedies("run etcd-bootstrap on " + names + " too, then here again"));
+          remedies(Remedy.of("run %s on %s too, then here again", Remedy.PROGRAM, names)));
     }
     String reason =
         purpose != Purpose.REPLACE
@@ -122,7 +126,7 @@ public record QuorumCheck(
     return Refusal.mayPass(
         "%s %s not healthy, %s".formatted(names, dead.size() == 1 ? "is" : "are", reason),
         describe(dead),
-        remedies("fix " + names + " first: run etcd-bootstrap there, then here again"));
+        remedies(Remedy.of("fix %s first: run %s there, then here again", names, Remedy.PROGRAM)));
   }
 
   private boolean wasAsked(ListedMember member) {
@@ -134,10 +138,10 @@ public record QuorumCheck(
     return Refusal.mayPass(
         "it is unknown whether %s: cluster.yml lacks %s".formatted(purpose.condition(), names),
         describe(members),
-        remedies("put %s back into cluster.yml, then run again".formatted(names)));
+        remedies(Remedy.of("put %s back into cluster.yml, then run again", names)));
   }
 
-  private List<String> remedies(String first) {
+  private List<Remedy> remedies(Remedy first) {
     return Stream.of(
             Stream.of(first),
             dead().stream().map(QuorumCheck::ifGone),

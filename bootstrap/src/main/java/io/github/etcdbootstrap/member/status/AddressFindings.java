@@ -2,19 +2,19 @@ package io.github.etcdbootstrap.member.status;
 
 import io.github.etcdbootstrap.core.model.Ipv4Network;
 import io.github.etcdbootstrap.core.model.SharedAddress;
-import io.github.etcdbootstrap.core.port.OwnersCommands;
-import io.github.etcdbootstrap.core.port.ReaderRemedy;
+import io.github.etcdbootstrap.core.port.Remedies;
 import io.github.etcdbootstrap.core.status.Finding;
 import io.github.etcdbootstrap.core.status.Finding.Severity;
 import io.github.etcdbootstrap.core.status.FindingKind;
 import io.github.etcdbootstrap.core.status.Vitals;
 import io.github.etcdbootstrap.core.text.Enumeration;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.member.k3s.AddressHolder;
 import java.util.List;
 import java.util.Optional;
 
 /** Judges the address that K3s' servers share: each can take it, and exactly one has it. */
-record AddressFindings(SharedAddress address, List<KnownPi> pis, OwnersCommands commands) {
+record AddressFindings(SharedAddress address, List<KnownPi> pis) {
   /**
    * @param holder who answers at the address; only a Pi can ask that
    */
@@ -31,14 +31,10 @@ record AddressFindings(SharedAddress address, List<KnownPi> pis, OwnersCommands 
     if (holder.filter(found -> found.name().isEmpty()).isPresent()) {
       findings.add(
           new Finding(
-              FindingKind.ADDRESS,
-              Severity.FAILURE,
-              holder.get().words(),
-              commands.of(ReaderRemedy.UP)));
+              FindingKind.ADDRESS, Severity.FAILURE, holder.get().words(), Remedies.NEEDS_UP));
     } else if (holders.isEmpty() && areAllAsked) {
       String text = new AddressHolder(address, Optional.empty(), false).words();
-      findings.add(
-          new Finding(FindingKind.ADDRESS, Severity.FAILURE, text, commands.of(ReaderRemedy.UP)));
+      findings.add(new Finding(FindingKind.ADDRESS, Severity.FAILURE, text, Remedies.NEEDS_UP));
     } else if (holders.size() > 1) {
       findings.add(
           new Finding(
@@ -46,8 +42,9 @@ record AddressFindings(SharedAddress address, List<KnownPi> pis, OwnersCommands 
               Severity.FAILURE,
               "%s hold K3s' address %s at the same time"
                   .formatted(Enumeration.and(holders), address),
-              "let VRRP (IP protocol 112) through the firewall between them, then: "
-                  + commands.of(ReaderRemedy.UP)));
+              Remedy.of(
+                  "let VRRP (IP protocol 112) through the firewall between them, then: %s",
+                  Remedies.NEEDS_UP)));
     }
     for (KnownPi pi : servers) {
       if (pi.vitals().filter(this::lacksKeepalived).isPresent()) {
@@ -56,7 +53,7 @@ record AddressFindings(SharedAddress address, List<KnownPi> pis, OwnersCommands 
             Severity.WARNING,
             "%s cannot take over K3s' address " + address,
             pi,
-            commands.of(ReaderRemedy.UP));
+            Remedies.NEEDS_UP);
       }
     }
     return findings.all();

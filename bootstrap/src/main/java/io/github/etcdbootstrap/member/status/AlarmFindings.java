@@ -1,22 +1,22 @@
 package io.github.etcdbootstrap.member.status;
 
-import io.github.etcdbootstrap.core.port.OwnersCommands;
 import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.status.Finding;
 import io.github.etcdbootstrap.core.status.Finding.Severity;
 import io.github.etcdbootstrap.core.status.FindingKind;
+import io.github.etcdbootstrap.core.text.Place;
+import io.github.etcdbootstrap.core.text.Reader;
 import io.github.etcdbootstrap.core.text.Remedy;
+import io.github.etcdbootstrap.core.text.RemedyPart.Command;
 import io.github.etcdbootstrap.member.plan.Session;
 import io.github.etcdbootstrap.member.quorum.AlarmAdvice;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Names what stops a cluster whose members all run: an alarm, a second cluster, or etcd's users.
  */
-record AlarmFindings(
-    Session session, MemberStates members, List<KnownPi> pis, OwnersCommands commands) {
+record AlarmFindings(Session session, MemberStates members, List<KnownPi> pis, Reader reader) {
   List<Finding> all() {
     List<Finding> findings = new ArrayList<>();
     members
@@ -27,38 +27,31 @@ record AlarmFindings(
     members
         .forbidden()
         .ifPresent(
-            why -> findings.add(finding(FindingKind.ACCESS, why.cause(), List.of(why.fix()))));
+            why -> findings.add(finding(FindingKind.ACCESS, why.cause(), List.of(why.remedy()))));
     return findings;
   }
 
   private Finding alarm(Refusal alarm) {
-    return finding(
-        FindingKind.ETCD_DOWN, alarm.reason(), session.alarmSteps(members.all(), commands));
+    return finding(FindingKind.ETCD_DOWN, alarm.reason(), session.alarmSteps(members.all()));
   }
 
   private Finding finding(FindingKind kind, String cause, List<Remedy> steps) {
-    Remedy lines =
-        steps.stream()
-            .map(this::withWayToItsPi)
-            .reduce((first, next) -> first.and("\n", next))
-            .orElse(Remedy.of(""));
+    Remedy lines = Remedy.join("\n", steps.stream().map(this::withWayToItsPi).toList());
     return new Finding(kind, Severity.OUTAGE, cause, lines);
   }
 
   /** With two clusters, no Pi is as good as another. */
   private Remedy withWayToItsPi(Remedy step) {
-    Optional<Remedy.HostCommand> command = step.command();
-    if (command.isEmpty() || members.conflict().isPresent()) {
+    if (step.commands().size() != 1 || members.conflict().isPresent()) {
       return step;
     }
-    String line = command.get().line();
-    Optional<String> member = command.get().member();
-    if (member.isEmpty()) {
-      return new Remedy(step.text().replace(line, KnownPi.onAnyMember(pis, line).text()), command);
+    Command command = step.commands().get(0);
+    if (command.isForOwnShell()) {
+      return step.withCommands(any -> KnownPi.onAnyMember(pis, command.line()));
     }
     for (KnownPi pi : pis) {
-      if (!commands.isOnPi() && pi.name().equals(member.get())) {
-        return pi.program("", line.substring(line.indexOf(' ') + 1));
+      if (!reader.isOnPi() && command.place().equals(Place.of(pi.name()))) {
+        return pi.program("", command.line());
       }
     }
     return step;

@@ -2,13 +2,13 @@ package io.github.etcdbootstrap.member.status;
 
 import io.github.etcdbootstrap.core.model.SnapshotSchedule;
 import io.github.etcdbootstrap.core.port.Layout;
-import io.github.etcdbootstrap.core.port.OwnersCommands;
 import io.github.etcdbootstrap.core.status.Finding;
 import io.github.etcdbootstrap.core.status.Finding.Severity;
 import io.github.etcdbootstrap.core.status.FindingKind;
 import io.github.etcdbootstrap.core.status.Overview;
 import io.github.etcdbootstrap.core.status.OverviewScreen;
 import io.github.etcdbootstrap.core.status.Vitals;
+import io.github.etcdbootstrap.core.text.Reader;
 import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.member.facts.SnapshotAge;
 import io.github.etcdbootstrap.member.plan.Session;
@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The age of the backups on the members' Pis. */
-record BackupState(Session session, List<KnownPi> pis, OwnersCommands commands) {
+record BackupState(Session session, List<KnownPi> pis, Reader reader) {
   /** cron takes a backup that is due at the next full hour. */
   private static final Duration TIME_TO_CATCH_UP = Duration.ofMinutes(65);
 
@@ -40,7 +40,7 @@ record BackupState(Session session, List<KnownPi> pis, OwnersCommands commands) 
 
   Overview.Fact fact() {
     List<Vitals> members = KnownPi.vitalsOf(asked()).toList();
-    if (commands.isOnPi() || !schedule().isOn()) {
+    if (reader.isOnPi() || !schedule().isOn()) {
       SnapshotAge own = session.snapshots(members.stream().flatMap(BackupState::damaged).toList());
       return fact(own.words(), own.newest());
     }
@@ -63,7 +63,7 @@ record BackupState(Session session, List<KnownPi> pis, OwnersCommands commands) 
   }
 
   private static Overview.Fact fact(String text, Optional<Instant> time) {
-    return new Overview.Fact("backup", "snapshot", text, time);
+    return new Overview.Fact("backup", "snapshot", Remedy.of(text), time);
   }
 
   /** Returns the scheduled snapshots that the Pi or its last `verify` has found damaged. */

@@ -7,8 +7,7 @@ import io.github.etcdbootstrap.core.model.NodeConfig;
 import io.github.etcdbootstrap.core.pki.K3sCertificate;
 import io.github.etcdbootstrap.core.port.Certificates;
 import io.github.etcdbootstrap.core.port.Layout;
-import io.github.etcdbootstrap.core.port.OwnersCommands;
-import io.github.etcdbootstrap.core.port.ReaderRemedy;
+import io.github.etcdbootstrap.core.port.Remedies;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.seed.SeedCertificates;
 import io.github.etcdbootstrap.core.status.Finding;
@@ -16,6 +15,8 @@ import io.github.etcdbootstrap.core.status.Finding.Severity;
 import io.github.etcdbootstrap.core.status.FindingKind;
 import io.github.etcdbootstrap.core.status.Overview;
 import io.github.etcdbootstrap.core.text.Parse;
+import io.github.etcdbootstrap.core.text.Reader;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.member.plan.Session;
 import java.time.Instant;
@@ -32,7 +33,7 @@ import java.util.stream.Stream;
 /** The certificates in the seed, those on the Pis, and those that the members serve. */
 final class CertificateState {
   private final Session session;
-  private final OwnersCommands commands;
+  private final Reader reader;
   private final Instant now;
   private final List<String> filesInSeed;
   private final Optional<Certificates.End> inSeed;
@@ -40,14 +41,13 @@ final class CertificateState {
   /** The certificate that expires first on each Pi. */
   private final Map<KnownPi, Certificates.End> onPis = new LinkedHashMap<>();
 
-  CertificateState(
-      Session session, List<KnownPi> pis, NetworkAnswers network, OwnersCommands commands) {
+  CertificateState(Session session, List<KnownPi> pis, NetworkAnswers network, Reader reader) {
     this.session = session;
-    this.commands = commands;
+    this.reader = reader;
     this.now = session.world().clock().now();
     NodeConfig config = session.config();
     this.filesInSeed =
-        (commands.isOnPi() ? List.of(config.self()) : config.members())
+        (reader.isOnPi() ? List.of(config.self()) : config.members())
             .stream()
                 .flatMap(member -> filesOf(member).all().stream())
                 .filter(file -> !Seed.isSecret(file))
@@ -98,7 +98,7 @@ final class CertificateState {
     return new Overview.Fact(
         "certificate",
         "certificate",
-        first.map(end -> name(end) + " " + expiry(end)).orElse("unknown"),
+        Remedy.of(first.map(end -> name(end) + " " + expiry(end)).orElse("unknown")),
         first.map(Certificates.End::time));
   }
 
@@ -109,12 +109,11 @@ final class CertificateState {
               FindingKind.UNREAD,
               Severity.UNKNOWN,
               "no certificate in the seed could be read",
-              commands.of(ReaderRemedy.CHECK_CERTIFICATES)));
+              Remedies.CHECK_CERTIFICATES));
     }
     // Certificates that are renewed in the seed reach the Pis only by `up`.
     boolean needsRenewal = isExpiring(inSeed.get()) && filesInSeed.contains(inSeed.get().file());
-    String remedy =
-        commands.of(needsRenewal ? ReaderRemedy.RENEW_CERTIFICATES : ReaderRemedy.ROLL_OUT);
+    Remedy remedy = needsRenewal ? Remedies.RENEW_CERTIFICATES : Remedies.ROLL_OUT;
     Findings findings = new Findings();
     onPis.forEach(
         (pi, end) -> {

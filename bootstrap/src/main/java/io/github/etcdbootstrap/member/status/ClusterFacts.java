@@ -3,14 +3,15 @@ package io.github.etcdbootstrap.member.status;
 import io.github.etcdbootstrap.core.k3s.K3sNode;
 import io.github.etcdbootstrap.core.model.DiskWarning;
 import io.github.etcdbootstrap.core.model.SystemNote;
-import io.github.etcdbootstrap.core.port.OwnersCommands;
-import io.github.etcdbootstrap.core.port.ReaderRemedy;
+import io.github.etcdbootstrap.core.port.Remedies;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.seed.SpareCards;
 import io.github.etcdbootstrap.core.status.Finding;
 import io.github.etcdbootstrap.core.status.FindingKind;
 import io.github.etcdbootstrap.core.status.Overview;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Reader;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.member.facts.SnapshotAge;
 import io.github.etcdbootstrap.member.k3s.VolumeStatus;
 import io.github.etcdbootstrap.member.plan.Session;
@@ -32,7 +33,7 @@ final class ClusterFacts {
   private static final Duration TIME_TO_CATCH_UP = Duration.ofHours(3);
 
   private final List<KnownPi> pis;
-  private final OwnersCommands commands;
+  private final Reader reader;
   private final Instant now;
   private final List<Overview.Fact> facts = new ArrayList<>();
   private final List<Finding> findings = new ArrayList<>();
@@ -46,24 +47,24 @@ final class ClusterFacts {
       Optional<ClusterRecords> records,
       List<KnownPi> pis,
       List<String> spares,
-      OwnersCommands commands) {
+      Reader reader) {
     this.pis = pis;
-    this.commands = commands;
+    this.reader = reader;
     this.now = session.world().clock().now();
     records
         .map(ClusterRecords::volumes)
-        .ifPresentOrElse(this::volumes, () -> add("volumes", UNKNOWN));
+        .ifPresentOrElse(this::volumes, () -> add("volumes", Remedy.of(UNKNOWN)));
     add(
         "alerts",
         session.world().seed().read(Seed.ALERT).isPresent()
-            ? "on"
-            : "not set up: " + commands.of(ReaderRemedy.SET_UP_ALERTS));
-    if (!commands.isOnPi()) {
-      String none =
+            ? Remedy.of("on")
+            : Remedies.SET_UP_ALERTS.after("not set up: "));
+    if (!reader.isOnPi()) {
+      Remedy none =
           SpareCards.areUnknown(session.world().seed())
-              ? "unknown here: copy seed/spare-cards from your other machine"
-              : "none: " + commands.of(ReaderRemedy.needingUp("card --spare"));
-      String cards = spares.isEmpty() ? none : String.join(", ", spares);
+              ? Remedy.of("unknown here: copy seed/spare-cards from your other machine")
+              : Remedies.needingUp("card --spare").after("none: ");
+      Remedy cards = spares.isEmpty() ? none : Remedy.of(String.join(", ", spares));
       facts.add(new Overview.Fact("spareCard", "spare card", cards, Optional.empty()));
     }
     updates(records.map(ClusterRecords::systems).orElse(List.of()));
@@ -78,16 +79,16 @@ final class ClusterFacts {
     return findings;
   }
 
-  private void add(String label, String text) {
+  private void add(String label, Remedy text) {
     add(label, text, Optional.empty());
   }
 
-  private void add(String label, String text, Optional<Instant> time) {
+  private void add(String label, Remedy text, Optional<Instant> time) {
     facts.add(new Overview.Fact(label, label, text, time));
   }
 
   private void wornDisk(DiskWarning disk) {
-    String replace = commands.of(ReaderRemedy.replaceCard(disk.member()));
+    Remedy replace = Remedies.replaceCard(disk.member());
     findings.add(
         new Finding(FindingKind.WORN_CARD, Finding.Severity.WARNING, disk.text(), replace));
   }
@@ -96,21 +97,21 @@ final class ClusterFacts {
     List<Instant> good =
         volumes.rows().stream().flatMap(row -> row.good().stream()).sorted().toList();
     Optional<Instant> oldest = good.stream().findFirst();
-    String text =
-        "%d of %d copied".formatted(good.size(), volumes.rows().size())
-            + oldest.map(time -> ", the oldest " + SnapshotAge.age(time, now)).orElse("");
+    Remedy text =
+        Remedy.of(
+            "%d of %d copied".formatted(good.size(), volumes.rows().size())
+                + oldest.map(time -> ", the oldest " + SnapshotAge.age(time, now)).orElse(""));
     if (volumes.rows().isEmpty()) {
-      text = volumes.isKnown() ? "none" : UNKNOWN;
+      text = Remedy.of(volumes.isKnown() ? "none" : UNKNOWN);
     } else if (volumes.rows().stream().allMatch(row -> row.trouble().equals(VolumeStatus.OFF))) {
-      text = "not copied: " + commands.of(ReaderRemedy.needingUp("up --volume-copies on"));
+      text = Remedies.needingUp("up --volume-copies on").after("not copied: ");
     } else if (good.size() < volumes.rows().size()) {
-      text += "; why: status --verbose";
+      text = text.then("; why: status --verbose");
     }
     add("volumes", text, oldest);
     Finding.Severity severity =
         volumes.isKnown() ? Finding.Severity.WARNING : Finding.Severity.UNKNOWN;
-    String remedy =
-        commands.of(volumes.isKnown() ? ReaderRemedy.needingUp("volume copy") : ReaderRemedy.UP);
+    Remedy remedy = volumes.isKnown() ? Remedies.needingUp("volume copy") : Remedies.NEEDS_UP;
     boolean isCatchingUp = KnownPi.haveJustBooted(pis, TIME_TO_CATCH_UP);
     for (VolumeStatus.Finding problem : volumes.findings()) {
       if (problem.isProblem() && !isOfLeftoverNode(problem, volumes)) {
@@ -120,9 +121,9 @@ final class ClusterFacts {
               problem
                   .stranded()
                   .get()
-                  .problem(pis.stream().flatMap(pi -> pi.member().stream()).toList(), commands);
+                  .problem(pis.stream().flatMap(pi -> pi.member().stream()).toList());
         }
-        Finding found = new Finding(FindingKind.VOLUMES, severity, why.cause(), why.fix());
+        Finding found = new Finding(FindingKind.VOLUMES, severity, why.cause(), why.remedy());
         // A Pi has several volumes and stores. The headline names them, and stays the same.
         found = found.about(Integer.toHexString(found.headline().hashCode()));
         findings.add(
@@ -144,13 +145,13 @@ final class ClusterFacts {
 
   private void updates(List<SystemNote> stored) {
     SystemStates states =
-        new SystemStates(stored, pis, LocalDate.ofInstant(now, ZoneOffset.UTC), commands);
+        new SystemStates(stored, pis, LocalDate.ofInstant(now, ZoneOffset.UTC), reader);
     List<SystemNote> notes = states.current();
     Optional<LocalDate> oldest =
         notes.stream().flatMap(note -> note.updated().stream()).min(Comparator.naturalOrder());
     add(
         "updates",
-        oldest.map("the oldest Alpine is of %s"::formatted).orElse(UNKNOWN),
+        Remedy.of(oldest.map("the oldest Alpine is of %s"::formatted).orElse(UNKNOWN)),
         oldest.map(day -> day.atStartOfDay(ZoneOffset.UTC).toInstant()));
     findings.addAll(states.findings());
   }

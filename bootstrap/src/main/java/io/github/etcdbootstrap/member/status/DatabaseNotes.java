@@ -4,12 +4,12 @@ import io.github.etcdbootstrap.core.message.MembersTable;
 import io.github.etcdbootstrap.core.model.DatabaseSize;
 import io.github.etcdbootstrap.core.model.EtcdVersion;
 import io.github.etcdbootstrap.core.port.Cluster.MemberStatus;
-import io.github.etcdbootstrap.core.port.OwnersCommands;
-import io.github.etcdbootstrap.core.port.ReaderRemedy;
+import io.github.etcdbootstrap.core.port.Remedies;
 import io.github.etcdbootstrap.core.release.PinnedReleases;
 import io.github.etcdbootstrap.core.status.Finding;
 import io.github.etcdbootstrap.core.status.FindingKind;
 import io.github.etcdbootstrap.core.status.VersionsInUse;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.member.facts.Alarm;
 import io.github.etcdbootstrap.member.plan.Session;
 import java.util.ArrayList;
@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** The findings about etcd's version and the size of its databases. */
-record DatabaseNotes(Session session, List<KnownPi> pis, OwnersCommands commands) {
+record DatabaseNotes(Session session, List<KnownPi> pis) {
   List<Finding> all() {
     List<MemberStatus> members = pis.stream().flatMap(pi -> pi.status().stream()).toList();
     if (!Alarm.of(members).isEmpty()) {
@@ -32,8 +32,7 @@ record DatabaseNotes(Session session, List<KnownPi> pis, OwnersCommands commands
             versions,
             members.size(),
             PinnedReleases.load()::newestOf,
-            session.world().clock().now(),
-            commands)
+            session.world().clock().now())
         .ifPresent(notes::add);
     String shrinkable =
         members.stream()
@@ -45,7 +44,7 @@ record DatabaseNotes(Session session, List<KnownPi> pis, OwnersCommands commands
       notes.add(
           Finding.note(
               "the database of %s is mostly free space".formatted(shrinkable),
-              commands.of(ReaderRemedy.DEFRAGMENT)));
+              Remedies.DEFRAGMENT));
     }
     notes.addAll(nearQuota(quota));
     return notes;
@@ -55,13 +54,13 @@ record DatabaseNotes(Session session, List<KnownPi> pis, OwnersCommands commands
     Findings findings = new Findings();
     String text =
         "the database of %s is over 90 % of its quota: writes fail at " + MembersTable.size(quota);
-    String raise = commands.of(ReaderRemedy.raiseQuota(quota));
+    Remedy raise = Remedies.raiseQuota(quota);
     // Above this, the warning would be back soon after a defragmentation.
     long roomy = quota / 10 * 8;
     for (KnownPi pi : pis) {
       Optional<DatabaseSize> size = pi.status().map(DatabaseNotes::size);
       if (size.isPresent() && size.get().isNear(quota)) {
-        CharSequence remedy = size.get().inUse() < roomy ? pi.program("", "defrag") : raise;
+        Remedy remedy = size.get().inUse() < roomy ? pi.program("", "defrag") : raise;
         findings.add(FindingKind.QUOTA, Finding.Severity.WARNING, text, pi, remedy);
       }
     }

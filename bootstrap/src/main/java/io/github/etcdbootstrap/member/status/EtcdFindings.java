@@ -6,14 +6,14 @@ import io.github.etcdbootstrap.core.model.EtcdVersion;
 import io.github.etcdbootstrap.core.model.IpAddress;
 import io.github.etcdbootstrap.core.port.Cluster.MemberStatus;
 import io.github.etcdbootstrap.core.port.Layout;
-import io.github.etcdbootstrap.core.port.OwnersCommands;
-import io.github.etcdbootstrap.core.port.ReaderRemedy;
+import io.github.etcdbootstrap.core.port.Remedies;
 import io.github.etcdbootstrap.core.port.UnlistedMember;
 import io.github.etcdbootstrap.core.status.Finding;
 import io.github.etcdbootstrap.core.status.Finding.Severity;
 import io.github.etcdbootstrap.core.status.FindingKind;
 import io.github.etcdbootstrap.core.status.Vitals;
 import io.github.etcdbootstrap.core.text.Enumeration;
+import io.github.etcdbootstrap.core.text.Reader;
 import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.member.facts.PeerFault;
@@ -30,14 +30,10 @@ import java.util.function.Predicate;
  * @param spares the names of the spare cards
  */
 record EtcdFindings(
-    Session session,
-    MemberStates members,
-    List<KnownPi> pis,
-    List<String> spares,
-    OwnersCommands commands) {
+    Session session, MemberStates members, List<KnownPi> pis, List<String> spares, Reader reader) {
   List<Finding> all() {
     List<Finding> findings =
-        new ArrayList<>(new AlarmFindings(session, members, pis, commands).all());
+        new ArrayList<>(new AlarmFindings(session, members, pis, reader).all());
     boolean isExplained = !findings.isEmpty();
     List<KnownPi> silent =
         where(pi -> pi.hasSilentEtcd() && isVoter(pi) && !(pi.isStray() && members.hasMajority()));
@@ -63,9 +59,7 @@ record EtcdFindings(
       }
     }
     unlisted()
-        .forEach(
-            member ->
-                findings.add(Finding.of(member, commands, session.world().seed().isOnCard())));
+        .forEach(member -> findings.add(Finding.of(member, session.world().seed().isOnCard())));
     absent().ifPresent(findings::add);
     findings.addAll(brokenLinks());
     otherVersion().ifPresent(findings::add);
@@ -80,8 +74,7 @@ record EtcdFindings(
   }
 
   private Finding twoMembers() {
-    return Finding.note(
-        "with two members, etcd stops if either Pi fails", commands.of(ReaderRemedy.ADD_THIRD_PI));
+    return Finding.note("with two members, etcd stops if either Pi fails", Remedies.ADD_THIRD_PI);
   }
 
   /** Returns the members that cluster.yml lacks. One that never started has its own finding. */
@@ -92,10 +85,12 @@ record EtcdFindings(
   }
 
   private Finding unresolvedNames() {
-    String remedy = UnresolvedNames.remedy(commands);
-    if (!commands.isOnPi()) {
-      remedy +=
-          "\nif the Pis can resolve them, this prints the cause: " + commands.of(ReaderRemedy.UP);
+    Remedy remedy = UnresolvedNames.REMEDY;
+    if (!reader.isOnPi()) {
+      remedy =
+          remedy.then(
+              Remedy.of(
+                  "\nif the Pis can resolve them, this prints the cause: %s", Remedies.NEEDS_UP));
     }
     if (members.hasMajority()) {
       return new Finding(
@@ -111,20 +106,25 @@ record EtcdFindings(
         remedy);
   }
 
-  private String withoutLeader() {
-    List<String> steps = new ArrayList<>();
-    if (!commands.isOnPi() && spec().needsNameServer()) {
+  private Remedy withoutLeader() {
+    List<Remedy> steps = new ArrayList<>();
+    if (!reader.isOnPi() && spec().needsNameServer()) {
       steps.add(
-          "if the Pis cannot resolve the names in %s: %s"
-              .formatted(spec().domain().orElseThrow(), UnresolvedNames.remedy(commands)));
+          Remedy.when(
+              "if the Pis cannot resolve the names in %s: "
+                  .formatted(spec().domain().orElseThrow()),
+              "%s",
+              UnresolvedNames.REMEDY));
     }
-    steps.add("check the network between the Pis, and " + PeerFault.OPEN_PORTS);
-    if (!commands.isOnPi()) {
+    steps.add(Remedy.of("check the network between the Pis, and " + PeerFault.OPEN_PORTS));
+    if (!reader.isOnPi()) {
       steps.add(
-          "if their addresses have changed, or cluster.yml lacks a member, this prints the way back: "
-              + commands.of(ReaderRemedy.UP));
+          Remedy.when(
+              "if their addresses have changed, or cluster.yml lacks a member, ",
+              "this prints the way back: %s",
+              Remedies.NEEDS_UP));
     }
-    return String.join("\n", steps);
+    return Remedy.join("\n", steps);
   }
 
   private List<KnownPi> where(Predicate<KnownPi> which) {
@@ -147,7 +147,7 @@ record EtcdFindings(
   /** Returns true if a majority works by the Pis' own account, but does not answer this machine. */
   private boolean isOnlyUnreachable() {
     int working = where(pi -> isVoter(pi) && (pi.hasLeader() || saysItWorks(pi))).size();
-    return !commands.isOnPi()
+    return !reader.isOnPi()
         && !members.hasMajority()
         && members.conflict().isEmpty()
         && members.quorum().isReachedBy(working);
@@ -160,8 +160,8 @@ record EtcdFindings(
         Severity.UNKNOWN,
         "etcd has a leader, but does not answer this machine on %s: %s"
             .formatted(Enumeration.and(KnownPi.names(silent)), why),
-        "let this machine reach port 2379 of the Pis; if it does: "
-            + commands.of(ReaderRemedy.REPAIR_ALL));
+        Remedy.of(
+            "let this machine reach port 2379 of the Pis; if it does: %s", Remedies.REPAIR_ALL));
   }
 
   private Finding silence(List<KnownPi> silent, SilentMembers count) {
@@ -171,20 +171,20 @@ record EtcdFindings(
           FindingKind.ETCD_DOWN,
           Severity.OUTAGE,
           "the cluster has not formed yet: it waits for " + names,
-          "set up %s, unless you have: %s".formatted(names, commands.of(ReaderRemedy.SET_UP_PIS)));
+          Remedy.of("set up %s, unless you have: %s", names, Remedies.SET_UP_PIS));
     }
     // A Pi without a majority may be the one that is cut off, so `status` prints its connections.
-    boolean isCutOff = commands.isOnPi() && !members.hasMajority();
+    boolean isCutOff = reader.isOnPi() && !members.hasMajority();
     List<KnownPi> broken =
         silent.stream()
             .filter(pi -> !pi.isUnlisted())
             .filter(pi -> !isCutOff || pi.reading().isOn())
             .toList();
-    CharSequence remedy = broken.isEmpty() ? "" : repair(broken);
+    Remedy remedy = broken.isEmpty() ? Remedy.NONE : repair(broken);
     List<String> unlisted = KnownPi.names(silent.stream().filter(KnownPi::isUnlisted).toList());
     if (!unlisted.isEmpty() && !count.hasMajority()) {
       String first = UnlistedMember.switchOn(unlisted);
-      remedy = broken.isEmpty() ? first : Remedy.of(remedy).between(first + "\n", "");
+      remedy = broken.isEmpty() ? Remedy.of(first) : remedy.after(first + "\n");
     }
     String cause = causeOfSilence(silent, count);
     String state = cause + ". " + count.consequence();
@@ -218,23 +218,24 @@ record EtcdFindings(
                 status ->
                     status.isAt(session.config().self().address())
                         && status.contact() == MemberStatus.Contact.NO_LEADER);
-    return commands.isOnPi()
+    return reader.isOnPi()
         && runsHere
         && members.all().stream().noneMatch(status -> status.member().published());
   }
 
   /** Returns what brings these members back. A repair alone does so only if their Pis work. */
-  private CharSequence repair(List<KnownPi> broken) {
-    String repair = commands.of(ReaderRemedy.repair(KnownPi.names(broken)));
+  private Remedy repair(List<KnownPi> broken) {
+    Remedy repair = Remedies.repair(KnownPi.names(broken));
     for (KnownPi pi : broken) {
-      if (!pi.failedDisks(commands).isEmpty()) {
-        return "once the disk of %s works: %s".formatted(pi.name(), repair);
+      if (!pi.failedDisks().isEmpty()) {
+        return Remedy.of("once the disk of %s works: %s", pi.name(), repair);
       } else if (hangs(pi)) {
         return pi.waitThenVerify()
-            .and("\n", pi.shell("if it still does not answer then: ", "rc-service etcd restart"));
+            .then("\n")
+            .then(pi.shell("if it still does not answer then: ", "rc-service etcd restart"));
       } else if (pi.hasSilentEtcd() && saysItWorks(pi)) {
-        return "let this machine reach port 2379 of %s; if it does: %s"
-            .formatted(pi.name(), repair);
+        return Remedy.of(
+            "let this machine reach port 2379 of %s; if it does: %s", pi.name(), repair);
       }
     }
     List<KnownPi> unseen = broken.stream().filter(KnownPi::isOff).toList();
@@ -243,30 +244,33 @@ record EtcdFindings(
     if (off == 0) {
       return unseen.isEmpty() ? repair : waitThenRepair(unseen, repair);
     }
-    String newCards = off == 1 ? "a new card" : "new cards";
-    if (commands.usesUp()) {
+    Remedy newCards = Remedy.of(off == 1 ? "a new card" : "new cards");
+    if (reader.usesUp()) {
       String card = "card " + (off == 1 ? names.get(0) : "NAME");
-      newCards += " (%s)".formatted(commands.of(ReaderRemedy.needingUp(card)));
+      newCards = newCards.then(Remedy.of(" (%s)", Remedies.needingUp(card)));
     }
-    String cards = spares.size() >= off ? Enumeration.and(spares.subList(0, off)) : newCards;
+    Remedy cards =
+        spares.size() >= off ? Remedy.of(Enumeration.and(spares.subList(0, off))) : newCards;
     String check = "check power, cable and whether the address has changed";
     boolean needsRestore = !members.quorum().isReachedBy(members.quorum().size() - off);
-    if (needsRestore && !commands.isOnPi()) {
-      return "%s; then: %s\nonly if too many cards are dead for a quorum, put in %s; then: %s"
-          .formatted(check, repair, cards, commands.of(ReaderRemedy.needingUp("cluster restore")));
+    if (needsRestore && !reader.isOnPi()) {
+      return Remedy.of(
+          "%s; then: %s\nonly if too many cards are dead for a quorum, put in %s; then: %s",
+          check, repair, cards, Remedies.needingUp("cluster restore"));
     }
-    return "%s, or put in %s; then: %s".formatted(check, cards, repair);
+    return Remedy.of("%s, or put in %s; then: %s", check, cards, repair);
   }
 
   /** Returns the advice for silent members whose Pis have only shown that they are on. */
-  private static Remedy waitThenRepair(List<KnownPi> switchedOn, String repair) {
+  private static Remedy waitThenRepair(List<KnownPi> switchedOn, Remedy repair) {
     String subject = switchedOn.size() == 1 ? "its Pi is" : "their Pis are";
     return switchedOn
         .get(0)
         .waitThenVerify()
-        .between(
-            subject + " on, and may be slow or starting: ",
-            "\nunless a firewall blocks TCP port 2379 or 2380, this repairs etcd: " + repair);
+        .after(subject + " on, and may be slow or starting: ")
+        .then(
+            Remedy.of(
+                "\nunless a firewall blocks TCP port 2379 or 2380, this repairs etcd: %s", repair));
   }
 
   /** Returns true if the Pi of a silent member has shown on the network that it is on. */
@@ -293,7 +297,7 @@ record EtcdFindings(
 
   private Optional<Finding> ofMember(KnownPi pi) {
     MemberStatus status = pi.status().orElseThrow();
-    Remedy repair = Remedy.of(repair(List.of(pi)));
+    Remedy repair = repair(List.of(pi));
     if (pi.isStray()) {
       return Optional.of(
           new Finding(
@@ -317,7 +321,7 @@ record EtcdFindings(
               : "check that it reaches port 2380 of the other Pis, then: ";
       FindingKind kind = pi.hasLeader() ? FindingKind.MEMBER : FindingKind.ETCD_DOWN;
       return Optional.of(
-          new Finding(kind, Severity.FAILURE, text, repair.between(first, "")).about(pi.name()));
+          new Finding(kind, Severity.FAILURE, text, repair.after(first)).about(pi.name()));
     } else if (hasOtherName(pi)) {
       String text =
           "etcd still knows %s as %s".formatted(pi.name(), SafeText.text(status.member().name()));
@@ -353,13 +357,13 @@ record EtcdFindings(
                 spec().members().size() - absent.size(),
                 spec().members().size());
     String name = absent.size() == 1 ? absent.get(0).name() : "NAME";
-    ReaderRemedy remove =
-        ReaderRemedy.of("host remove " + name, "delete its line from cluster.yml on the stick");
+    Remedy remove =
+        Remedies.withUpOr(
+            "host remove " + name, Remedy.of("delete its line from cluster.yml on the stick"));
     Remedy ways =
-        Remedy.of(repair(absent))
+        repair(absent)
             .then(
-                "\nor, to do without %s: %s"
-                    .formatted(absent.size() == 1 ? "it" : "one", commands.of(remove)));
+                Remedy.of("\nor, to do without %s: %s", absent.size() == 1 ? "it" : "one", remove));
     return Optional.of(
         asCause(new Finding(FindingKind.ETCD_DOWN, Severity.FAILURE, text, ways), absent));
   }
@@ -412,11 +416,7 @@ record EtcdFindings(
         "etcd on %s is not the %s that cluster.yml names"
             .formatted(Enumeration.and(names), spec().version());
     return Optional.of(
-        new Finding(
-                FindingKind.ETCD_VERSION,
-                Severity.WARNING,
-                text,
-                commands.of(ReaderRemedy.repair(names)))
+        new Finding(FindingKind.ETCD_VERSION, Severity.WARNING, text, Remedies.repair(names))
             .about(names));
   }
 }

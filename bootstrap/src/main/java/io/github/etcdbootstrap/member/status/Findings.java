@@ -4,6 +4,7 @@ import io.github.etcdbootstrap.core.status.Finding;
 import io.github.etcdbootstrap.core.status.Finding.Severity;
 import io.github.etcdbootstrap.core.status.FindingKind;
 import io.github.etcdbootstrap.core.text.Enumeration;
+import io.github.etcdbootstrap.core.text.Remedy;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.regex.Matcher;
  * Collects findings, and makes one of those that differ only in the Pi, so that they fit a screen.
  */
 final class Findings {
+
   /** The names of the Pis for each finding, whose text has `%s` in their place. */
   private final Map<Finding, List<String>> names = new LinkedHashMap<>();
 
@@ -24,7 +26,7 @@ final class Findings {
   /**
    * @param form the cause, whose first `%s` stands for the names of the Pis
    */
-  void add(FindingKind kind, Severity severity, String form, KnownPi pi, CharSequence remedy) {
+  void add(FindingKind kind, Severity severity, String form, KnownPi pi, Remedy remedy) {
     names
         .computeIfAbsent(new Finding(kind, severity, form, remedy), any -> new ArrayList<>())
         .add(pi.name());

@@ -7,8 +7,7 @@ import io.github.etcdbootstrap.core.k3s.UnfinishedUpgrade;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.port.Layout;
-import io.github.etcdbootstrap.core.port.OwnersCommands;
-import io.github.etcdbootstrap.core.port.ReaderRemedy;
+import io.github.etcdbootstrap.core.port.Remedies;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.status.Finding;
 import io.github.etcdbootstrap.core.status.Finding.Severity;
@@ -19,6 +18,7 @@ import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Enumeration;
 import io.github.etcdbootstrap.core.text.Parse;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Reader;
 import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.core.text.Shell;
@@ -40,7 +40,7 @@ record K3sFindings(
     Impact impact,
     FileCheck check,
     Seed seed,
-    OwnersCommands commands) {
+    Reader reader) {
 
   private static final HostPath VOLUME_JOB = Layout.SNAPSHOT_SCRIPT.parent().child("k3s-volumes");
 
@@ -77,7 +77,7 @@ record K3sFindings(
   }
 
   private Finding unfinished(UnfinishedUpgrade upgrade) {
-    String up = commands.of(ReaderRemedy.finishK3sUpgrade(upgrade.version().toString()));
+    Remedy up = Remedies.finishK3sUpgrade(upgrade.version().toString());
     return new Finding(
         FindingKind.K3S_VERSION,
         Severity.WARNING,
@@ -86,7 +86,7 @@ record K3sFindings(
   }
 
   private void judgeState(KnownPi pi, Findings findings) {
-    String up = commands.of(ReaderRemedy.REPAIR_K3S);
+    Remedy up = Remedies.REPAIR_K3S;
     String service = pi.vitals().flatMap(Vitals::k3sService).orElse("k3s");
     Optional<SharedNode> shared = SharedNode.of(pi, pis);
     if (shared.isPresent()) {
@@ -97,7 +97,8 @@ record K3sFindings(
           Severity.FAILURE,
           "no answer from the agent %s",
           pi,
-          "check its power, its cable and whether its address has changed, then: " + up);
+          Remedy.of(
+              "check its power, its cable and whether its address has changed, then: %s", up));
     } else if (pi.keepsExiting(service)) {
       findings.add(exiting(pi, service).causing(impact.ofK3s(pi)));
     } else if (pi.k3s() == KnownPi.K3s.MISSING) {
@@ -109,7 +110,11 @@ record K3sFindings(
           up);
     } else if (pi.k3s() == KnownPi.K3s.NO_NETWORK) {
       findings.add(
-          FindingKind.K3S, Severity.FAILURE, NetworkPlugin.MISSING, pi, NetworkPlugin.REMEDY);
+          FindingKind.K3S,
+          Severity.FAILURE,
+          NetworkPlugin.MISSING,
+          pi,
+          Remedy.of(NetworkPlugin.REMEDY));
     } else if (pi.k3s().isDown()) {
       findings.add(FindingKind.K3S, impact.ofK3s(pi), "K3s is down on %s", pi, cure(pi));
     } else if (pi.k3s() == KnownPi.K3s.UNKNOWN) {
@@ -122,7 +127,7 @@ record K3sFindings(
           "K3s has no node on %s"
               + SharedNode.suspected(pi, pis).map(SharedNode::suspicion).orElse(""),
           pi,
-          commands.of(ReaderRemedy.INSTALL_K3S));
+          Remedies.INSTALL_K3S);
     }
   }
 
@@ -137,9 +142,9 @@ record K3sFindings(
     String text =
         "K3s does not stay up on %s: it exits with `leaderelection lost` when etcd answers too slowly, as on a card that stalls"
             .formatted(pi.name());
-    CharSequence remedy =
+    Remedy remedy =
         hasLongerLeases
-            ? "give it a faster card or an SSD: " + commands.of(ReaderRemedy.replaceCard(pi.name()))
+            ? Remedy.of("give it a faster card or an SSD: %s", Remedies.replaceCard(pi.name()))
             : pi.shell("let it wait longer, which also slows failover: ", LONGER_LEASES);
     return new Finding(FindingKind.K3S, Severity.WARNING, text, remedy).about(pi.name());
   }
@@ -152,16 +157,14 @@ record K3sFindings(
    * `up` restarts no K3s that runs, and without `--k3s` it starts only the servers that have a
    * node.
    */
-  private CharSequence cure(KnownPi pi) {
+  private Remedy cure(KnownPi pi) {
     Optional<String> running =
         pi.vitals().filter(vitals -> !vitals.hasStoppedK3s()).flatMap(Vitals::k3sService);
     if (running.isPresent()) {
       String restart = "rc-service %s restart".formatted(running.get());
       return pi.shell("unless it is just starting: ", restart);
     }
-    return pi.isForEtcd() && pi.node().isEmpty()
-        ? commands.of(ReaderRemedy.INSTALL_K3S)
-        : commands.of(ReaderRemedy.REPAIR_K3S);
+    return pi.isForEtcd() && pi.node().isEmpty() ? Remedies.INSTALL_K3S : Remedies.REPAIR_K3S;
   }
 
   private Optional<NodeLimits> limits(KnownPi pi) {
@@ -178,7 +181,9 @@ record K3sFindings(
           Severity.FAILURE,
           "the node of %s takes no pods: it has " + Enumeration.and(limits.pressures()),
           pi,
-          "free what it lacks, and wait five minutes. To see what: kubectl describe node " + node);
+          Remedy.of(
+              "free what it lacks, and wait five minutes. To see what: kubectl describe node "
+                  + node));
     }
     boolean isInUpdate =
         records.systems().stream()
@@ -186,14 +191,18 @@ record K3sFindings(
     String uncordon = "kubectl uncordon " + node;
     if (limits.isCordonedByUp() && !isInUpdate) {
       findings.add(
-          FindingKind.CORDON, Severity.WARNING, "a restart has left %s cordoned", pi, uncordon);
+          FindingKind.CORDON,
+          Severity.WARNING,
+          "a restart has left %s cordoned",
+          pi,
+          Remedy.of(uncordon));
     } else if (limits.isCordoned() && !limits.isCordonedByUp()) {
       findings.add(
           FindingKind.ADVICE,
           Severity.NOTE,
           "you have cordoned %s, so it gets no new pods",
           pi,
-          uncordon);
+          Remedy.of(uncordon));
     }
   }
 
@@ -203,21 +212,24 @@ record K3sFindings(
       return List.of();
     }
     Vitals vitals = pi.vitals().orElseThrow();
-    String up = commands.of(ReaderRemedy.REPAIR_K3S);
+    Remedy up = Remedies.REPAIR_K3S;
     // `up` installs a server again only if its service is gone.
     Remedy remove = pi.shell("", "rc-service k3s stop; rm /etc/init.d/k3s");
     return Stream.of(
-            new VitalsFindings(vitals, commands).blockedK3s(),
+            new VitalsFindings(vitals).blockedK3s(),
             mistakeInOwnersFiles(vitals).stream(),
             warnings(
                 vitals.k3s().missingProgram(),
-                pi.isK3sServer() ? remove.then((commands.isOnPi() ? "\nthen " : " && ") + up) : up),
+                pi.isK3sServer()
+                    ? remove.then(up.after(reader.isOnPi() ? "\nthen " : " && "))
+                    : up),
             warnings(
                 vitals.k3s().missingRoute(),
-                "see that /etc/network/interfaces or DHCP names a gateway, then: "
-                    + commands.of(ReaderRemedy.reboot(pi.name()))),
+                Remedy.of(
+                    "see that /etc/network/interfaces or DHCP names a gateway, then: %s",
+                    Remedies.reboot(pi.name()))),
             vitals.k3s().missingDatastore().findAny().isPresent()
-                ? warnings(vitals.k3s().missingDatastore(), commands.of(ReaderRemedy.SET_UP_K3S))
+                ? warnings(vitals.k3s().missingDatastore(), Remedies.SET_UP_K3S)
                 : wrongSettings(pi))
         .flatMap(some -> some)
         .toList();
@@ -241,7 +253,7 @@ record K3sFindings(
                   FindingKind.K3S_SETTINGS,
                   Severity.WARNING,
                   "K3s cannot read its settings on %s: %s".formatted(vitals.host(), why.cause()),
-                  why.fix().between("in that file on " + vitals.host() + ", ", ""))
+                  why.remedy().after("in that file on " + vitals.host() + ", "))
               .about(vitals.host()));
     }
   }
@@ -251,27 +263,25 @@ record K3sFindings(
       return check.k3sSettings(pi, pis).stream();
     } catch (BadInput e) {
       return e.problems().stream()
-          .map(why -> new Finding(FindingKind.UNREAD, Severity.UNKNOWN, why.cause(), why.fix()));
+          .map(why -> new Finding(FindingKind.UNREAD, Severity.UNKNOWN, why.cause(), why.remedy()));
     }
   }
 
-  private static Stream<Finding> warnings(Stream<String> problems, CharSequence remedy) {
+  private static Stream<Finding> warnings(Stream<String> problems, Remedy remedy) {
     return problems.map(text -> new Finding(FindingKind.MACHINE, Severity.WARNING, text, remedy));
   }
 
   /** Finds what K3s starts without, but should have. */
   private void judgeFiles(KnownPi pi, Vitals vitals, Findings findings) {
     PiFiles files = new PiFiles(vitals);
-    warnings(vitals.k3s().unmetNeeds(), commands.of(ReaderRemedy.MEET_K3S_NEEDS))
-        .limit(1)
-        .forEach(findings::add);
+    warnings(vitals.k3s().unmetNeeds(), Remedies.MEET_K3S_NEEDS).limit(1).forEach(findings::add);
     if (pi.node().isPresent() && VolumeStatus.areCopied(seed) && !files.isProgram(VOLUME_JOB)) {
       findings.add(
           FindingKind.FILES,
           Severity.WARNING,
           "the nightly copy of volumes is not set up on %s",
           pi,
-          commands.of(ReaderRemedy.UP));
+          Remedies.NEEDS_UP);
     }
   }
 }

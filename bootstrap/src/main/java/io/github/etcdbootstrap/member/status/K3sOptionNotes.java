@@ -5,10 +5,11 @@ import io.github.etcdbootstrap.core.k3s.K3sNode;
 import io.github.etcdbootstrap.core.k3s.K3sOption;
 import io.github.etcdbootstrap.core.k3s.OwnEtcdOptions;
 import io.github.etcdbootstrap.core.model.SharedAddress;
-import io.github.etcdbootstrap.core.port.OwnersCommands;
 import io.github.etcdbootstrap.core.status.Finding;
 import io.github.etcdbootstrap.core.status.Vitals;
 import io.github.etcdbootstrap.core.text.Enumeration;
+import io.github.etcdbootstrap.core.text.Reader;
+import io.github.etcdbootstrap.core.text.Remedy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +18,7 @@ import java.util.Optional;
  * Notes K3s' servers whose options differ or have no effect, and settings that K3s has not read
  * yet.
  */
-record K3sOptionNotes(List<KnownPi> pis, List<K3sNode> nodes, OwnersCommands commands) {
+record K3sOptionNotes(List<KnownPi> pis, List<K3sNode> nodes, Reader reader) {
   /**
    * Returns the notes.
    *
@@ -26,11 +27,11 @@ record K3sOptionNotes(List<KnownPi> pis, List<K3sNode> nodes, OwnersCommands com
   List<Finding> all(Optional<SharedAddress> address) {
     List<Finding> notes = new ArrayList<>();
     DifferingOptions.of(nodes, address, this::inServices)
-        .map(found -> Finding.note(found.difference(commands), commands.of(found.remedy())))
+        .map(found -> Finding.note(found.difference(reader), found.remedy()))
         .ifPresent(notes::add);
     List<String> listed = nodes.stream().flatMap(node -> node.options().stream()).toList();
     OwnEtcdOptions.among(K3sOption.parse(listed))
-        .ifPresent(idle -> notes.add(Finding.note(idle.cause(), idle.fix())));
+        .ifPresent(idle -> notes.add(Finding.note(idle.cause(), idle.remedy())));
     pis.forEach(pi -> pi.vitals().flatMap(vitals -> unread(pi, vitals)).ifPresent(notes::add));
     return notes;
   }
@@ -51,6 +52,6 @@ record K3sOptionNotes(List<KnownPi> pis, List<K3sNode> nodes, OwnersCommands com
     return Optional.of(
         Finding.note(
             "%s changed on %s after K3s had started".formatted(Enumeration.and(files), pi.name()),
-            "to apply that, on one Pi at a time: " + vitals.shell().of(restart)));
+            Remedy.of("to apply that, on one Pi at a time: %s", vitals.shell(restart))));
   }
 }

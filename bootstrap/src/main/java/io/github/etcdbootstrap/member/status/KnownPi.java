@@ -5,22 +5,20 @@ import io.github.etcdbootstrap.core.k3s.K3sVersion;
 import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.port.Cluster.MemberStatus;
 import io.github.etcdbootstrap.core.port.Layout;
-import io.github.etcdbootstrap.core.port.OwnersCommands;
 import io.github.etcdbootstrap.core.status.Finding;
 import io.github.etcdbootstrap.core.status.FindingKind;
 import io.github.etcdbootstrap.core.status.Overview;
 import io.github.etcdbootstrap.core.status.OverviewScreen;
 import io.github.etcdbootstrap.core.status.PiReading;
-import io.github.etcdbootstrap.core.status.PiShell;
 import io.github.etcdbootstrap.core.status.Vitals;
 import io.github.etcdbootstrap.core.status.VitalsFindings;
+import io.github.etcdbootstrap.core.text.Place;
 import io.github.etcdbootstrap.core.text.Remedy;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -116,8 +114,8 @@ record KnownPi(
     return vitals().filter(fact).isPresent();
   }
 
-  List<Finding> failedDisks(OwnersCommands commands) {
-    return vitals().map(own -> new VitalsFindings(own, commands).failedDisks()).orElse(List.of());
+  List<Finding> failedDisks() {
+    return vitals().map(own -> new VitalsFindings(own).failedDisks()).orElse(List.of());
   }
 
   boolean keepsExiting(String service) {
@@ -147,12 +145,12 @@ record KnownPi(
 
   /** Returns words followed by a line for root's shell on this Pi, as the reader has to type it. */
   Remedy shell(String words, String line) {
-    return remedy(words, shell -> shell.of(line));
+    return there(Remedy.shell(line)).after(words);
   }
 
   /** Returns words followed by a command of this program for this Pi. */
   Remedy program(String words, String command) {
-    return remedy(words, shell -> shell.program(command));
+    return there(Remedy.program(command)).after(words);
   }
 
   /** Returns the advice for a Pi that has answered in some way, but not in time. */
@@ -160,11 +158,11 @@ record KnownPi(
     return program("ask again in a minute. If that lasts, this measures its disk: ", "verify");
   }
 
-  private Remedy remedy(String words, Function<PiShell, String> command) {
-    String there = command.apply(PiShell.HERE);
-    String typed =
-        vitals().map(Vitals::shell).map(command).orElse("on %s: %s".formatted(name, there));
-    return new Remedy(words + typed, Optional.of(new Remedy.HostCommand(there, Optional.of(name))));
+  private Remedy there(Remedy command) {
+    if (vitals().isPresent()) {
+      return command.at(vitals().get().place());
+    }
+    return Remedy.of("on %s: %s", name, command.at(Place.of(name)));
   }
 
   boolean isK3sServer() {

@@ -1,7 +1,6 @@
 package io.github.etcdbootstrap.member.status;
 
-import io.github.etcdbootstrap.core.port.OwnersCommands;
-import io.github.etcdbootstrap.core.port.ReaderRemedy;
+import io.github.etcdbootstrap.core.port.Remedies;
 import io.github.etcdbootstrap.core.status.Finding;
 import io.github.etcdbootstrap.core.status.Finding.Severity;
 import io.github.etcdbootstrap.core.status.FindingKind;
@@ -11,13 +10,15 @@ import io.github.etcdbootstrap.core.status.Vitals;
 import io.github.etcdbootstrap.core.status.VitalsFindings;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Reader;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.member.facts.SnapshotAge;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
 /** Judges what each Pi says about itself, and names those that do not tell what the others do. */
-record PiFindings(List<KnownPi> pis, FileCheck check, Instant now, OwnersCommands commands) {
+record PiFindings(List<KnownPi> pis, FileCheck check, Instant now, Reader reader) {
   /** K3s takes a node whose clock is further behind for one that has stopped. */
   private static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(2);
 
@@ -32,7 +33,7 @@ record PiFindings(List<KnownPi> pis, FileCheck check, Instant now, OwnersCommand
         continue;
       }
       Vitals vitals = pi.vitals().get();
-      new VitalsFindings(vitals, commands).warnings().forEach(findings::add);
+      new VitalsFindings(vitals).warnings().forEach(findings::add);
       // etcd and K3s are judged with their state.
       for (String service : vitals.exitingServices()) {
         if (!service.matches("etcd|k3s.*")) {
@@ -47,7 +48,7 @@ record PiFindings(List<KnownPi> pis, FileCheck check, Instant now, OwnersCommand
             Severity.WARNING,
             "Alpine runs from memory on %s, so etcd is gone after the next boot",
             pi,
-            "install Alpine in sys mode (setup-alpine)");
+            Remedy.of("install Alpine in sys mode (setup-alpine)"));
       }
       judgeInstallation(pi, vitals, findings);
       judgeLastVerify(pi, vitals, findings);
@@ -78,7 +79,7 @@ record PiFindings(List<KnownPi> pis, FileCheck check, Instant now, OwnersCommand
           Severity.UNKNOWN,
           "%s could not be asked: " + why.cause(),
           pi,
-          why.fix());
+          why.remedy());
     } else if (pi.reading().isSilent() && !pi.isOff()) {
       findings.add(
           FindingKind.FROM_OUTSIDE,
@@ -90,7 +91,8 @@ record PiFindings(List<KnownPi> pis, FileCheck check, Instant now, OwnersCommand
   }
 
   private void judgeInstallation(KnownPi pi, Vitals vitals, Findings findings) {
-    String repair = commands.of(ReaderRemedy.repair(List.of(pi.name())));
+    // On the laptop all Pis have the same remedy, so their findings can be joined.
+    Remedy repair = Remedies.repair(List.of(pi.name())).forReader(reader);
     List<Finding> refusals =
         vitals
             .etcdRefusals()
@@ -100,7 +102,7 @@ record PiFindings(List<KnownPi> pis, FileCheck check, Instant now, OwnersCommand
     if (pi.isForEtcd() && pi.status().isEmpty()) {
       return;
     } else if (pi.hasSilentEtcd() && !vitals.hasEtcdLeader()) {
-      refusals.forEach(cause -> findings.add(cause.withRemedy("")));
+      refusals.forEach(cause -> findings.add(cause.withRemedy(Remedy.NONE)));
       return;
     }
     try {
@@ -117,7 +119,7 @@ record PiFindings(List<KnownPi> pis, FileCheck check, Instant now, OwnersCommand
           Severity.UNKNOWN,
           "the files on %s cannot be checked: " + why.cause(),
           pi,
-          why.fix());
+          why.remedy());
     }
   }
 
@@ -128,14 +130,14 @@ record PiFindings(List<KnownPi> pis, FileCheck check, Instant now, OwnersCommand
     if (!lines.isEmpty()) {
       String more = lines.size() == 1 ? "" : " (the first of %d problems)".formatted(lines.size());
       boolean differs = lines.get(0).startsWith(LastVerify.DIFFERS);
-      String repair = commands.of(ReaderRemedy.REPAIR_HERE);
+      Remedy repair = Remedies.REPAIR_HERE;
       findings.add(
           differs ? FindingKind.FILES : FindingKind.VERIFY,
           Severity.WARNING,
           "the last `verify` on %s found a problem: " + lines.get(0) + more,
           pi,
           differs
-              ? pi.program(repair + " && ", "verify")
+              ? repair.then(pi.program(" && ", "verify"))
               : pi.program("this says what to do: ", "verify"));
     }
   }
@@ -148,7 +150,7 @@ record PiFindings(List<KnownPi> pis, FileCheck check, Instant now, OwnersCommand
           Severity.UNKNOWN,
           "the snapshots and keys on %s cannot be seen: its user is not root",
           pi,
-          vitals.shell().of("echo permit nopass %1$s >>/etc/doas.d/30-%1$s.conf".formatted(user)));
+          vitals.shell("echo permit nopass %1$s >>/etc/doas.d/30-%1$s.conf".formatted(user)));
     }
   }
 
@@ -184,7 +186,7 @@ record PiFindings(List<KnownPi> pis, FileCheck check, Instant now, OwnersCommand
               isAwaitingNtp(vitals) ? Severity.NOTE : Severity.WARNING,
               "the clock of %s is %s %s"
                   .formatted(vitals.host(), span, offset.isNegative() ? "behind" : "ahead"),
-              vitals.shell().of("date -u -s") + " @$(date +%s)"));
+              vitals.shell("date -u -s").then(" @$(date +%s)")));
     }
   }
 

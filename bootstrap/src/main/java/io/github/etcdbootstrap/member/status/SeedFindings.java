@@ -1,9 +1,8 @@
 package io.github.etcdbootstrap.member.status;
 
 import io.github.etcdbootstrap.core.model.Member;
-import io.github.etcdbootstrap.core.port.OwnersCommands;
-import io.github.etcdbootstrap.core.port.ReaderRemedy;
 import io.github.etcdbootstrap.core.port.Refusal;
+import io.github.etcdbootstrap.core.port.Remedies;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.port.SeedComparison;
 import io.github.etcdbootstrap.core.status.Finding;
@@ -21,8 +20,7 @@ import java.util.stream.Stream;
  * Gives {@link SeedComparison} the answers of `status`, and hides what only follows from a wrong
  * seed.
  */
-record SeedFindings(
-    Session session, MemberStates members, List<KnownPi> pis, OwnersCommands commands) {
+record SeedFindings(Session session, MemberStates members, List<KnownPi> pis) {
   /** A Pi is asked at the address in the seed, and its files are compared with the seed. */
   private static final Set<FindingKind> EFFECTS =
       Set.of(
@@ -34,7 +32,7 @@ record SeedFindings(
           FindingKind.ADDRESS);
 
   private SeedComparison comparison() {
-    return new SeedComparison(session.config().spec(), session.world().seed().place(), commands);
+    return new SeedComparison(session.config().spec(), session.world().seed().place());
   }
 
   /** Returns the only finding if no member accepts this seed, since they have another CA. */
@@ -48,15 +46,15 @@ record SeedFindings(
       return Optional.empty();
     }
     Refusal difference = comparison().ofAuthority(foreign);
-    Remedy ways = difference.joinedRemedies("\n");
+    Remedy ways = Remedy.join("\n", difference.remedies());
     boolean mayBeOutdated = session.world().seed().read(Seed.REVISION).isPresent();
     if (mayBeOutdated) {
       ways =
-          ways.between(
-              "if the CA was rotated since this seed was last used: "
-                  + commands.of(ReaderRemedy.UP)
-                  + "\notherwise ",
-              "");
+          Remedy.when(
+              "if the CA was rotated since this seed was last used: ",
+              "%s\notherwise %s",
+              Remedies.NEEDS_UP,
+              ways);
     }
     return Optional.of(
         new Finding(FindingKind.UNREAD, Severity.UNKNOWN, difference.reason(), ways));
@@ -84,12 +82,12 @@ record SeedFindings(
     if (difference.isEmpty()) {
       return findings;
     }
-    Remedy ways = difference.get().joinedRemedies("\n");
+    Remedy ways = Remedy.join("\n", difference.get().remedies());
     if (session.world().seed().isOnCard()) {
       ways =
           Remedy.of(
-              "check that line in your own cluster.yml, of which this Pi has only a copy; then: "
-                  + commands.of(ReaderRemedy.ROLL_OUT));
+              "check that line in your own cluster.yml, of which this Pi has only a copy; then: %s",
+              Remedies.ROLL_OUT);
     }
     Finding cause =
         new Finding(FindingKind.MEMBER, Severity.WARNING, difference.get().reason(), ways);

@@ -2,10 +2,10 @@ package io.github.etcdbootstrap.member.status;
 
 import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.port.Daemon;
-import io.github.etcdbootstrap.core.port.OwnersCommands;
 import io.github.etcdbootstrap.core.status.Overview;
 import io.github.etcdbootstrap.core.status.PiProbe;
 import io.github.etcdbootstrap.core.status.PiReading;
+import io.github.etcdbootstrap.core.text.Reader;
 import io.github.etcdbootstrap.member.plan.Session;
 import java.time.Duration;
 import java.util.HashMap;
@@ -29,7 +29,7 @@ public final class StatusReader {
   private final Session session;
   private final PiProbe probe;
   private final Supplier<List<String>> spares;
-  private final OwnersCommands commands;
+  private final Reader reader;
   private final WantedFiles files;
 
   /**
@@ -40,12 +40,12 @@ public final class StatusReader {
       PiProbe probe,
       SentFiles sent,
       Supplier<List<String>> spares,
-      OwnersCommands commands) {
+      Reader reader) {
     this.session = session;
     this.probe = probe;
     this.spares = spares;
-    this.commands = commands;
-    this.files = new WantedFiles(session, sent, commands);
+    this.reader = reader;
+    this.files = new WantedFiles(session, sent, reader);
   }
 
   public Session session() {
@@ -56,8 +56,8 @@ public final class StatusReader {
     return probe;
   }
 
-  public OwnersCommands commands() {
-    return commands;
+  public boolean isOnPi() {
+    return reader.isOnPi();
   }
 
   /** Returns the members and agents. */
@@ -99,7 +99,7 @@ public final class StatusReader {
   }
 
   Supplier<NetworkAnswers> askNetwork() {
-    return commands.isOnPi()
+    return reader.isOnPi()
         ? () -> NetworkAnswers.onPi(session)
         : NetworkAnswers.fromOutside(session);
   }
@@ -119,6 +119,6 @@ public final class StatusReader {
   }
 
   public Overview overview(Answers answers) {
-    return new Verdict(session, answers, commands).overview(spares.get(), files);
+    return new Verdict(session, answers, reader).overview(spares.get(), files);
   }
 }

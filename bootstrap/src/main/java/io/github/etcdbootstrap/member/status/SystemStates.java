@@ -1,10 +1,10 @@
 package io.github.etcdbootstrap.member.status;
 
 import io.github.etcdbootstrap.core.model.SystemNote;
-import io.github.etcdbootstrap.core.port.OwnersCommands;
 import io.github.etcdbootstrap.core.status.Finding;
 import io.github.etcdbootstrap.core.status.UpdateReminder;
 import io.github.etcdbootstrap.core.status.Vitals;
+import io.github.etcdbootstrap.core.text.Reader;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
@@ -13,14 +13,13 @@ import java.util.Optional;
  * Corrects the notes about Alpine's updates by what the Pis say now. Only `up` writes the notes, so
  * they miss the owner's own `apk upgrade` and reboots.
  */
-record SystemStates(
-    List<SystemNote> stored, List<KnownPi> pis, LocalDate today, OwnersCommands commands) {
+record SystemStates(List<SystemNote> stored, List<KnownPi> pis, LocalDate today, Reader reader) {
   List<SystemNote> current() {
     return stored.stream().map(this::corrected).toList();
   }
 
   List<Finding> findings() {
-    return new UpdateReminder(current(), today, commands)
+    return new UpdateReminder(current(), today)
         .findings(KnownPi.isUpRunning(pis), this::isReliable);
   }
 
@@ -51,7 +50,7 @@ record SystemStates(
     if (pi.flatMap(KnownPi::vitals).isPresent()) {
       return true;
     }
-    boolean isOtherMember = commands.isOnPi() && pi.filter(KnownPi::isForEtcd).isPresent();
+    boolean isOtherMember = reader.isOnPi() && pi.filter(KnownPi::isForEtcd).isPresent();
     return !isOtherMember && stored.stream().noneMatch(this::wasUpdatedByHand);
   }
 

@@ -4,8 +4,7 @@ import io.github.etcdbootstrap.core.message.SilentMembers;
 import io.github.etcdbootstrap.core.model.CertificateFiles;
 import io.github.etcdbootstrap.core.model.SharedAddress;
 import io.github.etcdbootstrap.core.port.Cluster.MemberStatus;
-import io.github.etcdbootstrap.core.port.OwnersCommands;
-import io.github.etcdbootstrap.core.port.ReaderRemedy;
+import io.github.etcdbootstrap.core.port.Remedies;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.status.Finding;
 import io.github.etcdbootstrap.core.status.Finding.Severity;
@@ -16,6 +15,7 @@ import io.github.etcdbootstrap.core.status.Vitals;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Enumeration;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Reader;
 import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.member.plan.Session;
 import java.time.Instant;
@@ -44,15 +44,15 @@ final class Verdict {
 
   private final Session session;
   private final Answers answers;
-  private final OwnersCommands commands;
+  private final Reader reader;
   private final Instant now;
   private final List<KnownPi> pis;
   private final List<SecondNode> secondNodes;
 
-  Verdict(Session session, Answers answers, OwnersCommands commands) {
+  Verdict(Session session, Answers answers, Reader reader) {
     this.session = session;
     this.answers = answers;
-    this.commands = commands;
+    this.reader = reader;
     this.now = session.world().clock().now();
     PiRows rows =
         PiRows.of(
@@ -68,13 +68,13 @@ final class Verdict {
    * @param spares the names of the spare cards
    */
   Overview overview(List<String> spares, FileCheck files) {
-    BackupState backups = new BackupState(session, pis, commands);
-    ClusterFacts others = new ClusterFacts(session, answers.records(), pis, spares, commands);
-    CertificateState certificates = new CertificateState(session, pis, answers.network(), commands);
+    BackupState backups = new BackupState(session, pis, reader);
+    ClusterFacts others = new ClusterFacts(session, answers.records(), pis, spares, reader);
+    CertificateState certificates = new CertificateState(session, pis, answers.network(), reader);
     List<Overview.Fact> facts = new ArrayList<>(List.of(backups.fact()));
     facts.addAll(others.facts());
     facts.add(certificates.fact());
-    SeedFindings seed = new SeedFindings(session, answers.members(), pis, commands);
+    SeedFindings seed = new SeedFindings(session, answers.members(), pis);
     Optional<Finding> misfit = seed.otherAuthority().or(seed::withoutTls);
     if (misfit.isPresent() || isCutOff()) {
       return new Overview(
@@ -87,13 +87,13 @@ final class Verdict {
         Stream.of(
                 failedDisks(impact),
                 unfinishedJobs(),
-                new EtcdFindings(session, answers.members(), pis, spares, commands).all(),
+                new EtcdFindings(session, answers.members(), pis, spares, reader).all(),
                 k3s(impact, files),
                 certificates.findings(),
-                new PiFindings(pis, files, now, commands).all(),
+                new PiFindings(pis, files, now, reader).all(),
                 backups.findings(),
                 others.findings(),
-                new DatabaseNotes(session, pis, commands).all())
+                new DatabaseNotes(session, pis).all())
             .flatMap(List::stream)
             .map(this::withoutSecondUp)
             .toList();
@@ -108,7 +108,7 @@ final class Verdict {
   private List<Finding> failedDisks(Impact impact) {
     List<Finding> disks = new ArrayList<>();
     for (KnownPi pi : pis) {
-      pi.failedDisks(commands).forEach(disk -> disks.add(disk.causing(impact.ofEtcd(pi))));
+      pi.failedDisks().forEach(disk -> disks.add(disk.causing(impact.ofEtcd(pi))));
     }
     return disks;
   }
@@ -126,13 +126,13 @@ final class Verdict {
                     FindingKind.JOB,
                     explainsOutage ? Severity.OUTAGE : Severity.WARNING,
                     job.text,
-                    commands.of(ReaderRemedy.UP))
+                    Remedies.NEEDS_UP)
                 .about(job.file));
       }
     }
     UnfinishedSetup setup = UnfinishedSetup.in(seed);
     if (!setup.isEmpty()) {
-      findings.add(setup.finding(seed, commands));
+      findings.add(setup.finding(seed));
     }
     return findings;
   }
@@ -145,21 +145,22 @@ final class Verdict {
     ClusterRecords records = answers.records().get();
     List<Finding> findings =
         new ArrayList<>(secondNodes.stream().map(SecondNode::finding).toList());
-    findings.addAll(new K3sFindings(pis, records, impact, files, seed, commands).all());
+    findings.addAll(new K3sFindings(pis, records, impact, files, seed, reader).all());
     findings.addAll(new DeadPiVolumes(pis, records.volumes()).all());
     findings.addAll(new PodFindings(pis, records, now).all());
     try {
       Optional<SharedAddress> shared = Seed.k3sAddress(seed);
-      findings.addAll(new K3sOptionNotes(pis, KnownPi.nodesOf(pis), commands).all(shared));
+      findings.addAll(new K3sOptionNotes(pis, KnownPi.nodesOf(pis), reader).all(shared));
       shared
-          .map(address -> new AddressFindings(address, pis, commands))
+          .map(address -> new AddressFindings(address, pis))
           .ifPresent(address -> findings.addAll(address.all(answers.network().holder())));
     } catch (BadInput e) {
       e.problems()
           .forEach(
               why ->
                   findings.add(
-                      new Finding(FindingKind.UNREAD, Severity.UNKNOWN, why.cause(), why.fix())));
+                      new Finding(
+                          FindingKind.UNREAD, Severity.UNKNOWN, why.cause(), why.remedy())));
     }
     return findings;
   }
@@ -178,14 +179,16 @@ final class Verdict {
   }
 
   private Finding withoutSecondUp(Finding finding) {
-    return KnownPi.isUpRunning(pis) && finding.remedy().text().equals(commands.of(ReaderRemedy.UP))
-        ? finding.withRemedy("wait for the `up` or job that is running")
-        : finding;
+    Remedy steps = finding.remedy().forReader(reader);
+    boolean isAtWork =
+        KnownPi.isUpRunning(pis) && steps.equals(Remedies.NEEDS_UP.forReader(reader));
+    return finding.withRemedy(
+        isAtWork ? Remedy.of("wait for the `up` or job that is running") : steps);
   }
 
   /** On another network, even a machine that refuses the login may be somebody else's. */
   private boolean isCutOff() {
-    return !commands.isOnPi()
+    return !reader.isOnPi()
         && !answers.members().isAnyAnswering()
         && KnownPi.vitalsOf(pis).findAny().isEmpty();
   }
@@ -210,7 +213,7 @@ final class Verdict {
             FindingKind.FROM_OUTSIDE,
             Severity.UNKNOWN,
             "no Pi answers from this machine%s. %s".formatted(reason, ssh.cause()),
-            (pi.reading().isOn() ? ssh.fix() : Remedy.of(power)).between(first, ""));
+            (pi.reading().isOn() ? ssh.remedy() : Remedy.of(power)).after(first));
       }
     }
     String reason =
@@ -236,13 +239,12 @@ final class Verdict {
     String onPis = "disks, services, clocks and snapshots";
     List<KnownPi> real = pis.stream().filter(pi -> !pi.isStray()).toList();
     List<String> notAsked = KnownPi.names(real.stream().filter(KnownPi::wasNotAsked).toList());
-    if (!commands.isOnPi() && notAsked.size() == real.size()) {
+    if (!reader.isOnPi() && notAsked.size() == real.size()) {
       return Optional.of("Not looked at, without ssh: %s.".formatted(onPis));
     }
     List<String> unseen = new ArrayList<>();
     if (!notAsked.isEmpty()) {
-      unseen.add(
-          onPis + " of " + (commands.isOnPi() ? "the other Pis" : Enumeration.and(notAsked)));
+      unseen.add(onPis + " of " + (reader.isOnPi() ? "the other Pis" : Enumeration.and(notAsked)));
     }
     if (KnownPi.vitalsOf(pis).findAny().isPresent()
         && KnownPi.vitalsOf(pis).noneMatch(Vitals::isByRoot)) {

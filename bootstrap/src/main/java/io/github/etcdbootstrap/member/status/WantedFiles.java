@@ -6,14 +6,14 @@ import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.model.NodeConfig;
 import io.github.etcdbootstrap.core.model.NodeFile;
 import io.github.etcdbootstrap.core.port.Layout;
-import io.github.etcdbootstrap.core.port.OwnersCommands;
-import io.github.etcdbootstrap.core.port.ReaderRemedy;
+import io.github.etcdbootstrap.core.port.Remedies;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.program.Program;
 import io.github.etcdbootstrap.core.status.Finding;
 import io.github.etcdbootstrap.core.status.FindingKind;
 import io.github.etcdbootstrap.core.status.Vitals;
 import io.github.etcdbootstrap.core.text.InputProblems;
+import io.github.etcdbootstrap.core.text.Reader;
 import io.github.etcdbootstrap.member.change.KeptCopy;
 import io.github.etcdbootstrap.member.plan.DesiredState;
 import io.github.etcdbootstrap.member.plan.EtcHosts;
@@ -39,13 +39,13 @@ final class WantedFiles implements FileCheck {
 
   private final Session session;
   private final SentFiles sent;
-  private final OwnersCommands commands;
+  private final Reader reader;
   private final Map<Member, DesiredState> states = new ConcurrentHashMap<>();
 
-  WantedFiles(Session session, SentFiles sent, OwnersCommands commands) {
+  WantedFiles(Session session, SentFiles sent, Reader reader) {
     this.session = session;
     this.sent = sent;
-    this.commands = commands;
+    this.reader = reader;
   }
 
   @Override
@@ -72,9 +72,9 @@ final class WantedFiles implements FileCheck {
               FindingKind.FILES,
               Finding.Severity.WARNING,
               "files on %s are missing or differ from the seed: " + differing.get(0) + more,
-              commands.isOnPi() && ofMember.isEmpty()
-                  ? commands.of(ReaderRemedy.SET_UP_K3S)
-                  : commands.of(ReaderRemedy.repair(List.of(pi.name())))));
+              reader.isOnPi() && ofMember.isEmpty()
+                  ? Remedies.SET_UP_K3S
+                  : Remedies.repair(List.of(pi.name())).forReader(reader)));
     }
     // `up` compares these files only by their content.
     for (NodeFile file : added) {
@@ -99,7 +99,7 @@ final class WantedFiles implements FileCheck {
     if (vitals.isEmpty() || new PiFiles(vitals.get()).hasNewerProgram()) {
       return List.of();
     }
-    return new WantedK3sSettings(session.world().seed(), pis, commands)
+    return new WantedK3sSettings(session.world().seed(), pis, reader)
         .of(vitals.get(), pi.member().map(member -> state(member).config()));
   }
 

@@ -9,14 +9,15 @@ import io.github.etcdbootstrap.core.k3s.TokenParts;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.model.NodeConfig;
-import io.github.etcdbootstrap.core.port.OwnersCommands;
-import io.github.etcdbootstrap.core.port.ReaderRemedy;
+import io.github.etcdbootstrap.core.port.Remedies;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.status.Finding;
 import io.github.etcdbootstrap.core.status.Finding.Severity;
 import io.github.etcdbootstrap.core.status.FindingKind;
 import io.github.etcdbootstrap.core.status.K3sVitals;
 import io.github.etcdbootstrap.core.status.Vitals;
+import io.github.etcdbootstrap.core.text.Reader;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.YamlString;
 import io.github.etcdbootstrap.member.k3s.ServerSetup;
 import java.util.ArrayList;
@@ -31,7 +32,7 @@ import java.util.stream.Stream;
  * Compares the settings that this program gives K3s with the tokens and servers that the cluster
  * has.
  */
-record WantedK3sSettings(Seed seed, List<KnownPi> pis, OwnersCommands commands) {
+record WantedK3sSettings(Seed seed, List<KnownPi> pis, Reader reader) {
 
   private static final HostPath AGENT_TOKEN = ServerSettings.MORE.child("agent-token.yaml");
   private static final Pattern SERVER = Pattern.compile("https://(.*):(\\d+)");
@@ -42,25 +43,26 @@ record WantedK3sSettings(Seed seed, List<KnownPi> pis, OwnersCommands commands) 
   List<Finding> of(Vitals vitals, Optional<NodeConfig> config) {
     List<Finding> findings = new ArrayList<>();
     if (config.isPresent() && !hasRightDatastore(vitals, config.get())) {
-      findings.add(differs(vitals, K3sCommandLine.FILE, commands.of(ReaderRemedy.SET_UP_K3S)));
+      findings.add(differs(vitals, K3sCommandLine.FILE, Remedies.SET_UP_K3S));
     }
     if (config.isEmpty() && !canJoin(vitals)) {
-      findings.add(differs(vitals, AgentSettings.FILE, commands.of(ReaderRemedy.UP)));
+      findings.add(differs(vitals, AgentSettings.FILE, Remedies.NEEDS_UP));
     }
     if (!hasRightAgentToken(vitals)) {
       findings.add(
           differs(
               vitals,
               AGENT_TOKEN,
-              "copy it from another server, or put back the token from server/agent-token in K3s' folder"));
+              Remedy.of(
+                  "copy it from another server, or put back the token from server/agent-token in K3s' folder")));
     }
-    if (!commands.isOnPi() && !hasRightRegistries(vitals)) {
-      findings.add(differs(vitals, Registries.FILE, commands.of(ReaderRemedy.UP)));
+    if (!reader.isOnPi() && !hasRightRegistries(vitals)) {
+      findings.add(differs(vitals, Registries.FILE, Remedies.NEEDS_UP));
     }
     return findings;
   }
 
-  private static Finding differs(Vitals vitals, HostPath file, String remedy) {
+  private static Finding differs(Vitals vitals, HostPath file, Remedy remedy) {
     return new Finding(
             FindingKind.K3S_SETTINGS,
             Severity.WARNING,

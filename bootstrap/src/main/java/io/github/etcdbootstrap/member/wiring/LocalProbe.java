@@ -7,8 +7,8 @@ import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.program.Program;
 import io.github.etcdbootstrap.core.status.PiProbe;
 import io.github.etcdbootstrap.core.status.PiReading;
-import io.github.etcdbootstrap.core.status.PiShell;
 import io.github.etcdbootstrap.core.status.Vitals;
+import io.github.etcdbootstrap.core.text.Place;
 import io.github.etcdbootstrap.core.text.SafeText;
 import java.time.Duration;
 import java.util.function.Consumer;
@@ -32,7 +32,7 @@ record LocalProbe(String self) implements PiProbe {
                   CommandInput.NONE,
                   new OutputListener(
                       Vitals.listener(
-                          name, PiShell.HERE, vitals -> receiver.accept(PiReading.of(vitals))),
+                          name, Place.HERE, vitals -> receiver.accept(PiReading.of(vitals))),
                       line -> {}),
                   "sh",
                   "-c",
@@ -41,10 +41,10 @@ record LocalProbe(String self) implements PiProbe {
                   name,
                   isWatching ? Vitals.WATCH : "");
       if (!ended.succeeded()) {
-        receiver.accept(PiReading.failed(PiShell.HERE, SafeText.text(ended.reason())));
+        receiver.accept(PiReading.failed(Place.HERE, SafeText.text(ended.reason())));
       }
     } catch (HostFailure e) {
-      receiver.accept(PiReading.failed(PiShell.HERE, e.problem().cause()));
+      receiver.accept(PiReading.failed(Place.HERE, e.problem().cause()));
     }
   }
 }

@@ -19,9 +19,7 @@ import io.github.etcdbootstrap.core.model.VersionNotes;
 import io.github.etcdbootstrap.core.pki.PemFile;
 import io.github.etcdbootstrap.core.port.Host;
 import io.github.etcdbootstrap.core.port.Layout;
-import io.github.etcdbootstrap.core.port.OwnersCommands;
-import io.github.etcdbootstrap.core.port.Reader;
-import io.github.etcdbootstrap.core.port.ReaderRemedy;
+import io.github.etcdbootstrap.core.port.Remedies;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.program.Program;
 import io.github.etcdbootstrap.core.release.PinnedReleases;
@@ -29,6 +27,7 @@ import io.github.etcdbootstrap.core.seed.SeedCertificates;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.InputProblems;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.SavedText;
 import io.github.etcdbootstrap.core.text.Yaml;
 import io.github.etcdbootstrap.core.text.YamlReader;
@@ -140,11 +139,11 @@ public final class NodeConfigs {
   /**
    * A host's own copy of cluster.yml must not be edited: the next run with the seed overwrites it.
    */
-  private String stepsOf(EtcdUpgrade upgrade) {
+  private Remedy stepsOf(EtcdUpgrade upgrade) {
     if (seed.isOnCard()) {
-      return new OwnersCommands("", Reader.onPi(host, seed)).of(ReaderRemedy.upgradeEtcd(upgrade));
+      return Remedies.upgradeEtcd(upgrade);
     }
-    return upgrade.firstEdit() + " in " + seed.nameOf(ClusterSpec.FILE) + upgrade.rest();
+    return Remedy.of(upgrade.firstEdit() + " in " + seed.nameOf(ClusterSpec.FILE) + upgrade.rest());
   }
 
   /**

@@ -10,6 +10,9 @@ import io.github.etcdbootstrap.core.port.Step;
 import io.github.etcdbootstrap.core.program.Program;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Reader;
+import io.github.etcdbootstrap.core.text.Remedy;
+import io.github.etcdbootstrap.core.text.RemedyPrinter;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.URI;
@@ -20,7 +23,6 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /**
  * Writes what a run prints to the host's log too, starting with its first change, refusal or
@@ -29,7 +31,6 @@ import java.util.stream.Collectors;
  * change: a run that is refused leaves an untouched host untouched.
  */
 public final class RunLog implements Report {
-  private static final String BUG = "error: a bug in etcd-bootstrap: ";
 
   private final Report shown;
   private final Clock clock;
@@ -59,34 +60,30 @@ public final class RunLog implements Report {
       return run.get();
     } catch (RuntimeException e) {
       isWorthLogging |= !(e instanceof BadInput);
-      note(fullMessage(e));
+      note(fullMessage(e, shown.printer()));
       throw e;
     }
-  }
-
-  private static String message(Throwable why) {
-    if (why instanceof BadInput badInput) {
-      return badInput.problems().stream().map(MessageText::of).collect(Collectors.joining("\n"));
-    } else if (why instanceof HostFailure failure) {
-      return MessageText.of(failure.problem());
-    } else if (why instanceof RefusedChange refused) {
-      return MessageText.of(refused.refusal());
-    }
-    return BUG + why;
   }
 
   /**
    * Returns the message for an exception: the cause and what to do, with a stack trace only for
    * bugs.
    */
-  public static String fullMessage(Throwable why) {
-    String message = message(why);
-    if (!message.startsWith(BUG)) {
-      return message;
+  public static String fullMessage(Throwable why, RemedyPrinter shown) {
+    RemedyPrinter printer = shown.byName();
+    if (why instanceof BadInput badInput) {
+      return printer.text(
+          Remedy.join("\n", badInput.problems().stream().map(MessageText::of).toList()));
+    } else if (why instanceof HostFailure failure) {
+      return printer.text(MessageText.of(failure.problem()));
+    } else if (why instanceof RefusedChange refused) {
+      return printer.text(MessageText.of(refused.refusal()));
     }
     StringWriter trace = new StringWriter();
     why.printStackTrace(new PrintWriter(trace));
-    return message + "\n" + MessageText.toDo("report it with these lines:") + "\n" + trace;
+    return "error: a bug in etcd-bootstrap: %s\n%s\n%s"
+        .formatted(
+            why, MessageText.toDo("report it with these lines:"), trace.toString().stripTrailing());
   }
 
   @Override
@@ -104,8 +101,28 @@ public final class RunLog implements Report {
 
   @Override
   public void warning(String what) {
-    note("warning: " + what);
-    shown.warning(what);
+    warning(Remedy.of(what));
+  }
+
+  @Override
+  public void warning(Remedy text) {
+    note("warning: " + shown.printer().byName().text(text));
+    shown.warning(text);
+  }
+
+  @Override
+  public RemedyPrinter printer() {
+    return shown.printer();
+  }
+
+  @Override
+  public void lacksRelease() {
+    shown.lacksRelease();
+  }
+
+  @Override
+  public void readBy(Reader reader) {
+    shown.readBy(reader);
   }
 
   @Override

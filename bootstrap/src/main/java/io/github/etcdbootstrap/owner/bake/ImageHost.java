@@ -13,6 +13,7 @@ import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.seed.OwnersFile;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Remedy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -62,8 +63,9 @@ final class ImageHost extends HostOnDisk {
       } else if (Files.isSameFile(top, Path.of("/")) && !isBeingBuilt(top)) {
         throw new BadInput(
             "--root %s: that is this machine's own root".formatted(folder),
-            "name the folder where the card is mounted; for this machine itself, run:"
-                + " etcd-bootstrap apply");
+            Remedy.of(
+                "name the folder where the card is mounted; for this machine itself, run: %s",
+                Remedy.program("apply")));
       }
       return top;
     } catch (InvalidPathException e) {

@@ -26,6 +26,7 @@ import io.github.etcdbootstrap.core.seed.FilesForUp;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.InputProblems;
+import io.github.etcdbootstrap.core.text.Reader;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.member.change.Change;
 import io.github.etcdbootstrap.member.change.FirstStartChange;
@@ -192,7 +193,11 @@ public record ImageSession(
                 .flatMap(self -> configs.of(self, wrongs));
     FilesForUp.warning(seed).ifPresent(warnings::add);
     configs.leftOut().ifPresent(warnings::add);
-    configs.versionNotes().summary().ifPresent(words -> warnings.add("etcd " + words));
+    configs
+        .versionNotes()
+        .summary()
+        .ifPresent(
+            words -> warnings.add("etcd " + Program.printer(Reader.BAKED_CARD, "").text(words)));
     return config;
   }
 

@@ -4,6 +4,7 @@ import io.github.etcdbootstrap.core.model.IpAddress;
 import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.model.MemberName;
 import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.core.text.SavedText;
 import java.nio.charset.StandardCharsets;
@@ -86,8 +87,9 @@ public record TypedHost(MemberName name, Optional<IpAddress> address, Optional<I
           () ->
               new BadInput(
                   "%s has no address in %s".formatted(name, seed),
-                  "add a free address of your network: etcd-bootstrap card %s=ADDRESS"
-                      .formatted(name)));
+                  Remedy.of(
+                      "add a free address of your network: %s",
+                      Remedy.owners("card " + name + "=ADDRESS"))));
     }
     Member typed = new Member(known.map(Member::name).orElse(name), address.get());
     for (ListedHost other : listed) {
@@ -102,12 +104,14 @@ public record TypedHost(MemberName name, Optional<IpAddress> address, Optional<I
     return typed;
   }
 
-  private static String remedy(Member listed, Member typed) {
+  private static Remedy remedy(Member listed, Member typed) {
     if (listed.name().equals(typed.name())) {
-      return "name that host alone, as `etcd-bootstrap card %s`, or change the file first"
-          .formatted(listed.name());
+      return Remedy.of(
+          "name that host alone, as `%s`, or change the file first",
+          Remedy.owners("card " + listed.name()));
     }
-    return "choose a free address of your network: etcd-bootstrap card %s=ADDRESS"
-        .formatted(typed.name());
+    return Remedy.of(
+        "choose a free address of your network: %s",
+        Remedy.owners("card " + typed.name() + "=ADDRESS"));
   }
 }

@@ -5,6 +5,7 @@ import io.github.etcdbootstrap.core.message.MembersTable;
 import io.github.etcdbootstrap.core.message.Table;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.text.Json;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.TimeFormat;
 import io.github.etcdbootstrap.member.command.SnapshotCommand;
 import io.github.etcdbootstrap.owner.up.etcd.AllSnapshots;
@@ -60,9 +61,7 @@ public record AllSnapshotsListing(AllSnapshots all) implements SnapshotCommand.L
   }
 
   @Override
-  public List<String> warnings() {
-    return all.missing().stream()
-        .map(host -> host.problem().cause() + "; " + host.problem().remedy())
-        .toList();
+  public List<Remedy> warnings() {
+    return all.missing().stream().map(host -> host.problem().inOneLine()).toList();
   }
 }

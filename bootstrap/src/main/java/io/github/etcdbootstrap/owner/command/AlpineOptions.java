@@ -5,6 +5,7 @@ import io.github.etcdbootstrap.core.message.Message;
 import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.owner.card.AlpineMirror;
 import io.github.etcdbootstrap.owner.card.AlpineTarball;
 import io.github.etcdbootstrap.owner.card.BlankCard;
@@ -69,7 +70,7 @@ final class AlpineOptions {
         "%s Alpine %s on %s"
             .formatted(
                 card.isUnfinished() ? "finishing" : "putting", alpine.release(), card.describe());
-    console.tell(Message.Kind.PROGRESS, doing);
+    console.tell(Message.Kind.PROGRESS, Remedy.of(doing));
     BootMedium medium =
         card.write(
             alpine,

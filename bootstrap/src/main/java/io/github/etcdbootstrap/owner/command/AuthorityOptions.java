@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.owner.command;
 
 import io.github.etcdbootstrap.core.model.CertificateFiles;
 import io.github.etcdbootstrap.core.pki.AuthorityFolder;
+import io.github.etcdbootstrap.core.pki.SeedLog;
 import io.github.etcdbootstrap.core.port.Clock;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.text.BadInput;
@@ -11,7 +12,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -55,7 +55,7 @@ final class AuthorityOptions {
   /**
    * @param said receives a line for each thing that was done
    */
-  SeedMaker maker(OwnersFolder seed, Clock clock, Consumer<String> said) {
+  SeedMaker maker(OwnersFolder seed, Clock clock, SeedLog said) {
     return new SeedMaker(seed, folder(seed), passphrase, validity, clock, said);
   }
 

@@ -72,7 +72,7 @@ public final class BakeCommand extends MemberCommand implements Callable<Integer
       throw new BadInput("`bake` needs root, to set the owners of the card's files", withSudo());
     }
     BakeRequest request = new BakeRequest(root, name, seedPlace);
-    try (Console console = new Console(options.colors())) {
+    try (Console console = new Console(options)) {
       ImageSession session = ImageSession.open(request, options.seed, sessions, console);
       String result = session.run();
       ImageWarnings.of(session).forEach(console::warning);

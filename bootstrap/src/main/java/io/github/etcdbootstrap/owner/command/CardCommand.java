@@ -8,6 +8,7 @@ import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.model.MemberName;
 import io.github.etcdbootstrap.core.pki.SshHostKey;
 import io.github.etcdbootstrap.core.port.ExitCode;
+import io.github.etcdbootstrap.core.port.Remedies;
 import io.github.etcdbootstrap.core.seed.CardSettings;
 import io.github.etcdbootstrap.core.seed.ClusterFile;
 import io.github.etcdbootstrap.core.seed.OwnersFile;
@@ -16,6 +17,7 @@ import io.github.etcdbootstrap.core.seed.PreparedCards;
 import io.github.etcdbootstrap.core.seed.SeedKeys;
 import io.github.etcdbootstrap.core.seed.SpareCards;
 import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.owner.card.AssignedNetwork;
 import io.github.etcdbootstrap.owner.card.BootMedium;
@@ -80,7 +82,7 @@ public final class CardCommand extends Subcommand implements Callable<Integer> {
           "no host is named",
           "write it like x-k3s-m-1=192.168.7.11, or --spare for a card that fits any Pi");
     }
-    try (Console console = new Console(options.colors())) {
+    try (Console console = new Console(options)) {
       if (isSpare) {
         prepareSpareCard(console);
       } else {
@@ -133,23 +135,22 @@ public final class CardCommand extends Subcommand implements Callable<Integer> {
             .map(PreparedCards.Card::host)
             .filter(other -> !other.clashesWith(member))
             .findFirst();
-    CardNextStep next =
-        new CardNextStep(member, typed.prefix(), without, words, seed, options.seedArgument());
+    CardNextStep next = new CardNextStep(member, typed.prefix(), without, words, seed);
     console.result(
-        """
-        %s: %s
-        %sRoot can log in with the ssh key of %s.
-        Eject %s, and put the card into its Pi.
-        Connect the network cable, and switch the Pi on.
-        %s
-        """
-            .formatted(
-                member.name(),
-                network,
-                before,
-                logins,
-                medium.place(),
-                next.in(spec, known.isRepairedByUp(member))));
+        Remedy.of(
+            """
+            %s: %s
+            %sRoot can log in with the ssh key of %s.
+            Eject %s, and put the card into its Pi.
+            Connect the network cable, and switch the Pi on.
+            %s
+            """,
+            member.name(),
+            network,
+            before,
+            logins,
+            medium.place(),
+            next.in(spec, known.isRepairedByUp(member))));
   }
 
   private void prepareSpareCard(Console console) {
@@ -177,14 +178,15 @@ public final class CardCommand extends Subcommand implements Callable<Integer> {
     spareCards.add(new SpareCards.Card(name, hostKey.publicKey(), number));
     privateKey(logins).noteIn(seed, name.value()).ifPresent(console::warning);
     console.result(
-        """
-        %s: fits any Pi, and gets its address from your router
-        %sRoot can log in with the ssh key of %s.
-        Eject %s, and keep the card where you find it on a bad day.
-        When the card of a Pi is dead, put this one in, and switch the Pi on. A minute later:
-          etcd-bootstrap up%s
-        """
-            .formatted(name, before, logins, medium.place(), options.seedArgument()));
+        Remedy.of(
+            """
+            %s: fits any Pi, and gets its address from your router
+            %sRoot can log in with the ssh key of %s.
+            Eject %s, and keep the card where you find it on a bad day.
+            When the card of a Pi is dead, put this one in, and switch the Pi on. A minute later:
+              %s
+            """,
+            name, before, logins, medium.place(), Remedies.UP));
   }
 
   /**
@@ -208,7 +210,7 @@ public final class CardCommand extends Subcommand implements Callable<Integer> {
 
   private LoginKeys logins(List<String> earlier, Console console) {
     LoginKeys logins = logins(earlier);
-    logins.leftOut().forEach(left -> console.warning(left.cause() + "; " + left.remedy()));
+    logins.leftOut().forEach(left -> console.warning(left.inOneLine()));
     return logins;
   }
 

@@ -4,8 +4,10 @@ import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.model.IpAddress;
 import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.model.MemberName;
+import io.github.etcdbootstrap.core.port.Remedies;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.seed.PreparedCards;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.owner.up.seed.MembershipHistory;
 import java.util.List;
@@ -23,15 +25,13 @@ import java.util.stream.Stream;
  * @param prefix the prefix length that was typed after the address, if any
  * @param without a host whose card was this one before, and which now has none
  * @param options the options of `card` as they were typed
- * @param seedOption the option that names the seed, or empty for the default
  */
 record CardNextStep(
     Member member,
     Optional<Integer> prefix,
     Optional<Member> without,
     List<String> options,
-    OwnersFolder seed,
-    String seedOption) {
+    OwnersFolder seed) {
   /** The smallest cluster that survives the loss of a member. */
   private static final int ENOUGH = 3;
 
@@ -43,57 +43,55 @@ record CardNextStep(
    * @param spec the cluster of the seed, or empty if there is none yet
    * @param known whether this is a member or an agent of that cluster
    */
-  String in(Optional<ClusterSpec> spec, boolean known) {
+  Remedy in(Optional<ClusterSpec> spec, boolean known) {
     if (spec.isEmpty()) {
       List<Member> prepared =
           new PreparedCards(seed).unused().stream().map(PreparedCards.Card::host).toList();
       return without.isPresent() || prepared.size() < ENOUGH
-          ? "Next, prepare the card of the next Pi:\n  "
-              + card(without.map(this::typed).orElseGet(() -> next(prepared)))
-          : "Next, a minute after the last Pi is switched on:\n  " + upForNewCluster();
+          ? card(without.map(this::typed).orElseGet(() -> next(prepared)))
+              .after("Next, prepare the card of the next Pi:\n  ")
+          : Remedy.of("Next, a minute after the last Pi is switched on:\n  %s", upForNewCluster());
     }
-    String another =
+    Remedy another =
         without
-            .map(host -> "%s needs another card:\n  %s\n".formatted(host.name(), card(typed(host))))
-            .orElse("");
+            .map(
+                host -> Remedy.of("%s needs another card:\n  %s\n", host.name(), card(typed(host))))
+            .orElse(Remedy.NONE);
     // Only a cluster that runs has agents.
     boolean runs =
         !spec.get().members().contains(member)
             || new MembershipHistory(seed.asSeed()).hasRun(List.of());
-    return another + (known ? upForKnown(runs) : upForNew());
+    return another.then(known ? upForKnown(runs) : upForNew());
   }
 
-  private String upForKnown(boolean runs) {
+  private Remedy upForKnown(boolean runs) {
     return runs
-        ? "Next, a minute later:\n  " + up()
-        : "Next, a minute after all Pis in %s are switched on:\n  %s"
-            .formatted(seed.nameOf(ClusterSpec.FILE), upForNewCluster());
+        ? Remedy.of("Next, a minute later:\n  %s", Remedies.UP)
+        : Remedy.of(
+            "Next, a minute after all Pis in %s are switched on:\n  %s",
+            seed.nameOf(ClusterSpec.FILE), upForNewCluster());
   }
 
   /** Returns a command without hosts, since `up` finds those with prepared cards by itself. */
-  private String upForNewCluster() {
-    return up() + " --k3s\nFor etcd without K3s, leave out --k3s.";
+  private Remedy upForNewCluster() {
+    return Remedies.UP.with("--k3s").then("\nFor etcd without K3s, leave out --k3s.");
   }
 
-  private String upForNew() {
-    String login = " root@" + member.address();
-    return """
-    Next, a minute later, for another member of the cluster:
-      %s
-    or for a K3s agent, which only runs pods:
-      %s\
-    """
-        .formatted(up() + login, up() + " --agent" + login);
+  private Remedy upForNew() {
+    String login = "root@" + member.address();
+    return Remedy.of(
+        """
+        Next, a minute later, for another member of the cluster:
+          %s
+        or for a K3s agent, which only runs pods:
+          %s\
+        """,
+        Remedies.UP.with(login), Remedies.UP.with("--agent " + login));
   }
 
-  private String card(String host) {
-    return Stream.concat(options.stream(), Stream.of(host))
-        .map(Shell::quote)
-        .collect(Collectors.joining(" ", "etcd-bootstrap card ", ""));
-  }
-
-  private String up() {
-    return "etcd-bootstrap up" + seedOption;
+  private Remedy card(String host) {
+    Stream<String> words = Stream.concat(options.stream(), Stream.of(host)).map(Shell::quote);
+    return Remedy.owners("card " + words.collect(Collectors.joining(" ")));
   }
 
   /** Returns the next name and address if those of this member end in a number. */

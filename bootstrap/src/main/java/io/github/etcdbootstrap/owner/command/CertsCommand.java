@@ -21,6 +21,7 @@ import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.seed.SeedCertificates;
 import io.github.etcdbootstrap.core.text.Json;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.member.command.MemberCommand;
 import io.github.etcdbootstrap.member.plan.Session;
@@ -38,7 +39,6 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -62,7 +62,7 @@ public final class CertsCommand extends MemberCommand {
               defaultValue = "30d",
               description = "Certificates that expire within this time fail (default: 30d).")
           Duration within) {
-    try (Console console = new Console(options.colors())) {
+    try (Console console = new Console(options)) {
       Optional<String> place = options.seed.or(LiveSessions::ownersSeed);
       CertificateList listing =
           place.isPresent() ? ofSeed(sessions.seed(place), console) : ofHost(console);
@@ -110,11 +110,13 @@ public final class CertsCommand extends MemberCommand {
   int renew(
       @Option(names = "--new-keys", description = "Make new keys too.") boolean newKeys,
       @Mixin AuthorityOptions authority) {
-    try (Console console = new Console(options.colors())) {
+    try (Console console = new Console(options)) {
       OwnersFolder folder = options.ownersSeed();
       new SeedSync(folder).recordCertificates();
       boolean authorityToo =
-          authority.maker(folder, clock, line -> console.result(line + "\n")).renew(newKeys);
+          authority
+              .maker(folder, clock, (kind, line) -> console.result(line + "\n"))
+              .renew(newKeys);
       authority.warnings(folder).forEach(console::warning);
       String restart =
           authorityToo
@@ -123,21 +125,23 @@ public final class CertsCommand extends MemberCommand {
       boolean madeByUp = folder.read(SeedRevision.FILE).isPresent();
       console.result(
           madeByUp
-              ? """
+              ? Remedy.of(
+                  """
 
-              Next, on this machine: etcd-bootstrap up%s%s
-              It installs them on one host at a time, and checks that etcd uses them.
-              %s
-              """
-                  .formatted(options.seedArgument(), authority.caArgument(), restart)
-              : """
+                  Next, on this machine: %s
+                  It installs them on one host at a time, and checks that etcd uses them.
+                  %s
+                  """,
+                  Remedy.owners("up" + authority.caArgument()), restart)
+              : Remedy.of(
+                  """
 
-              Next: run etcd-bootstrap with this seed on one host at a time.
-              It installs them, and checks that etcd uses them.
-              %s
-              If you copy this seed to a stick for that, leave out birth.yml.
-              """
-                  .formatted(restart));
+                  Next: run %s with this seed on one host at a time.
+                  It installs them, and checks that etcd uses them.
+                  %s
+                  If you copy this seed to a stick for that, leave out birth.yml.
+                  """,
+                  Remedy.PROGRAM, restart));
       return ExitCode.OK;
     }
   }
@@ -149,20 +153,21 @@ public final class CertsCommand extends MemberCommand {
             + " while it runs."
       })
   int rotate(@Mixin AuthorityOptions authority) {
-    try (Console console = new Console(options.colors())) {
+    try (Console console = new Console(options)) {
       OwnersFolder folder = options.ownersSeed();
       OwnersFolder keys = authority.folder(folder);
       authority.requireEncryptionToo(keys);
-      authority.maker(folder, clock, line -> console.result(line + "\n")).makeNext();
+      authority.maker(folder, clock, (kind, line) -> console.result(line + "\n")).makeNext();
       authority.exposed(folder, keys).ifPresent(console::warning);
       console.result(
-          """
+          Remedy.of(
+              """
 
-          Next, on this machine: etcd-bootstrap up%s%s
-          It switches the members to the new CA in three steps, while the cluster runs. The old
-          keys give access to the cluster until the last step is done.
-          """
-              .formatted(options.seedArgument(), authority.caArgument()));
+              Next, on this machine: %s
+              It switches the members to the new CA in three steps, while the cluster runs. The old
+              keys give access to the cluster until the last step is done.
+              """,
+              Remedy.owners("up" + authority.caArgument())));
       return ExitCode.OK;
     }
   }
@@ -175,7 +180,7 @@ public final class CertsCommand extends MemberCommand {
   int refused(
       @Parameters(paramLabel = "FOLDER", description = "A copy of the seed with these keys.")
           String folder) {
-    try (Console console = new Console(options.colors())) {
+    try (Console console = new Console(options)) {
       Optional<OwnersCluster> remote = OwnersCluster.of(options, sessions.machine(), clock);
       if (remote.isPresent()) {
         return refusedOverSsh(remote.get(), OwnersFolder.at(folder), console);
@@ -226,14 +231,18 @@ public final class CertsCommand extends MemberCommand {
      * @param isWide true to include who issued each certificate, what it may be used for, and whom
      *     it covers
      */
-    String text(boolean isWide) {
+    Remedy text(boolean isWide) {
       List<String> head = isWide ? HEAD : HEAD.subList(0, HEAD.indexOf("ISSUER"));
-      return Table.of(head, rows.stream().map(row -> cells(row).subList(0, head.size())).toList())
-          + rows.stream()
+      List<Remedy> bad =
+          rows.stream()
               .flatMap(row -> row.problems().stream())
               .distinct()
-              .map(bad -> "bad: " + bad.cause() + "\n" + MessageText.toDo(bad.remedy()) + "\n")
-              .collect(Collectors.joining());
+              .map(why -> MessageText.withRemedy("bad: " + why.cause(), why.remedy()).then("\n"))
+              .toList();
+      return Remedy.join("", bad)
+          .after(
+              Table.of(
+                  head, rows.stream().map(row -> cells(row).subList(0, head.size())).toList()));
     }
 
     private List<String> cells(CertificateList.Row row) {

@@ -5,7 +5,7 @@ import io.github.etcdbootstrap.core.command.WaitOption;
 import io.github.etcdbootstrap.core.conf.TemplateLint;
 import io.github.etcdbootstrap.core.host.LiveHost;
 import io.github.etcdbootstrap.core.model.Member;
-import io.github.etcdbootstrap.core.pki.Issuance;
+import io.github.etcdbootstrap.core.pki.SeedLog;
 import io.github.etcdbootstrap.core.seed.ExposedSecrets;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.seed.PreparedCards;
@@ -25,7 +25,7 @@ import io.github.etcdbootstrap.owner.up.host.Job.LockoutJob;
 import io.github.etcdbootstrap.owner.up.host.Job.RemovalJob;
 import io.github.etcdbootstrap.owner.up.host.Job.ShutdownJob;
 import io.github.etcdbootstrap.owner.up.host.Progress;
-import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
+import io.github.etcdbootstrap.owner.up.host.UnfinishedCommand;
 import io.github.etcdbootstrap.owner.up.seed.AgentList;
 import io.github.etcdbootstrap.owner.up.seed.PreparedHosts;
 import io.github.etcdbootstrap.owner.up.seed.SshLogins;
@@ -95,8 +95,8 @@ public abstract class FleetCommand extends Subcommand implements Callable<Intege
   /** Returns all work that was typed. This may ask a question. */
   abstract UpOptions work();
 
-  /** Returns the command that messages suggest. */
-  abstract SuggestedCommand next();
+  /** Returns what has to be typed again after a failure. */
+  abstract UnfinishedCommand unfinished();
 
   String cluster() {
     return DEFAULT_CLUSTER;
@@ -117,7 +117,8 @@ public abstract class FleetCommand extends Subcommand implements Callable<Intege
   public int runOn(Workstation here) {
     OwnersFolder writable = options.ownersSeed();
     OwnersFolder folder = planAndWait.planOnly ? writable.readOnly() : writable;
-    SeedMaker maker = authority.maker(folder, here.clock(), line -> showDroppedName(line, here));
+    SeedMaker maker =
+        authority.maker(folder, here.clock(), (kind, line) -> showDroppedName(kind, line, here));
     check();
     UpSeed seed =
         new UpSeed(folder, maker, cluster(), etcd.wanted(), line -> here.view().say(line));
@@ -128,7 +129,7 @@ public abstract class FleetCommand extends Subcommand implements Callable<Intege
     if (destinations.isEmpty() && seed.spec().isEmpty()) {
       throw new SeedNotHere(
           "there is no seed in %s, and no host is named".formatted(seed.place()),
-          SeedNotHere.remedy() + SeedNotHere.OR_NEW_CLUSTER);
+          SeedNotHere.OR_NEW_CLUSTER.after(SeedNotHere.remedy()));
     }
     UpOptions work = work();
     // A mistake in a file that a shutdown does not read must not hold it up.
@@ -144,8 +145,8 @@ public abstract class FleetCommand extends Subcommand implements Callable<Intege
   }
 
   /** Shows only the names that a certificate has lost, since clients may still use them. */
-  private static void showDroppedName(String line, Workstation here) {
-    if (Issuance.isDroppedName(line)) {
+  private static void showDroppedName(SeedLog.Kind kind, String line, Workstation here) {
+    if (kind == SeedLog.Kind.DROPPED_NAME) {
       here.view().say(line);
     }
   }
@@ -202,16 +203,16 @@ public abstract class FleetCommand extends Subcommand implements Callable<Intege
   private void showPreparedHosts(PreparedHosts prepared, UpSeed seed, Progress view) {
     AgentList list = new AgentList(seed.folder());
     seed.spec()
-        .map(spec -> prepared.toAdd(spec, host -> list.find(host).isPresent(), next()))
-        .filter(text -> !text.isEmpty())
-        .ifPresent(view::say);
+        .ifPresent(
+            spec -> prepared.toAdd(spec, host -> list.find(host).isPresent()).forEach(view::say));
   }
 
   private int run(UpSeed seed, List<Destination> destinations, UpOptions work, Workstation here) {
     boolean planOnly = planAndWait.planOnly;
     Duration timeout = planOnly ? Duration.ZERO : planAndWait.wait;
     TypedCommand line =
-        new TypedCommand(TypedOptions.commandWithout(hosts(), spec), destinations, timeout, next());
+        new TypedCommand(
+            TypedOptions.commandWithout(hosts(), spec), destinations, timeout, unfinished());
     Progress view = here.view();
     RemoteHosts hosts = here.hosts(seed.folder());
     UpContext all =
@@ -228,7 +229,7 @@ public abstract class FleetCommand extends Subcommand implements Callable<Intege
         new UpRun(
             all,
             new AlpineInstallation(all, erasesCards()),
-            () -> new OverviewScreen(here.status(seed.folder()), options.colors()));
+            () -> new OverviewScreen(here.status(seed.folder()), options.colors(), view.printer()));
     try {
       return planOnly ? run.plan(work) : run.run(work);
     } finally {

@@ -49,7 +49,7 @@ public final class HostCommands {
     if (host.isBlank()) {
       throw new BadInput(
           "no Pi is named to switch off",
-          "name it: etcd-bootstrap " + SystemRequest.of(work, "HOST").command());
+          SystemRequest.of(work, "HOST").asRemedy().after("name it: "));
     }
     return SystemRequest.of(work, host);
   }

@@ -5,7 +5,7 @@ import io.github.etcdbootstrap.core.seed.CardSettings;
 import io.github.etcdbootstrap.core.seed.SeedNotHere;
 import io.github.etcdbootstrap.owner.up.UpOptions;
 import io.github.etcdbootstrap.owner.up.host.Job;
-import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
+import io.github.etcdbootstrap.owner.up.host.UnfinishedCommand;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -54,16 +54,15 @@ public abstract class JobCommand extends FleetCommand {
   }
 
   @Override
-  SuggestedCommand next() {
+  UnfinishedCommand unfinished() {
     boolean isRepeated = job().isRepeated();
-    return new SuggestedCommand(
-        options.seedArgument(),
+    return new UnfinishedCommand(
         isRepeated ? Optional.of(job()) : Optional.empty(),
         TypedOptions.options(
             spec,
             name ->
                 isRepeated && name.equals("--yes")
-                    || SuggestedCommand.SHARED_OPTIONS.contains(name)));
+                    || UnfinishedCommand.SHARED_OPTIONS.contains(name)));
   }
 
   /**

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.owner.command;
 
 import io.github.etcdbootstrap.core.k3s.InstallLine;
 import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
@@ -41,7 +42,7 @@ public final class K3supOptions {
    * @throws BadInput if `up` cannot do all of it
    */
   public static Optional<BadInput> explain(
-      ForeignLine line, boolean isUp, CommandSpec up, Function<List<String>, String> spelling) {
+      ForeignLine line, boolean isUp, CommandSpec up, Function<List<String>, Remedy> spelling) {
     boolean isK3sup = line.words().stream().limit(1).anyMatch(Set.of("install", "join")::contains);
     return line.options().stream()
         .map(option -> option.get(0))
@@ -51,8 +52,9 @@ public final class K3supOptions {
             name ->
                 new BadInput(
                     name + " is an option of k3sup or ssh; here a host is named as USER@ADDRESS",
-                    SshOptions.keyCommand(line).map(add -> add + " && ").orElse("")
-                        + spelling.apply(command(line, up))));
+                    spelling
+                        .apply(command(line, up))
+                        .after(SshOptions.keyCommand(line).map(add -> add + " && ").orElse(""))));
   }
 
   private static List<String> command(ForeignLine line, CommandSpec up) {
@@ -107,6 +109,7 @@ public final class K3supOptions {
 
   private static BadInput notUnderstood(String cause, String option) {
     return new BadInput(
-        cause.formatted(SafeText.text(option)), "leave it out, or see etcd-bootstrap up --help");
+        cause.formatted(SafeText.text(option)),
+        Remedy.program("up --help").after("leave it out, or see "));
   }
 }

@@ -43,7 +43,7 @@ final class LiveWorkstation implements Workstation, AutoCloseable {
   @Override
   public UpView view() {
     if (view.isEmpty()) {
-      view = Optional.of(UpView.on(System.out, clock));
+      view = Optional.of(UpView.on(System.out, clock, options.printer()));
       view.get().logTo(saidBeforeLog::add);
     }
     return view.orElseThrow();

@@ -2,9 +2,11 @@ package io.github.etcdbootstrap.owner.command;
 
 import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.model.HostPath;
+import io.github.etcdbootstrap.core.port.Remedies;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.release.PinnedReleases;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.Shell;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -28,11 +30,13 @@ record NextSteps(
   private static final String STICK = "/media/usb";
   private static final String RUN_ON_EACH =
       "Take the stick from host to host, mount it at the same place, and run:\n";
-  private static final String FOR_RUNNING_CLUSTER =
-      """
-      2. Run etcd-bootstrap with this seed on each host, one after the other.
-         New members join, and the others apply what has changed.
-      """;
+  private static final Remedy FOR_RUNNING_CLUSTER =
+      Remedy.of(
+          """
+          2. Run %s with this seed on each host, one after the other.
+             New members join, and the others apply what has changed.
+          """,
+          Remedy.PROGRAM);
 
   /** Tells whether hosts have run with this seed. */
   enum Started {
@@ -52,31 +56,36 @@ record NextSteps(
     }
   }
 
-  String text() {
+  Remedy text() {
     String key =
         hasKey
             ? "Keep %s, and never copy it to a host.\n"
                 + "   Its key is needed to add members and renew certificates.\n"
             : "The CA's key is not in %s.\n"
                 + "   To add members or renew certificates, name its folder: --ca-dir FOLDER\n";
-    return "\n%s is ready. Next:\n1. ".formatted(seed.place())
-        + key.formatted(authority.place())
-        + (started == Started.YES
+    return Remedy.of(
+        "\n%s is ready. Next:\n1. %s%s%s",
+        seed.place(),
+        key.formatted(authority.place()),
+        started == Started.YES
             ? FOR_RUNNING_CLUSTER
-            : seed.isOnMedium() ? onThisStick() : anywhere())
-        + (started == Started.NO && !spec.versionNamed() ? recommendedEtcd() : "");
+            : seed.isOnMedium() ? Remedy.of(onThisStick()) : anywhere(),
+        started == Started.NO && !spec.versionNamed() ? recommendedEtcd() : Remedy.NONE);
   }
 
   /**
    * Recommends another version of etcd. It is not simply used, because older scripts put the
    * release for the default version next to the seed.
    */
-  private String recommendedEtcd() {
-    return """
-    You named no etcd, so the seed uses %s. To choose a newer one, before any host runs:
-      etcd-bootstrap seed init --seed %s --etcd %s
-    """
-        .formatted(spec.version(), Shell.quote(seed.place()), PinnedReleases.load().recommended());
+  private Remedy recommendedEtcd() {
+    return Remedy.of(
+        "You named no etcd, so the seed uses %s. To choose a newer one, before any host runs:\n  %s\n",
+        spec.version(),
+        Remedy.owners(
+            "seed init --seed "
+                + Shell.quote(seed.place())
+                + " --etcd "
+                + PinnedReleases.load().recommended()));
   }
 
   /**
@@ -93,32 +102,38 @@ record NextSteps(
     return "2. " + put + RUN_ON_EACH + line("java", "-jar", top.child(jar.name()).value());
   }
 
-  private String anywhere() {
-    return (started == Started.MAYBE
-            ? forRunningCluster() + "3. If none has run yet, copy"
-            : "2. Copy")
-        + " the seed and this JAR to one stick, mounted at "
-        + STICK
-        + " here:\n"
-        + line("cp", "-r", seed.place(), jar.value(), STICK + "/")
-        + "   "
-        + RUN_ON_EACH
-        + runFromStick()
-        + "   With ssh to the Pis you need no stick:\n"
-        + line("etcd-bootstrap", "up", "--seed", seed.place());
+  private Remedy anywhere() {
+    return Remedy.of(
+        """
+        %s the seed and this JAR to one stick, mounted at %s here:
+        %s   %s%s   With ssh to the Pis you need no stick:
+        %s\
+        """,
+        started == Started.MAYBE
+            ? forRunningCluster().then("3. If none has run yet, copy")
+            : Remedy.of("2. Copy"),
+        STICK,
+        line("cp", "-r", seed.place(), jar.value(), STICK + "/"),
+        RUN_ON_EACH,
+        runFromStick(),
+        Remedy.of("     %s\n", Remedies.UP.with("--seed " + Shell.quote(seed.place()))));
   }
 
   /**
    * Returns the step for a cluster that may run already. The stick has newer records than the
    * folder that it was made from, so only new files are copied.
    */
-  private String forRunningCluster() {
-    return """
-    2. If hosts have run with this seed: copy only the new files to the stick that
-       they use, and run etcd-bootstrap on each, one after the other:
-         cp %1$s/cluster.yml %1$s/*.pem %2$s
-    """
-        .formatted(Shell.quote(seed.place()), Shell.quote(STICK + "/" + name() + "/"));
+  private Remedy forRunningCluster() {
+    return Remedy.of(
+        """
+        2. If hosts have run with this seed: copy only the new files to the stick that
+           they use, and run %s on each, one after the other:
+             cp %s/cluster.yml %s/*.pem %s
+        """,
+        Remedy.PROGRAM,
+        Shell.quote(seed.place()),
+        Shell.quote(seed.place()),
+        Shell.quote(STICK + "/" + name() + "/"));
   }
 
   private String runFromStick() {

@@ -49,7 +49,7 @@ record OwnersCluster(CommonOptions options, UpSeed seed, ClusterSpec spec, Clock
   <T> T withMembers(BiFunction<HostSurvey, Progress, T> work) {
     List<Destination> members =
         spec.members().stream().map(new SshLogins(seed.folder())::destinationOf).toList();
-    UpView view = UpView.on(System.err, clock);
+    UpView view = UpView.on(System.err, clock, options.printer());
     CallLog log = CommandLog.ofRun(options, seed.folder(), clock, view, List.of());
     try (Ssh ssh = Ssh.forSeed(seed.folder(), log).reportingTo(view::commandStarted)) {
       view.begin(members);

@@ -9,7 +9,9 @@ import io.github.etcdbootstrap.core.model.DatabaseState;
 import io.github.etcdbootstrap.core.port.Clock;
 import io.github.etcdbootstrap.core.port.Host;
 import io.github.etcdbootstrap.core.port.HostFailure;
+import io.github.etcdbootstrap.core.port.Remedies;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.core.text.TimeFormat;
 import io.github.etcdbootstrap.member.command.SnapshotCommand;
@@ -19,7 +21,6 @@ import io.github.etcdbootstrap.owner.up.host.HostSnapshot;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
-import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import io.github.etcdbootstrap.owner.up.restore.RestoreChoice;
 import io.github.etcdbootstrap.owner.up.restore.SnapshotReader;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
@@ -32,22 +33,18 @@ public final class OwnersSnapshots implements SnapshotCommand.OverSsh {
 
   private final OwnersCluster cluster;
   private final UpSeed seed;
-  private final SuggestedCommand next;
   private final Instant now;
 
-  private OwnersSnapshots(OwnersCluster cluster, SuggestedCommand next) {
+  private OwnersSnapshots(OwnersCluster cluster) {
     this.cluster = cluster;
     this.now = cluster.clock().now();
     this.seed = cluster.seed();
-    this.next = next;
   }
 
   /** Returns nothing on a member's host, which has its own snapshots. */
   public static Optional<SnapshotCommand.OverSsh> of(
       CommonOptions options, Host.Identity machine, Clock clock) {
-    SuggestedCommand next = new SuggestedCommand(options.seedArgument());
-    return OwnersCluster.of(options, machine, clock)
-        .map(cluster -> new OwnersSnapshots(cluster, next));
+    return OwnersCluster.of(options, machine, clock).map(cluster -> new OwnersSnapshots(cluster));
   }
 
   @Override
@@ -65,7 +62,7 @@ public final class OwnersSnapshots implements SnapshotCommand.OverSsh {
                 () ->
                     new HostFailure(
                         "no snapshot was saved: no member of etcd is healthy",
-                        "see why: " + next.status()));
+                        Remedies.STATUS.after("see why: ")));
     view.detail(healthy.destination(), "saving a snapshot on this machine");
     return seed.snapshots().create(HostSnapshot.MANUAL, healthy, now);
   }
@@ -108,7 +105,7 @@ public final class OwnersSnapshots implements SnapshotCommand.OverSsh {
   }
 
   private SnapshotReader.Read read(Optional<String> file) {
-    SnapshotReader reader = new SnapshotReader(seed.snapshots(), next, now);
+    SnapshotReader reader = new SnapshotReader(seed.snapshots(), now);
     Optional<SnapshotReader.Read> here = file.flatMap(reader::onThisMachine);
     if (here.isPresent()) {
       return here.get();
@@ -125,7 +122,7 @@ public final class OwnersSnapshots implements SnapshotCommand.OverSsh {
     if (all.newestFirst().isEmpty()) {
       throw new HostFailure(
           "no snapshot was found in %s or on a Pi".formatted(all.localFolder()),
-          "save one: etcd-bootstrap snapshot save" + next.seed());
+          Remedy.owners("snapshot save").after("save one: "));
     }
     return all.newestFirst().get(0).snapshot().file();
   }

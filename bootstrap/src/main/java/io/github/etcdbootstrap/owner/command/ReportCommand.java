@@ -11,6 +11,7 @@ import io.github.etcdbootstrap.core.program.Program;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.seed.SeedNotHere;
 import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.TimeFormat;
 import io.github.etcdbootstrap.owner.files.LogFolder;
 import io.github.etcdbootstrap.owner.seed.SeedMaker;
@@ -83,7 +84,7 @@ public final class ReportCommand extends Subcommand implements Callable<Integer>
                     + lastRun(seed, LogFolder.Kind.FAILED, "failed")
                     + lastRun(seed, LogFolder.Kind.REJECTED, "rejected its input")),
             Folder.Access.OWNER_ALONE);
-    try (Console console = new Console(options.colors())) {
+    try (Console console = new Console(options)) {
       console.result("written: " + file + "\n  Read it, then attach it to your question.\n");
     }
     return ExitCode.OK;
@@ -150,9 +151,11 @@ public final class ReportCommand extends Subcommand implements Callable<Integer>
     if (wanted.isEmpty()) {
       throw new BadInput(
           "there is no seed in " + seed.place() + ", and no host was named",
-          SeedNotHere.remedy() + "; or name the Pis: etcd-bootstrap report root@192.168.7.11");
+          Remedy.of(
+              "%s; or name the Pis: %s",
+              SeedNotHere.remedy(), Remedy.owners("report root@192.168.7.11")));
     }
-    UpView view = UpView.on(System.err, clock);
+    UpView view = UpView.on(System.err, clock, options.printer());
     try (Ssh ssh = Ssh.forSeed(seed, CommandLog.ofStatus(options, seed, clock))) {
       view.begin(wanted);
       return report.of(HostSurvey.of(ssh, wanted, view.isTerminal(), view));

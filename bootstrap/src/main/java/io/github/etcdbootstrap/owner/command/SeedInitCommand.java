@@ -8,7 +8,7 @@ import io.github.etcdbootstrap.core.host.LiveHost;
 import io.github.etcdbootstrap.core.model.CertificateFiles;
 import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.model.Content;
-import io.github.etcdbootstrap.core.pki.Issuance;
+import io.github.etcdbootstrap.core.pki.SeedLog;
 import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.Folder;
 import io.github.etcdbootstrap.core.port.Seed;
@@ -19,6 +19,7 @@ import io.github.etcdbootstrap.core.seed.OwnersFile;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.seed.SeedNotHere;
 import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.core.text.SavedText;
 import io.github.etcdbootstrap.owner.inventory.ImportedHosts;
@@ -29,7 +30,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -89,7 +89,7 @@ public final class SeedInitCommand extends Subcommand implements Callable<Intege
     if (options.seed.isPresent() && dir.isPresent()) {
       throw new BadInput("--seed and --dir both name the folder of the seed", "leave --dir out");
     }
-    try (Console console = new Console(options.colors())) {
+    try (Console console = new Console(options)) {
       make(console);
       return ExitCode.OK;
     }
@@ -104,16 +104,20 @@ public final class SeedInitCommand extends Subcommand implements Callable<Intege
     OwnersFolder keys = authority.folder(folder);
     NextSteps.Started started = NextSteps.Started.of(folder);
     // The certificates of a new seed share one line, so that the whole output fits a screen.
-    Predicate<String> isOnlyCounted =
-        line -> started == NextSteps.Started.NO && !options.verbose && Issuance.isFirstIssue(line);
+    boolean isBrief = started == NextSteps.Started.NO && !options.verbose;
+    List<String> counted = new ArrayList<>();
     List<String> made = new ArrayList<>();
     SeedMaker maker =
         authority.maker(
             folder,
             clock,
-            line -> {
+            (kind, line) -> {
               made.add(line);
-              console.result(isOnlyCounted.test(line) ? "" : line + "\n");
+              if (isBrief && kind == SeedLog.Kind.FIRST_ISSUE) {
+                counted.add(line);
+              } else {
+                console.result(line + "\n");
+              }
             });
     Optional<Content> file =
         Optional.ofNullable(from).map(path -> OwnersFile.at("--from", path).asSaved());
@@ -147,9 +151,8 @@ public final class SeedInitCommand extends Subcommand implements Callable<Intege
     if (from != null) {
       console.result("the members are " + names(spec) + "\n");
     }
-    long counted = made.stream().filter(isOnlyCounted).count();
-    if (counted > 0) {
-      console.result("certificates issued for members and clients: %d\n".formatted(counted));
+    if (!counted.isEmpty()) {
+      console.result("certificates issued for members and clients: %d\n".formatted(counted.size()));
     }
     if (spec.needsNameServer() && !made.isEmpty()) {
       console.note(
@@ -190,13 +193,13 @@ public final class SeedInitCommand extends Subcommand implements Callable<Intege
     }
   }
 
-  private String commandWithoutFile() {
-    List<String> words = new ArrayList<>(List.of("etcd-bootstrap seed init"));
+  private Remedy commandWithoutFile() {
+    List<String> words = new ArrayList<>(List.of("seed init"));
     words.addAll(TypedOptions.options(command, name -> !name.equals("--from")));
     if (cluster.isEmpty()) {
       words.add("--cluster NAME");
     }
-    return String.join(" ", words);
+    return Remedy.owners(String.join(" ", words));
   }
 
   private static String names(ClusterSpec spec) {

@@ -5,7 +5,7 @@ import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.owner.up.UpOptions;
 import io.github.etcdbootstrap.owner.up.host.Job;
-import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
+import io.github.etcdbootstrap.owner.up.host.UnfinishedCommand;
 import io.github.etcdbootstrap.owner.up.k3s.K3sRequest;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import io.github.etcdbootstrap.owner.up.volumes.VolumeSettings.Copies;
@@ -133,7 +133,7 @@ public final class UpCommand extends FleetCommand {
 
   /** Suggests the command of an unfinished job if it can do all that is left, otherwise `up`. */
   @Override
-  SuggestedCommand next() {
+  UnfinishedCommand unfinished() {
     List<Job> jobs = jobs().stream().filter(Job::isRepeated).toList();
     boolean hasQuestion = k3sRequest().isWanted() || jobs.stream().anyMatch(Job::asks);
     Predicate<String> isUnfinished =
@@ -148,7 +148,7 @@ public final class UpCommand extends FleetCommand {
     return jobs.size() == 1
             && hosts().isEmpty()
             && unfinished.size() == ofJob.size() + spelling.size()
-        ? new SuggestedCommand(options.seedArgument(), Optional.of(jobs.get(0)), ofJob)
-        : new SuggestedCommand(options.seedArgument(), Optional.empty(), unfinished);
+        ? new UnfinishedCommand(Optional.of(jobs.get(0)), ofJob)
+        : new UnfinishedCommand(Optional.empty(), unfinished);
   }
 }

@@ -6,6 +6,7 @@ import io.github.etcdbootstrap.core.message.StatusLine;
 import io.github.etcdbootstrap.core.port.Clock;
 import io.github.etcdbootstrap.core.port.Daemon;
 import io.github.etcdbootstrap.core.program.Prompt;
+import io.github.etcdbootstrap.core.text.RemedyPrinter;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.host.Summary;
@@ -31,15 +32,17 @@ public final class UpView extends StatusLine implements Progress {
   private final Summary summary = new Summary();
   private final HostLines hosts;
   private final Prompt prompt;
+  private final RemedyPrinter printer;
   private boolean isDownloading;
   private boolean isOver;
   private volatile boolean wasAnsweredNo;
 
   /** Returns the view on a standard stream of this program. */
-  static UpView on(PrintStream stream, Clock clock) {
+  static UpView on(PrintStream stream, Clock clock, RemedyPrinter printer) {
     PrintStream out = new MessageStream(stream);
     UpView view =
-        new UpView(out, System.console() != null, clock, Prompt.of(out::println, System.in));
+        new UpView(
+            out, System.console() != null, clock, Prompt.of(out::println, System.in), printer);
     if (view.isTerminal()) {
       Daemon.start("screen", () -> view.countSeconds(clock));
     }
@@ -49,10 +52,17 @@ public final class UpView extends StatusLine implements Progress {
   /**
    * Creates a view whose times change only with its lines. It uses the prompt only on a terminal.
    */
-  public UpView(PrintStream out, boolean terminal, Clock clock, Prompt prompt) {
+  public UpView(
+      PrintStream out, boolean terminal, Clock clock, Prompt prompt, RemedyPrinter printer) {
     super(out, terminal);
     this.hosts = new HostLines(clock);
     this.prompt = prompt;
+    this.printer = printer;
+  }
+
+  @Override
+  public RemedyPrinter printer() {
+    return printer;
   }
 
   /** Updates the times until this program ends. */

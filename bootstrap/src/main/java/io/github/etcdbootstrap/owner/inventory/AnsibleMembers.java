@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.owner.inventory;
 
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Enumeration;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.owner.inventory.HostTable.Fields;
 import java.util.LinkedHashMap;
@@ -10,6 +11,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Chooses the members among the hosts of Ansible or k0sctl. A member gets the keys to all of the
@@ -18,7 +20,7 @@ import java.util.stream.Collectors;
  * @param command `seed init` as it was typed, without `--from`
  * @param notes receives a line for each host that is left out
  */
-record AnsibleMembers(String source, String command, Consumer<String> notes) {
+record AnsibleMembers(String source, Remedy command, Consumer<String> notes) {
   private static final String EXAMPLE = "node-1 ansible_host=192.168.7.11";
   private static final int MOST_LISTED = 20;
 
@@ -93,8 +95,9 @@ record AnsibleMembers(String source, String command, Consumer<String> notes) {
         hosts.stream().filter(host -> host.role() != RoleName.AGENT).toList();
     return new BadInput(
         "%s does not show which of its hosts are to be members: %s".formatted(source, listed),
-        "name them, and leave out all others: "
-            + commandFor(possible.isEmpty() ? hosts : possible));
+        Remedy.of(
+            "name them, and leave out all others: %s",
+            commandFor(possible.isEmpty() ? hosts : possible)));
   }
 
   private void requireNamesAndAddresses(List<AnsibleHost> members) {
@@ -103,7 +106,7 @@ record AnsibleMembers(String source, String command, Consumer<String> notes) {
     if (!unlocated.isEmpty()) {
       throw new BadInput(
           "%s has no address for %s".formatted(source, Enumeration.and(unlocated)),
-          "give each its address: " + commandFor(members));
+          commandFor(members).after("give each its address: "));
     } else if (!unnamed.isEmpty()) {
       String logins =
           members.stream()
@@ -112,8 +115,9 @@ record AnsibleMembers(String source, String command, Consumer<String> notes) {
               .collect(Collectors.joining(" "));
       throw new BadInput(
           "%s has no host name for %s".formatted(source, Enumeration.and(unnamed)),
-          "give each its name: %s; or let the Pis tell their names over ssh: etcd-bootstrap up %s"
-              .formatted(commandFor(members), logins));
+          Remedy.of(
+              "give each its name: %s; or let the Pis tell their names over ssh: %s",
+              commandFor(members), Remedy.owners("up " + logins)));
     }
   }
 
@@ -121,11 +125,9 @@ record AnsibleMembers(String source, String command, Consumer<String> notes) {
     return hosts.stream().filter(which).limit(MOST_LISTED).map(AnsibleHost::label).toList();
   }
 
-  private String commandFor(List<AnsibleHost> hosts) {
-    return hosts.stream()
-        .limit(MOST_LISTED)
-        .map(AnsibleHost::option)
-        .collect(Collectors.joining(" ", command + " ", ""));
+  private Remedy commandFor(List<AnsibleHost> hosts) {
+    Stream<String> options = hosts.stream().limit(MOST_LISTED).map(AnsibleHost::option);
+    return command.with(options.collect(Collectors.joining(" ")));
   }
 
   private static Fields fields(AnsibleHost host) {

@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.owner.inventory;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.core.text.SavedText;
 import io.github.etcdbootstrap.owner.inventory.HostTable.Row;
@@ -47,7 +48,7 @@ public final class ImportedHosts {
    * @return empty if it is a `cluster.yml` of this program
    * @throws BadInput naming each line that is not a host, or what else prevents that it is read
    */
-  public static Optional<ImportedHosts> read(String source, Content content, String command) {
+  public static Optional<ImportedHosts> read(String source, Content content, Remedy command) {
     String text = SavedText.of(source, content.bytes());
     if (text.lines().anyMatch(line -> line.startsWith("-----BEGIN "))) {
       throw new BadInput(

@@ -15,6 +15,7 @@ import io.github.etcdbootstrap.core.program.SystemClock;
 import io.github.etcdbootstrap.core.release.ReleaseDownload;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.RemedyPrinter;
 import io.github.etcdbootstrap.member.etcd.JetcdCluster;
 import io.github.etcdbootstrap.member.wiring.RunLog;
 import java.time.Duration;
@@ -236,7 +237,8 @@ public final class Lab {
    */
   private static void inBackground(LabMember member, Runnable work) {
     Thread thread = Daemon.thread(member.member.name().value(), work);
-    thread.setUncaughtExceptionHandler((ended, why) -> member.report.say(RunLog.fullMessage(why)));
+    thread.setUncaughtExceptionHandler(
+        (ended, why) -> member.report.say(RunLog.fullMessage(why, RemedyPrinter.PLAIN)));
     thread.start();
   }
 }

@@ -4,7 +4,10 @@ import io.github.etcdbootstrap.core.port.MessageText;
 import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.port.Report;
 import io.github.etcdbootstrap.core.port.Step;
+import io.github.etcdbootstrap.core.program.Program;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Reader;
+import io.github.etcdbootstrap.core.text.Remedy;
 import java.net.URI;
 import java.util.OptionalLong;
 
@@ -12,6 +15,10 @@ import java.util.OptionalLong;
 record LabReport(String host, LabView view, boolean verbose) implements Report {
   void say(String what) {
     what.lines().forEach(line -> view.say(host + ": " + line));
+  }
+
+  void say(Remedy text) {
+    say(Program.printer(Reader.STICK, "").text(text));
   }
 
   /**
@@ -42,7 +49,7 @@ record LabReport(String host, LabView view, boolean verbose) implements Report {
 
   @Override
   public void sourceFailed(URI source, Problem why) {
-    say(why.cause() + "; " + why.remedy());
+    say(why.inOneLine());
   }
 
   /** Copying a release from the seed takes only a moment, so that is not shown. */

@@ -14,6 +14,7 @@ import io.github.etcdbootstrap.core.pki.IssuingClock;
 import io.github.etcdbootstrap.core.pki.Passphrase;
 import io.github.etcdbootstrap.core.pki.PemFile;
 import io.github.etcdbootstrap.core.pki.Profile;
+import io.github.etcdbootstrap.core.pki.SeedLog;
 import io.github.etcdbootstrap.core.port.Certificates;
 import io.github.etcdbootstrap.core.port.Clock;
 import io.github.etcdbootstrap.core.port.Folder;
@@ -26,6 +27,7 @@ import io.github.etcdbootstrap.core.seed.SeedCertificates;
 import io.github.etcdbootstrap.core.seed.SeedNotHere;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Parse;
+import io.github.etcdbootstrap.core.text.Remedy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -36,7 +38,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -54,7 +55,7 @@ public record SeedMaker(
     Passphrase passphrase,
     Duration length,
     Clock clock,
-    Consumer<String> log,
+    SeedLog log,
     SeedBirth birth) {
   public static final Duration TEN_YEARS = Duration.ofDays(3653);
 
@@ -69,7 +70,7 @@ public record SeedMaker(
       Passphrase passphrase,
       Duration length,
       Clock clock,
-      Consumer<String> log) {
+      SeedLog log) {
     this(folder, authority, passphrase, length, clock, log, new SeedBirth(folder, clock, log));
   }
 
@@ -77,7 +78,7 @@ public record SeedMaker(
    * Returns a maker that prints nothing, uses no passphrase, and issues certificates for ten years.
    */
   public static SeedMaker quiet(OwnersFolder folder, OwnersFolder authority, Clock clock) {
-    return new SeedMaker(folder, authority, Passphrase.NONE, TEN_YEARS, clock, line -> {});
+    return new SeedMaker(folder, authority, Passphrase.NONE, TEN_YEARS, clock, (kind, line) -> {});
   }
 
   /**
@@ -313,7 +314,7 @@ public record SeedMaker(
   }
 
   /** Names the certificates that expire soon. */
-  public List<String> expiring(ClusterSpec spec) {
+  public List<Remedy> expiring(ClusterSpec spec) {
     // Those of a member that is off may be only on its card.
     List<Member> known =
         spec.members().stream()

@@ -1,11 +1,13 @@
 package io.github.etcdbootstrap.owner.up;
 
 import io.github.etcdbootstrap.core.port.HostFailure;
+import io.github.etcdbootstrap.core.port.Remedies;
 import io.github.etcdbootstrap.core.status.Finding;
 import io.github.etcdbootstrap.core.status.OverviewScreen;
 import io.github.etcdbootstrap.core.status.UnfinishedSetup;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Enumeration;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.owner.up.host.FinalMemberStates;
 import io.github.etcdbootstrap.owner.up.host.HostResult;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
@@ -13,8 +15,8 @@ import io.github.etcdbootstrap.owner.up.host.Job;
 import io.github.etcdbootstrap.owner.up.host.K3sNodes;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
-import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import io.github.etcdbootstrap.owner.up.host.Summary;
+import io.github.etcdbootstrap.owner.up.host.UnfinishedCommand;
 import io.github.etcdbootstrap.owner.up.host.UpOutcome;
 import io.github.etcdbootstrap.owner.up.ssh.HostTasks;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
@@ -43,26 +45,26 @@ record ShowSummary(UpContext context, List<Job> jobs, Supplier<OverviewScreen> s
       return fleet;
     }
     Progress view = context.view();
-    SuggestedCommand next =
-        fleet.hasDone(jobs) ? new SuggestedCommand(context.next().seed()) : context.next();
+    UnfinishedCommand next = fleet.hasDone(jobs) ? UnfinishedCommand.NONE : context.unfinished();
     UpOutcome outcome = context.outcome(fleet.survey(), fleet.results());
-    CompletableFuture<List<String>> suggestions =
+    CompletableFuture<List<Remedy>> suggestions =
         HostTasks.start(() -> fleet.failures().isEmpty() ? suggestions(fleet) : List.of());
     if (fleet.hasDone(jobs) && jobs.stream().anyMatch(Job.LockoutJob.class::isInstance)) {
       fleet.hosts().forEach(host -> view.summary().done("locked out the stolen keys", host));
     }
     boolean isUp = view.isTerminal() ? showStatus(fleet, outcome) : logMembers(fleet, outcome);
     view.summary().show(view::say);
-    String restart =
-        "K3s gets this at the next restart (%s):".formatted(next.of(SystemRequest.RESTART_ALL));
-    Summary.list(restart, view.summary().deferred()).ifPresent(view::say);
+    Remedy restart =
+        Remedy.of("K3s gets this at the next restart (%s):", SystemRequest.RESTART_ALL.asRemedy());
+    Summary.list(view.printer().text(restart), view.summary().deferred()).ifPresent(view::say);
     if (!fleet.failures().isEmpty() && (outcome.succeeded() || fleet.hasDone(jobs))) {
       view.say(conclusion(fleet));
     }
     if (!outcome.succeeded()) {
       view.say(outcomeNow(fleet).advice(next, context.cardAdvice()));
     } else if (isUp && fleet.failures().isEmpty()) {
-      Summary.list("Next:", suggestions.join()).ifPresent(view::say);
+      Summary.list("Next:", suggestions.join().stream().map(view.printer()::text).toList())
+          .ifPresent(view::say);
     }
     return fleet;
   }
@@ -145,49 +147,48 @@ record ShowSummary(UpContext context, List<Job> jobs, Supplier<OverviewScreen> s
     if (outcome.succeeded() && fleet.hasLeader()) {
       view.say(members.verdict(context.clock().sinceStart()));
     }
-    members
-        .findings(context.next().remedies(), context.clock().now(), !fleet.healthy().isEmpty())
-        .forEach(view::say);
+    members.findings(context.clock().now(), !fleet.healthy().isEmpty()).forEach(view::say);
     return members.areAllUp();
   }
 
-  private List<String> suggestions(Fleet fleet) {
-    SuggestedCommand next = context.next();
-    List<String> suggestions = new ArrayList<>();
+  private List<Remedy> suggestions(Fleet fleet) {
+
+    List<Remedy> suggestions = new ArrayList<>();
     try {
       suggestions.addAll(suggestionsForK3s(fleet));
     } catch (HostFailure e) {
       // A later run makes them.
     }
     if (context.seed().alert().isEmpty()) {
-      suggestions.add("get a message if a Pi fails: " + next.with("--alert"));
+      suggestions.add(Remedy.of("get a message if a Pi fails: %s", Remedies.UP.with("--alert")));
     }
     if (context.cardAdvice().spares().isEmpty()) {
-      suggestions.add("prepare a spare card:        etcd-bootstrap card --spare" + next.seed());
+      suggestions.add(Remedy.of("prepare a spare card:        %s", Remedy.owners("card --spare")));
     }
     if (!context.view().isTerminal()) {
-      suggestions.add("see whether all is well:     " + next.status());
+      suggestions.add(Remedy.of("see whether all is well:     %s", Remedies.STATUS));
     }
     return suggestions;
   }
 
-  private List<String> suggestionsForK3s(Fleet fleet) {
-    SuggestedCommand next = context.next();
+  private List<Remedy> suggestionsForK3s(Fleet fleet) {
+
     if (!UnfinishedSetup.in(context.seed().folder()).isEmpty()) {
       return List.of();
     }
     K3sNodes nodes = fleet.nodes();
     if (fleet.hosts().stream().allMatch(host -> nodes.server(host).isEmpty())) {
-      return List.of("install K3s:                 " + next.with("--k3s"));
+      return List.of(Remedy.of("install K3s:                 %s", Remedies.UP.with("--k3s")));
     }
-    List<String> suggestions = new ArrayList<>();
+    List<Remedy> suggestions = new ArrayList<>();
     if (fleet.results().stream()
         .map(HostResult::host)
         .anyMatch(host -> isNew(host) && nodes.server(host).isEmpty())) {
-      suggestions.add("install K3s there too:       " + next.with("--k3s"));
+      suggestions.add(Remedy.of("install K3s there too:       %s", Remedies.UP.with("--k3s")));
     }
     if (VolumeSettings.isOpen(context.seed().folder(), context.members().size())) {
-      suggestions.add("copy K3s' volumes nightly:   " + next.with("--volume-copies on"));
+      suggestions.add(
+          Remedy.of("copy K3s' volumes nightly:   %s", Remedies.UP.with("--volume-copies on")));
     }
     return suggestions;
   }

@@ -133,7 +133,7 @@ record UpSteps(
             seed(),
             work,
             view(),
-            context.next(),
+            context.unfinished(),
             context.clock().now(),
             options.job(Job.RestoreJob.class));
     Stream<Stage> last =

@@ -4,12 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.etcdbootstrap.core.message.Message;
 import io.github.etcdbootstrap.core.message.Message.Kind;
+import io.github.etcdbootstrap.core.text.Json;
 import io.github.etcdbootstrap.core.text.Remedy;
+import io.github.etcdbootstrap.core.text.RemedyPrinter;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class MessageStreamTest {
@@ -18,7 +19,8 @@ class MessageStreamTest {
   private void print(boolean isJson) {
     MessageStream stream = new MessageStream(out, isJson);
     stream.println("waiting");
-    stream.print(Kind.PROBLEM, "error: no\n  do: \"this\" → that\n");
+    stream.print(
+        Kind.PROBLEM, Remedy.of("error: no\n  do: \"this\" → that\n"), RemedyPrinter.PLAIN);
     stream.printAsIs("{}\n");
   }
 
@@ -41,19 +43,30 @@ class MessageStreamTest {
   }
 
   @Test
-  void aRemedyKeepsItsCommandAndItsHost() {
+  void aRemedyKeepsItsCommandsPlacesAndConditions() {
     MessageStream stream = new MessageStream(out, true);
-    stream.print(Kind.PROBLEM, Remedy.here("  do: on the card: ", "poweroff"));
-    stream.print(Kind.PROBLEM, Remedy.on("b", "  do: over there: ", "etcd-bootstrap restore"));
-    stream.print(Kind.PROBLEM, "  do: rm /words/decide/nothing");
+    List<Remedy> remedies =
+        List.of(
+            Remedy.when("if it hangs: ", Remedy.shell("poweroff")),
+            Remedy.on("b", "restore"),
+            Remedy.of("  do: rm /words/decide/nothing"));
+    remedies.forEach(remedy -> stream.print(Kind.PROBLEM, remedy, RemedyPrinter.PLAIN));
 
     assertThat(
             out.toString(StandardCharsets.UTF_8).lines().map(Message::read).flatMap(List::stream))
-        .extracting(Message::command)
-        .containsExactly(
-            Optional.of(new Remedy.HostCommand("poweroff", Optional.empty())),
-            Optional.of(new Remedy.HostCommand("etcd-bootstrap restore", Optional.of("b"))),
-            Optional.empty());
+        .extracting(Message::text)
+        .isEqualTo(remedies);
+  }
+
+  @Test
+  void anOlderUpFindsTheFieldsThatItKnows() {
+    new MessageStream(out, true)
+        .print(Kind.PROBLEM, Remedy.on("b", "restore"), RemedyPrinter.PLAIN);
+
+    assertThat(Json.readFlat("a message", out.toString(StandardCharsets.UTF_8)))
+        .containsEntry("text", "on b: etcd-bootstrap restore")
+        .containsEntry("command", "etcd-bootstrap restore")
+        .containsEntry("member", "b");
   }
 
   /** The shell may print something too, and an older program prints text. */

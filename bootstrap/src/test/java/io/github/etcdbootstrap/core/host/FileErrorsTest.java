@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.core.host;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.etcdbootstrap.core.port.HostFailure;
+import io.github.etcdbootstrap.core.text.Spelled;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
@@ -23,8 +24,10 @@ class FileErrorsTest {
     assertThat(failure.problem().cause())
         .matches(
             "no room left on the disk of " + folder + ": free \\d+ MiB, 3 MiB needed by /etc/x");
-    assertThat(failure.problem().remedy()).contains("inodes");
-    assertThat(failure(1L << 60, new IOException("No space left on device")).problem().remedy())
+    assertThat(Spelled.text(failure.problem().remedy())).contains("inodes");
+    assertThat(
+            Spelled.text(
+                failure(1L << 60, new IOException("No space left on device")).problem().remedy()))
         .startsWith("make room there");
   }
 
@@ -32,10 +35,10 @@ class FileErrorsTest {
   void eachErrorHasARemedy() {
     HostFailure readOnly = failure(0, new FileSystemException("x", null, "Read-only file system"));
     assertThat(readOnly.problem().cause()).isEqualTo("writing /etc/x: Read-only file system");
-    assertThat(readOnly.problem().remedy()).contains("mount it writable");
+    assertThat(Spelled.text(readOnly.problem().remedy())).contains("mount it writable");
     HostFailure denied = failure(0, new AccessDeniedException("x"));
     assertThat(denied.problem().cause()).isEqualTo("writing /etc/x: permission denied");
-    assertThat(denied.problem().remedy())
+    assertThat(Spelled.text(denied.problem().remedy()))
         .startsWith("see its owner and mode with `ls -ld " + folder.resolve("x") + "`");
   }
 
@@ -45,7 +48,7 @@ class FileErrorsTest {
     HostFailure immutable =
         failure(0, new FileSystemException("x", null, "Operation not permitted"));
     assertThat(immutable.problem().cause()).isEqualTo("writing /etc/x: Operation not permitted");
-    assertThat(immutable.problem().remedy())
+    assertThat(Spelled.text(immutable.problem().remedy()))
         .startsWith("see with `lsattr -d " + folder + " " + folder.resolve("x") + "` whether")
         .contains("chattr -i");
   }

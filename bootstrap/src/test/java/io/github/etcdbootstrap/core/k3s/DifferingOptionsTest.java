@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.SharedAddress;
-import io.github.etcdbootstrap.core.port.OwnersCommands;
-import io.github.etcdbootstrap.core.port.Reader;
+import io.github.etcdbootstrap.core.text.Reader;
 import io.github.etcdbootstrap.core.text.Shell;
+import io.github.etcdbootstrap.core.text.Spelled;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -34,9 +34,9 @@ class DifferingOptionsTest {
                 node("b", common + "--debug"))
             .orElseThrow();
 
-    assertThat(found.difference(OwnersCommands.onLaptop("")))
+    assertThat(found.difference(Reader.LAPTOP))
         .endsWith(": --disable=traefik on a; --debug on b and c");
-    assertThat(OwnersCommands.onLaptop("").of(found.remedy()))
+    assertThat(Spelled.text(found.remedy()))
         .endsWith(
             " of a: etcd-bootstrap up --k3s --k3s-extra-args '--data-dir=/mnt/k3s --disable=traefik'");
   }
@@ -73,10 +73,10 @@ class DifferingOptionsTest {
             List.of("server", "--tls-san", "k3s.lan"),
             true);
     DifferingOptions found = of(first, node("b", "server")).orElseThrow();
-    OwnersCommands stick = new OwnersCommands("", Reader.STICK);
 
-    assertThat(found.difference(stick)).isEqualTo("K3s' options differ: --tls-san=k3s.lan on a");
-    assertThat(stick.of(found.remedy()))
+    assertThat(found.difference(Reader.STICK))
+        .isEqualTo("K3s' options differ: --tls-san=k3s.lan on a");
+    assertThat(Spelled.printer(Reader.STICK, "").text(found.remedy()))
         .contains("type this on b,")
         .endsWith("| INSTALL_K3S_VERSION=v1.34.3+k3s1 sh -s - server --tls-san=k3s.lan");
   }

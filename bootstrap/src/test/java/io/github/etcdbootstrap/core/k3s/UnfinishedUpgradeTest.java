@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.core.k3s;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.core.text.Spelled;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -17,11 +18,11 @@ class UnfinishedUpgradeTest {
             node("one", "server", "v1.34.3+k3s1"),
             node("two", "server", "v1.33.1+k3s1"),
             node("agent", "agent", "v1.32.1+k3s1"));
-    assertThat(UnfinishedUpgrade.of(nodes).orElseThrow().words("up"))
+    assertThat(Spelled.text(UnfinishedUpgrade.of(nodes).orElseThrow().words()))
         .isEqualTo(
             """
             K3s: two runs v1.33.1+k3s1, the others v1.34.3+k3s1. To continue the upgrade:
-              up --k3s --k3s-version v1.34.3+k3s1\
+              etcd-bootstrap up --k3s --k3s-version v1.34.3+k3s1\
             """);
     assertThat(UnfinishedUpgrade.of(List.of(nodes.get(0), nodes.get(2)))).isEmpty();
   }

@@ -4,13 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.model.Quorum;
+import io.github.etcdbootstrap.core.port.Remedies;
+import io.github.etcdbootstrap.core.text.Reader;
+import io.github.etcdbootstrap.core.text.Remedy;
+import io.github.etcdbootstrap.core.text.RemedyPrinter;
+import io.github.etcdbootstrap.core.text.Spelled;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class SilentMembersTest {
-  private static final String RESTORE = "etcd-bootstrap cluster restore --seed s";
-  private static final String UP = "etcd-bootstrap up --seed s";
-  private static final CardAdvice NONE = new CardAdvice(List.of(), "");
+  private static final Remedy RESTORE = Remedy.owners("cluster restore");
+  private static final RemedyPrinter PRINTER = Spelled.printer(Reader.LAPTOP, " --seed s");
+  private static final Remedy UP = Remedies.UP;
+  private static final CardAdvice NONE = new CardAdvice(List.of());
 
   @Test
   void saysWhetherK3sStillWorks() {
@@ -27,8 +33,8 @@ class SilentMembersTest {
   @Test
   void givesBothWaysAsCommands() {
     assertThat(
-            new SilentMembers(List.of("a"), voters(3))
-                .remedies(UP, UP, RESTORE, new CardAdvice(List.of(), " --seed s")))
+            PRINTER.text(
+                new SilentMembers(List.of("a"), voters(3)).remedies(UP, UP, RESTORE, NONE)))
         .isEqualTo(
             """
             If only power or network failed, or an address has changed, fix that, then run:
@@ -38,26 +44,35 @@ class SilentMembersTest {
             Then put it in, switch the Pi on, and run:
               etcd-bootstrap up --seed s\
             """);
-    assertThat(new SilentMembers(List.of("a", "b"), voters(3)).remedies(UP, UP, RESTORE, NONE))
-        .contains("  etcd-bootstrap card a\n  etcd-bootstrap card b\n")
+    assertThat(
+            PRINTER.text(
+                new SilentMembers(List.of("a", "b"), voters(3)).remedies(UP, UP, RESTORE, NONE)))
+        .contains("  etcd-bootstrap card a --seed s\n  etcd-bootstrap card b --seed s\n")
         .endsWith("  etcd-bootstrap cluster restore --seed s");
   }
 
   @Test
   void namesTheSpareCardsInTheDrawer() {
-    CardAdvice cards = new CardAdvice(List.of("spare-1", "spare-2"), "");
-    assertThat(new SilentMembers(List.of("a"), voters(3)).remedies(UP, UP, RESTORE, cards))
+    CardAdvice cards = new CardAdvice(List.of("spare-1", "spare-2"));
+    assertThat(
+            PRINTER.text(
+                new SilentMembers(List.of("a"), voters(3)).remedies(UP, UP, RESTORE, cards)))
         .endsWith(
             """
             If the card is dead, put in spare-1, switch the Pi on, wait a minute, and run:
               etcd-bootstrap up --seed s\
             """);
-    assertThat(new SilentMembers(List.of("a", "b"), voters(3)).remedies(UP, UP, RESTORE, cards))
+    assertThat(
+            PRINTER.text(
+                new SilentMembers(List.of("a", "b"), voters(3)).remedies(UP, UP, RESTORE, cards)))
         .contains("put in spare-1 and spare-2, switch the Pis on, wait a minute, and restore");
     assertThat(
-            new SilentMembers(List.of("a", "b", "c"), voters(7)).remedies(UP, UP, RESTORE, cards))
+            PRINTER.text(
+                new SilentMembers(List.of("a", "b", "c"), voters(7))
+                    .remedies(UP, UP, RESTORE, cards)))
         .contains("put in spare-1 and spare-2, or plug blank cards into this machine and run:")
-        .contains("  etcd-bootstrap card c\nThen put them in, switch the Pis on, and run:");
+        .contains(
+            "  etcd-bootstrap card c --seed s\nThen put them in, switch the Pis on, and run:");
   }
 
   @Test

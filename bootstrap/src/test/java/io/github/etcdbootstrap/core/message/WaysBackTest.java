@@ -7,6 +7,8 @@ import io.github.etcdbootstrap.core.port.Cluster.ListedMember;
 import io.github.etcdbootstrap.core.port.Cluster.MemberList;
 import io.github.etcdbootstrap.core.port.Cluster.PeerPage;
 import io.github.etcdbootstrap.core.port.Renumbering;
+import io.github.etcdbootstrap.core.text.Remedy;
+import io.github.etcdbootstrap.core.text.Spelled;
 import io.github.etcdbootstrap.member.plan.ExampleCluster;
 import io.github.etcdbootstrap.member.plan.FakeWorld;
 import java.util.ArrayList;
@@ -41,10 +43,14 @@ class WaysBackTest {
   }
 
   private static String text(String hosts) {
-    return String.join(
-        "\n",
-        new WaysBack(change(hosts).orElseThrow())
-            .lines("cluster.yml", pis -> List.of("apply on " + pis), "RESTORE"));
+    return Spelled.text(
+        Remedy.join(
+            "\n",
+            new WaysBack(change(hosts).orElseThrow())
+                .lines(
+                    "cluster.yml",
+                    pis -> List.of(Remedy.of("apply on " + pis)),
+                    Remedy.of("RESTORE"))));
   }
 
   @ParameterizedTest

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.core.text.Spelled;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;
@@ -66,7 +67,9 @@ class AlertAddressTest {
               assertThat(e.problems().get(0).cause())
                   .startsWith("seed/alert:2 " + cause)
                   .doesNotContain("secret");
-              assertThat(e.problems().get(0).remedy()).startsWith(remedy).doesNotContain("secret");
+              assertThat(Spelled.text(e.problems().get(0).remedy()))
+                  .startsWith(remedy)
+                  .doesNotContain("secret");
             });
   }
 

@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.core.model;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Spelled;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -56,7 +57,7 @@ class HostRoutesTest {
         route fd00::12 fd00::12 from :: dev eth0 src fd00::abcd metric 256
         """;
 
-    assertThat(problem("fd00::11", output, "").orElseThrow().remedy())
+    assertThat(Spelled.text(problem("fd00::11", output, "").orElseThrow().remedy()))
         .contains("remove fd00::abcd from eth0");
   }
 

@@ -3,6 +3,8 @@ package io.github.etcdbootstrap.core.model;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.etcdbootstrap.core.release.PinnedReleases;
+import io.github.etcdbootstrap.core.text.Remedy;
+import io.github.etcdbootstrap.core.text.Spelled;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -11,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class VersionNotesTest {
   private static final EtcdVersion GOAL = new EtcdVersion(3, 6, 15);
-  private static final String HOW = "set it in cluster.yml";
+  private static final Remedy HOW = Remedy.of("set it in cluster.yml");
 
   @Test
   void namesFixedFaultsAndHowToUpgrade() {
@@ -32,7 +34,7 @@ class VersionNotesTest {
   @Test
   void namesTheReleaseOfTheSameMinorVersionThatFixesAFault() {
 
-    assertThat(VersionNotes.of(new EtcdVersion(3, 6, 8), 3, GOAL, HOW).warnings())
+    assertThat(Spelled.texts(VersionNotes.of(new EtcdVersion(3, 6, 8), 3, GOAL, HOW).warnings()))
         .containsExactly(
             "etcd 3.6.8 can lose data: a member may not start after a power cut while it catches up"
                 + " (fixed in 3.6.15); to upgrade, set it in"
@@ -75,7 +77,7 @@ class VersionNotesTest {
   })
   void theShortFormNamesTheFixAndHowToUpgrade(String version, String brief) {
     VersionNotes notes = VersionNotes.of(EtcdVersion.parse(version), 3, GOAL, HOW);
-    assertThat(notes.summary().orElse("")).isEqualTo(brief);
+    assertThat(notes.summary().map(Spelled::text).orElse("")).isEqualTo(brief);
   }
 
   @ParameterizedTest
@@ -96,8 +98,9 @@ class VersionNotesTest {
   @ParameterizedTest
   @CsvSource({"3.5.2, true", "3.5.12, true", "3.5.13, false", "3.6.0, false"})
   void reportsAnEtcdThatIsTooOldForK3s(String version, boolean named) {
-    Optional<String> warning = VersionNotes.beforeK3s(EtcdVersion.parse(version), HOW);
-    assertThat(warning.filter(w -> w.contains(HOW)).isPresent()).isEqualTo(named);
+    Optional<String> warning =
+        VersionNotes.beforeK3s(EtcdVersion.parse(version), HOW).map(Spelled::text);
+    assertThat(warning.filter(w -> w.contains(Spelled.text(HOW))).isPresent()).isEqualTo(named);
   }
 
   @Test
@@ -126,7 +129,8 @@ class VersionNotesTest {
   }
 
   private static List<String> notes(String version, int members) {
-    return VersionNotes.of(EtcdVersion.parse(version), members, GOAL, HOW).warnings();
+    return Spelled.texts(
+        VersionNotes.of(EtcdVersion.parse(version), members, GOAL, HOW).warnings());
   }
 
   @ParameterizedTest

@@ -6,6 +6,7 @@ import io.github.etcdbootstrap.core.model.EtcdVersion;
 import io.github.etcdbootstrap.core.pki.CertificateCase.Etcd;
 import io.github.etcdbootstrap.core.pki.CertificateCase.Result;
 import io.github.etcdbootstrap.core.port.Certificates;
+import io.github.etcdbootstrap.core.text.Spelled;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,7 +25,7 @@ class CertificateCaseTest {
       Certificates.Verdict verdict =
           new CertificateCheck(seed, TestSeed.at(Instant.now()))
               .check(CertificateCase.host(ADDRESS, version), Certificates.Depth.FULL);
-      String all = verdict.problems() + " " + verdict.warnings();
+      String all = verdict.problems() + " " + Spelled.texts(verdict.warnings());
       assertThat(result(verdict)).as("%s: %s", version, all).isEqualTo(example.result(version));
       assertThat(all).contains(example.result(version) == Result.GOOD ? "" : example.message());
       boolean isAccepted = example.etcdResult(version) == Etcd.ACCEPTS;
@@ -40,6 +41,6 @@ class CertificateCaseTest {
     if (!verdict.problems().isEmpty()) {
       return Result.BAD;
     }
-    return verdict.warnings().isEmpty() ? Result.GOOD : Result.WARNED;
+    return Spelled.texts(verdict.warnings()).isEmpty() ? Result.GOOD : Result.WARNED;
   }
 }

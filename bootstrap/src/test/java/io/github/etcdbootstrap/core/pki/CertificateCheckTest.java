@@ -10,6 +10,7 @@ import io.github.etcdbootstrap.core.model.Sha256;
 import io.github.etcdbootstrap.core.port.Certificates.Depth;
 import io.github.etcdbootstrap.core.port.Certificates.Verdict;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Spelled;
 import java.security.KeyPair;
 import java.security.cert.CertificateEncodingException;
 import java.time.Duration;
@@ -43,7 +44,7 @@ class CertificateCheckTest {
             .usages(KeyPurposeId.id_kp_clientAuth)
             .valid(TestAuthority.FROM, TestAuthority.NOW.plus(Duration.ofDays(60)))
             .issue());
-    assertThat(check().expiring()).isEmpty();
+    assertThat(Spelled.texts(check().expiring())).isEmpty();
     seed.put(
         "client",
         CA.request()
@@ -51,14 +52,15 @@ class CertificateCheckTest {
             .valid(TestAuthority.FROM, TestAuthority.NOW.plus(Duration.ofDays(59)))
             .issue());
     assertThat(check().problems()).isEmpty();
-    assertThat(check().expiring())
+    assertThat(Spelled.texts(check().expiring()))
         .singleElement()
         .asString()
         .startsWith("/seed/client.pem expires on 2027-01-21, in 59 days: renew it ");
     assertThat(
-            new CertificateCheck(seed, TestSeed.at(TestAuthority.NOW))
-                .check(TestSeed.config(), Depth.UNCHANGED)
-                .expiring())
+            Spelled.texts(
+                new CertificateCheck(seed, TestSeed.at(TestAuthority.NOW))
+                    .check(TestSeed.config(), Depth.UNCHANGED)
+                    .expiring()))
         .hasSize(1);
   }
 
@@ -121,7 +123,10 @@ class CertificateCheckTest {
     assertSays("server.pem " + Phrases.LACKS_USAGE_CLIENTAUTH + ": etcd's gRPC gateway");
     assertSays("server.pem does not cover 192.168.7.11 (it covers no host)");
     assertSays("server.pem does not cover 127.0.0.1");
-    assertThat(check().warnings()).singleElement().asString().contains("etcd.edge.huatai.me");
+    assertThat(Spelled.texts(check().warnings()))
+        .singleElement()
+        .asString()
+        .contains("etcd.edge.huatai.me");
     assertThat(check().problems()).hasSize(3);
   }
 
@@ -162,7 +167,7 @@ class CertificateCheckTest {
     Verdict verdict = check(Instant.parse("2022-01-01T00:00:00Z"));
     assertThat(verdict.problems())
         .hasSize(4)
-        .allSatisfy(p -> assertThat(p.remedy()).startsWith("set the clock"))
+        .allSatisfy(p -> assertThat(Spelled.text(p.remedy())).startsWith("set the clock"))
         .extracting(p -> p.cause().split(" ")[0])
         .containsOnlyOnce("/seed/ca.pem");
     assertThat(verdict.clockProblems()).isEqualTo(verdict.problems());
@@ -261,7 +266,10 @@ class CertificateCheckTest {
   void refusesSha1ForAnEtcdThatTheOwnerBuilt() {
     seed.put("client", CA.request().signedBy("SHA1withECDSA").issue());
     assertThat(check().problems()).isEmpty();
-    assertThat(check().warnings()).singleElement().asString().contains("is signed with SHA-1");
+    assertThat(Spelled.texts(check().warnings()))
+        .singleElement()
+        .asString()
+        .contains("is signed with SHA-1");
     NodeConfig config = TestSeed.config(Map.of(Architecture.ARM64, new Sha256("0".repeat(64))));
     assertThat(
             new CertificateCheck(seed, TestSeed.at(TestAuthority.NOW))

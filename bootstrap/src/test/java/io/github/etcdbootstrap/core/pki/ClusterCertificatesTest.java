@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.etcdbootstrap.core.port.Certificates.Depth;
 import io.github.etcdbootstrap.core.port.Certificates.Verdict;
+import io.github.etcdbootstrap.core.text.Remedy;
+import io.github.etcdbootstrap.core.text.Spelled;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -12,7 +14,11 @@ class ClusterCertificatesTest {
   private static Verdict check(int days) {
     Verdict ofEtcd =
         new Verdict(
-            List.of(), List.of(), List.of(), List.of("client.pem expires"), TestAuthority.FROM);
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(Remedy.of("client.pem expires")),
+            TestAuthority.FROM);
     return new ClusterCertificates(
             (config, depth) -> ofEtcd,
             () ->
@@ -26,8 +32,8 @@ class ClusterCertificatesTest {
 
   @Test
   void namesTheCertificateOfK3sBesideThoseOfEtcd() {
-    assertThat(check(60).expiring()).containsExactly("client.pem expires");
-    assertThat(check(59).expiring())
+    assertThat(Spelled.texts(check(60).expiring())).containsExactly("client.pem expires");
+    assertThat(Spelled.texts(check(59).expiring()))
         .containsExactly(
             "client.pem expires", "k3s.crt expires on 2027-01-21, in 59 days: restart it");
     assertThat(check(59).expired()).isEmpty();
@@ -41,6 +47,6 @@ class ClusterCertificatesTest {
     assertThat(verdict.problems()).isEmpty();
     assertThat(verdict.expired())
         .containsExactly("k3s.crt expired on 2026-11-02, so K3s refuses it: restart it");
-    assertThat(verdict.expiring()).containsAll(verdict.expired());
+    assertThat(Spelled.texts(verdict.expiring())).containsAll(verdict.expired());
   }
 }

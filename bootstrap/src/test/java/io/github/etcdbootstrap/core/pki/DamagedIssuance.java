@@ -72,7 +72,7 @@ final class DamagedIssuance {
             new Issuance.Earlier(in, any -> Map.of()),
             TestSeed.at(TestAuthority.NOW),
             YEAR,
-            messages::add)
+            (kind, line) -> messages.add(line))
         .complete(spec, profiles);
     return messages;
   }

@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.core.pki;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.port.Certificates;
 import io.github.etcdbootstrap.core.text.Damaged;
+import io.github.etcdbootstrap.core.text.Spelled;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -50,8 +51,10 @@ public final class DamagedPem {
       Certificates.Verdict verdict =
           new CertificateCheck(seed, TestSeed.at(TestAuthority.NOW))
               .check(TestSeed.config(), depth);
-      List<String> messages = new ArrayList<>(verdict.warnings());
-      verdict.problems().forEach(p -> messages.addAll(List.of(p.cause(), p.remedy())));
+      List<String> messages = new ArrayList<>(Spelled.texts(verdict.warnings()));
+      verdict
+          .problems()
+          .forEach(p -> messages.addAll(List.of(p.cause(), Spelled.text(p.remedy()))));
       new PemFile("server certificate", Content.of(file)).covers("a");
       new PemFile("server certificate", Content.of(file)).isEcdsa();
       TlsIdentities.read(seed, "client.pem");

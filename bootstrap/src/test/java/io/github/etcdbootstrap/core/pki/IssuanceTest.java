@@ -9,6 +9,7 @@ import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.port.Certificates.Depth;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Spelled;
 import java.security.KeyPair;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -124,7 +125,7 @@ class IssuanceTest {
     assertThat(log).isEmpty();
     assertThat(problems())
         .singleElement()
-        .extracting(Problem::remedy)
+        .extracting(Spelled::remedy)
         .asString()
         .startsWith(
             "create a new key too, with cfssl or on your own machine: etcd-bootstrap certs renew --new-keys");
@@ -172,7 +173,7 @@ class IssuanceTest {
         new Issuance.Earlier(seed, spec -> Map.of()),
         TestSeed.at(TestAuthority.NOW),
         Duration.ofDays(365),
-        log::add);
+        (kind, line) -> log.add(line));
   }
 
   private static List<Profile> profiles() {

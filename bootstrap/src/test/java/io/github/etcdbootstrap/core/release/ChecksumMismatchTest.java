@@ -12,6 +12,7 @@ import io.github.etcdbootstrap.core.model.Release.SumOrigin;
 import io.github.etcdbootstrap.core.model.Sha256;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Spelled;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -89,7 +90,7 @@ class ChecksumMismatchTest {
   void noOtherChecksumIsReplaced(SumOrigin origin) throws IOException {
     publish(FOUND, FOUND);
 
-    String remedy = refusal(origin).remedy();
+    String remedy = Spelled.text(refusal(origin).remedy());
 
     assertThat(remedy).contains(LIST);
     assertThat(remedy.contains("`etcd.sha256.arm64`")).isEqualTo(origin == SumOrigin.CLUSTER_FILE);
@@ -99,7 +100,7 @@ class ChecksumMismatchTest {
   void aTarballThatMatchesNeitherIsRefused() throws IOException {
     publish(OTHER, OTHER);
 
-    assertThat(refusal(SumOrigin.INFERRED).remedy()).contains(LIST);
+    assertThat(Spelled.text(refusal(SumOrigin.INFERRED).remedy())).contains(LIST);
   }
 
   @Test
@@ -109,7 +110,7 @@ class ChecksumMismatchTest {
     Problem refusal = refusal(SumOrigin.INFERRED);
 
     assertThat(refusal.cause()).endsWith("differ");
-    assertThat(refusal.remedy()).startsWith("use another version");
+    assertThat(Spelled.text(refusal.remedy())).startsWith("use another version");
   }
 
   @Test
@@ -120,7 +121,7 @@ class ChecksumMismatchTest {
     Problem refusal = refusal(SumOrigin.INFERRED);
 
     assertThat(refusal.cause()).contains("only inferred", "/two/v3.5.2/SHA256SUMS: answers 404");
-    assertThat(refusal.remedy()).contains(LIST, "`etcd.sha256.arm64` in cluster.yml");
+    assertThat(Spelled.text(refusal.remedy())).contains(LIST, "`etcd.sha256.arm64` in cluster.yml");
   }
 
   private Problem refusal(SumOrigin origin) throws IOException {
@@ -130,7 +131,7 @@ class ChecksumMismatchTest {
             .problem();
     assertThat(staging.files()).isEmpty();
     assertThat(passedOn).isEmpty();
-    assertThat(problem.remedy()).doesNotContain(FOUND.hex());
+    assertThat(Spelled.text(problem.remedy())).doesNotContain(FOUND.hex());
     return problem;
   }
 

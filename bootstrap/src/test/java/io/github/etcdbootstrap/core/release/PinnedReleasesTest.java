@@ -11,6 +11,7 @@ import io.github.etcdbootstrap.core.model.Sha256;
 import io.github.etcdbootstrap.core.model.SpecBuilder;
 import io.github.etcdbootstrap.core.model.VersionNotes;
 import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.core.text.Remedy;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
@@ -87,7 +88,7 @@ class PinnedReleasesTest {
   void theNewestReleaseHasNoKnownBug(String series) {
     EtcdVersion newest = pinned.newestOf(EtcdVersion.parse(series));
 
-    assertThat(VersionNotes.of(newest, 3, newest, "")).isEqualTo(VersionNotes.NONE);
+    assertThat(VersionNotes.of(newest, 3, newest, Remedy.NONE)).isEqualTo(VersionNotes.NONE);
   }
 
   @Test

@@ -8,6 +8,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.model.Sha256;
 import io.github.etcdbootstrap.core.port.HostFailure;
+import io.github.etcdbootstrap.core.text.Spelled;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -79,7 +80,7 @@ class ReleaseDownloadTest {
         catchThrowableOfType(
             HostFailure.class,
             () -> download().fetch(Tarballs.release(GOOD, bad), staging, "do this"));
-    assertThat(failure.problem().remedy()).isEqualTo("do this");
+    assertThat(Spelled.text(failure.problem().remedy())).isEqualTo("do this");
     assertThat(kept).doesNotExist();
   }
 

@@ -12,10 +12,11 @@ import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.pki.CertificateCheck;
 import io.github.etcdbootstrap.core.pki.HostCertificates;
 import io.github.etcdbootstrap.core.port.Certificates;
-import io.github.etcdbootstrap.core.port.IssueCommands;
+import io.github.etcdbootstrap.core.port.Remedies;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Json;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Spelled;
 import io.github.etcdbootstrap.owner.seed.SeedMakerFixture;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -115,7 +116,7 @@ class CertificatesUnderOtherNamesTest extends SeedMakerFixture {
     assertThat(problems).hasSize(1);
     Files.delete(top.resolve("ca/ca-key.pem"));
     assertThatThrownBy(() -> make(TWO)).hasMessage(problems.get(0).toString());
-    String command = problems.get(0).remedy().split(": ", 2)[1];
+    String command = Spelled.text(problems.get(0).remedy()).split(": ", 2)[1];
     assertThat(new ProcessBuilder("sh", "-c", command).start().waitFor()).isZero();
     assertThat(check()).isEqualTo("[]");
     assertThat(make(TWO)).as("all members, without the CA's key").isEqualTo(spec);
@@ -128,7 +129,8 @@ class CertificatesUnderOtherNamesTest extends SeedMakerFixture {
     Files.delete(seed.resolve("client.pem"));
 
     String remedy =
-        catchThrowableOfType(BadInput.class, () -> make(TWO)).problems().get(0).remedy();
+        Spelled.text(
+            catchThrowableOfType(BadInput.class, () -> make(TWO)).problems().get(0).remedy());
 
     assertThat(new ProcessBuilder("sh", "-c", remedy.split(": ", 2)[1]).start().waitFor()).isZero();
     make(TWO);
@@ -204,6 +206,6 @@ class CertificatesUnderOtherNamesTest extends SeedMakerFixture {
     "/etc/etcd-bootstrap/seed, ''"
   })
   void certificatesAreIssuedIntoTheSeedThatTheOwnerEdits(String place, String options) {
-    assertThat(new IssueCommands(place).init()).endsWith("seed init" + options);
+    assertThat(Spelled.text(Remedies.issuing("seed init", place))).endsWith("seed init" + options);
   }
 }

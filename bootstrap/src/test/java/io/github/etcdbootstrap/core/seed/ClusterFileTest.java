@@ -18,6 +18,7 @@ import io.github.etcdbootstrap.core.model.Sha256;
 import io.github.etcdbootstrap.core.model.SnapshotSchedule;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Spelled;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -151,7 +152,7 @@ class ClusterFileTest {
             "cluster.yml:11: `etcd.sha256.arm64`",
             "cluster.yml:11: `etcd.sha256.riscv`",
             "cluster.yml:12: `tuning.name`");
-    assertThat(problems).allSatisfy(p -> assertThat(p.remedy()).isNotBlank());
+    assertThat(problems).allSatisfy(p -> assertThat(Spelled.text(p.remedy())).isNotBlank());
   }
 
   @Test
@@ -183,7 +184,7 @@ class ClusterFileTest {
   @ParameterizedTest
   @CsvSource({"3.6, 3.6.15", "3.7, 3.7.4", "3.5, 3.5.33", "13.5, 3.6.15", "3.4.9, 3.6.15"})
   void suggestsAVersionOfTheSameMinorRelease(String version, String example) {
-    assertThat(problems(GOOD + "etcd: {version: " + version + "}\n").get(0).remedy())
+    assertThat(Spelled.text(problems(GOOD + "etcd: {version: " + version + "}\n").get(0).remedy()))
         .endsWith(", such as " + example);
   }
 

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.etcdbootstrap.core.model.Setting;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Spelled;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -52,7 +53,7 @@ class ClusterFileTuningTest {
   @Test
   void saysHowPrometheusGetsTheMetrics() {
     assertThat(problems("tuning:\n  listen-metrics-urls: http://0.0.0.0:2381\n" + GOOD))
-        .extracting(Problem::remedy)
+        .extracting(Spelled::remedy)
         .singleElement()
         .asString()
         .contains("https://ADDRESS:2379/metrics", "client.pem");

@@ -7,6 +7,7 @@ import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.core.text.Spelled;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -270,7 +271,7 @@ class FolderSeedTest {
       assertThatThrownBy(use::run)
           .isInstanceOfSatisfying(
               HostFailure.class,
-              e -> assertThat(e.problem().remedy()).contains("check that the stick"))
+              e -> assertThat(Spelled.text(e.problem().remedy())).contains("check that the stick"))
           .hasMessageContaining(folder.toString());
     }
     assertThat(seed.writable()).isFalse();

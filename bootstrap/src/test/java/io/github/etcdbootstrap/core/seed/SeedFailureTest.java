@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.core.seed;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.etcdbootstrap.core.port.HostFailure;
+import io.github.etcdbootstrap.core.text.Spelled;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
@@ -30,6 +31,6 @@ class SeedFailureTest {
     assertThat(failure).hasCause(e);
     assertThat(failure.problem().cause())
         .startsWith("/media/usb/birth.yml cannot be written: " + cause);
-    assertThat(failure.problem().remedy()).startsWith(remedy);
+    assertThat(Spelled.text(failure.problem().remedy())).startsWith(remedy);
   }
 }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.model.SystemNote;
-import io.github.etcdbootstrap.core.port.OwnersCommands;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -12,10 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class UpdateReminderTest {
   private static String words(String value) {
-    return new UpdateReminder(
-            List.of(SystemNote.read("pi", value)),
-            LocalDate.parse("2026-12-31"),
-            OwnersCommands.onLaptop(""))
+    return new UpdateReminder(List.of(SystemNote.read("pi", value)), LocalDate.parse("2026-12-31"))
         .findings(false, note -> true).stream()
             .map(Finding::toString)
             .collect(Collectors.joining());

@@ -3,7 +3,6 @@ package io.github.etcdbootstrap.core.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.etcdbootstrap.core.model.EtcdVersion;
-import io.github.etcdbootstrap.core.port.OwnersCommands;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
@@ -52,11 +51,7 @@ class VersionsInUseTest {
     List<EtcdVersion> running =
         Stream.of(versions).flatMap(text -> EtcdVersion.read(text).stream()).toList();
     return VersionsInUse.note(
-            running,
-            versions.length,
-            VersionsInUseTest::newest,
-            Instant.parse(day + "T00:00:00Z"),
-            OwnersCommands.onLaptop(""))
+            running, versions.length, VersionsInUseTest::newest, Instant.parse(day + "T00:00:00Z"))
         .map(Finding::toString)
         .orElse("");
   }

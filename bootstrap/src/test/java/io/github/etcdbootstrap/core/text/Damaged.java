@@ -79,7 +79,7 @@ public record Damaged(String kind, int cases, List<byte[]> files, Reader reader)
       throw new AssertionError(kind + " has " + problems.size() + " problems: " + shown(file));
     }
     for (Problem problem : problems) {
-      judge(file, List.of(problem.cause(), problem.remedy()), LONGEST);
+      judge(file, List.of(problem.cause(), Spelled.text(problem.remedy())), LONGEST);
     }
   }
 

@@ -55,7 +55,7 @@ class YamlFieldsTest {
   void suggestsASimilarKeyForAnUnknownOne() {
     YamlFields fields = fields("membres: 1\ncolour: 2\n").allowOnly(Set.of("members", "cluster"));
     assertThat(fields.problems())
-        .extracting(Problem::remedy)
+        .extracting(Spelled::remedy)
         .containsExactly(
             "did you mean `members`? known keys: cluster, members",
             "remove it; known keys: cluster, members");

@@ -1,7 +1,7 @@
 package io.github.etcdbootstrap.hosts.support;
 
 import io.github.etcdbootstrap.cli.PrintedAdvice;
-import io.github.etcdbootstrap.core.port.Reader;
+import io.github.etcdbootstrap.core.text.Reader;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

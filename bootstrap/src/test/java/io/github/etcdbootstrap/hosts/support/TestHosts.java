@@ -1,8 +1,8 @@
 package io.github.etcdbootstrap.hosts.support;
 
 import io.github.etcdbootstrap.core.port.Layout;
-import io.github.etcdbootstrap.core.port.Reader;
 import io.github.etcdbootstrap.core.text.Parse;
+import io.github.etcdbootstrap.core.text.Reader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

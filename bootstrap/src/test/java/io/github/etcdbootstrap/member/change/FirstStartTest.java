@@ -21,6 +21,7 @@ import io.github.etcdbootstrap.core.port.Cluster.PeerPage;
 import io.github.etcdbootstrap.core.port.FileState;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.Layout;
+import io.github.etcdbootstrap.core.text.Spelled;
 import io.github.etcdbootstrap.member.plan.ExampleCluster;
 import io.github.etcdbootstrap.member.plan.FakeSeed;
 import io.github.etcdbootstrap.member.plan.FakeWorld;
@@ -99,7 +100,7 @@ class FirstStartTest {
         .hasMessage(
             "etcd did not create its data within 60 s of its first start: it says "
                 + "\"panic: x-k3s-m-3\"")
-        .extracting(e -> ((HostFailure) e).problem().remedy())
+        .extracting(e -> Spelled.text(((HostFailure) e).problem().remedy()))
         .asString()
         .endsWith("; etcd was stopped again");
     assertThat(world.clock.sinceStart()).isBetween(Duration.ofSeconds(60), Duration.ofSeconds(61));

@@ -14,6 +14,7 @@ import io.github.etcdbootstrap.core.port.FileState;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.World;
+import io.github.etcdbootstrap.core.text.Spelled;
 import io.github.etcdbootstrap.member.plan.ExampleCluster;
 import io.github.etcdbootstrap.member.plan.FactsBuilder;
 import io.github.etcdbootstrap.member.plan.FakeReleases;
@@ -171,11 +172,12 @@ class KeptCopyTest extends ObservedHost {
             real.clock());
     HostPath folder = Layout.release(world.config.release().version());
     Change install = new FileChange.InstallRelease(world.config.release(), folder);
-    assertThat(failureOf(install, offline).problem().remedy()).isEqualTo("name a source");
+    assertThat(Spelled.text(failureOf(install, offline).problem().remedy()))
+        .isEqualTo("name a source");
 
     world.seed.standsInFor = Optional.of("no seed found");
     assertThat(failureOf(install, offline).problem().cause()).isEqualTo("it could not be had");
-    assertThat(failureOf(install, offline).problem().remedy())
+    assertThat(Spelled.text(failureOf(install, offline).problem().remedy()))
         .startsWith("the seed may have it")
         .endsWith("; or name a source");
   }

@@ -13,6 +13,7 @@ import io.github.etcdbootstrap.core.port.Cluster.MemberStatus.Contact;
 import io.github.etcdbootstrap.core.port.FileState;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.RefusedChange;
+import io.github.etcdbootstrap.core.text.Spelled;
 import io.github.etcdbootstrap.member.plan.ExampleCluster;
 import io.github.etcdbootstrap.member.plan.FakeWorld;
 import io.github.etcdbootstrap.member.plan.StatusBuilder;
@@ -267,7 +268,7 @@ class SafeRestartTest {
     RefusedChange refused = catchThrowableOfType(RefusedChange.class, () -> restart(1));
 
     assertThat(refused.refusal().evidence()).containsExactly("x-k3s-m-3: " + notAsked);
-    assertThat(refused.refusal().commands())
+    assertThat(Spelled.texts(refused.refusal().remedies()))
         .containsExactly(
             "add x-k3s-m-3 to cluster.yml, then run again",
             "or, if x-k3s-m-3 is gone for good, type on a healthy member: etcdctl member "

@@ -36,7 +36,7 @@ class SnapshotsTest {
 
     assertThat(world.host.list(Layout.SNAPSHOTS))
         .containsExactly("my-own.db", "snapshot-4.db", "snapshot-5.db", "snapshot-6.db");
-    verify(report, never()).warning(any());
+    verify(report, never()).warning(any(String.class));
   }
 
   /** The other members have the data. */
@@ -57,7 +57,7 @@ class SnapshotsTest {
     assertThat(world.host.look(Layout.SNAPSHOTS.child("snapshot-1.db")).content())
         .map(Content::text)
         .contains("of https://192.168.7.13:2379");
-    verify(report, never()).warning(any());
+    verify(report, never()).warning(any(String.class));
   }
 
   @Test

@@ -23,6 +23,8 @@ import io.github.etcdbootstrap.core.port.LocalMember.OwnHealth;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.text.NetworkErrors;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Remedy;
+import io.github.etcdbootstrap.core.text.Spelled;
 import io.github.etcdbootstrap.member.command.FakeSessions.Ran;
 import io.github.etcdbootstrap.member.plan.ExampleCluster;
 import io.github.etcdbootstrap.member.plan.FakeCluster;
@@ -65,7 +67,7 @@ class ApplyCommandTest {
   @Test
   void verbosePrintsEachChange() {
     FakeSessions sessions = on(1);
-    List<String> planned = sessions.world.planning().get().text().lines().toList();
+    List<String> planned = Spelled.text(sessions.world.planning().get().text()).lines().toList();
 
     Ran ran = sessions.run("apply", "--verbose");
 
@@ -198,7 +200,10 @@ class ApplyCommandTest {
   void mentionsANewerEtcdAfterTheResult() {
     VersionNotes notes =
         VersionNotes.of(
-            EtcdVersion.DEFAULT, 1, EtcdVersion.parse("3.6.15"), "set it in cluster.yml");
+            EtcdVersion.DEFAULT,
+            1,
+            EtcdVersion.parse("3.6.15"),
+            Remedy.of("set it in cluster.yml"));
     FakeSessions sessions = on(1);
     sessions.versionNotes = notes;
     Ran ran = sessions.run();
@@ -207,10 +212,10 @@ class ApplyCommandTest {
     assertThat(ran.out())
         .contains("\n  newer etcd    3.6.15 fixes bugs that can lose data\n")
         .contains("\n                set it in cluster.yml\n");
-    assertThat(sessions.run("plan").err()).contains(notes.warnings());
+    assertThat(sessions.run("plan").err()).contains(Spelled.texts(notes.warnings()));
     assertThat(sessions.run("verify").err())
-        .contains(notes.summary().orElseThrow())
-        .doesNotContain(notes.warnings());
+        .contains(Spelled.text(notes.summary().orElseThrow()))
+        .doesNotContain(Spelled.texts(notes.warnings()));
     assertThat(sessions.run().out()).doesNotContain("warnings");
   }
 
@@ -424,7 +429,8 @@ class ApplyCommandTest {
     sessions.run("apply");
     String ends = "client.pem expires on 2027-01-01";
     sessions.world.certificates =
-        new Certificates.Verdict(List.of(), List.of(), List.of(), List.of(ends), Instant.EPOCH);
+        new Certificates.Verdict(
+            List.of(), List.of(), List.of(), List.of(Remedy.of(ends)), Instant.EPOCH);
     assertThat(sessions.run("apply").err()).isEqualTo("warning: " + ends + "\n");
     assertThat(sessions.run("verify").err()).startsWith("warning: " + ends + "\n");
     assertThat(sessions.run("plan").err()).isEqualTo("warning: " + ends + "\n");

@@ -11,6 +11,7 @@ import io.github.etcdbootstrap.core.port.Cluster.MemberList;
 import io.github.etcdbootstrap.core.port.Cluster.MemberStatus;
 import io.github.etcdbootstrap.core.port.Cluster.MemberStatus.Contact;
 import io.github.etcdbootstrap.core.release.PinnedReleases;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.member.command.FakeSessions.Ran;
 import io.github.etcdbootstrap.member.plan.ExampleCluster;
 import io.github.etcdbootstrap.member.plan.FakeEtcd;
@@ -63,7 +64,7 @@ class DocumentedRunsTest {
             EtcdVersion.DEFAULT,
             3,
             upgrade.goal(),
-            upgrade.firstEdit() + " in cluster.yml" + upgrade.rest());
+            Remedy.of(upgrade.firstEdit() + " in cluster.yml" + upgrade.rest()));
     return sessions;
   }
 

@@ -7,12 +7,13 @@ import io.github.etcdbootstrap.core.host.RunLock;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.VersionNotes;
 import io.github.etcdbootstrap.core.port.Host;
-import io.github.etcdbootstrap.core.port.Reader;
 import io.github.etcdbootstrap.core.port.Report;
 import io.github.etcdbootstrap.core.port.RunOptions;
 import io.github.etcdbootstrap.core.port.Seed;
+import io.github.etcdbootstrap.core.port.World;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Reader;
 import io.github.etcdbootstrap.member.plan.ExampleCluster;
 import io.github.etcdbootstrap.member.plan.FakeWorld;
 import io.github.etcdbootstrap.member.plan.Remarks;
@@ -111,6 +112,7 @@ public final class FakeSessions implements Sessions {
         f -> {
           throw f;
         });
+    report.readBy(World.readerOn(world.host, world.seed));
     return new Session(
         world.world(report),
         world.config,
@@ -150,6 +152,8 @@ public final class FakeSessions implements Sessions {
 
   /** A command that has opened no session may have been typed anywhere. */
   private Optional<Reader> reader() {
-    return opened.isEmpty() ? Optional.empty() : Optional.of(Reader.onPi(world.host, world.seed));
+    return opened.isEmpty()
+        ? Optional.empty()
+        : Optional.of(World.readerOn(world.host, world.seed));
   }
 }

@@ -18,6 +18,7 @@ import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.LocalMember.OwnHealth;
 import io.github.etcdbootstrap.core.port.PermissionDenied;
 import io.github.etcdbootstrap.core.release.PinnedReleases;
+import io.github.etcdbootstrap.core.text.Spelled;
 import io.github.etcdbootstrap.member.command.FakeSessions.Ran;
 import io.github.etcdbootstrap.member.plan.ExampleCluster;
 import io.github.etcdbootstrap.member.plan.FakeCluster;
@@ -37,7 +38,7 @@ class ReadOnlyCommandsTest extends ReadOnlyCommandFixture {
 
     assertThat(ran.exit()).isEqualTo(3);
     assertThat(ran.out())
-        .isEqualTo(sessions.world.planning().get().text())
+        .isEqualTo(Spelled.text(sessions.world.planning().get().text()))
         .startsWith("install etcd 3.5.2 for arm64 in /usr/local/lib/etcd/v3.5.2\n");
     assertThat(ran.err()).isEqualTo("warning: look here\n");
   }

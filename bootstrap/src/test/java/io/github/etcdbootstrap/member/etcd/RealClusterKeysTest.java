@@ -21,6 +21,7 @@ import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.Keys;
 import io.github.etcdbootstrap.core.port.PermissionDenied;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
+import io.github.etcdbootstrap.core.text.Spelled;
 import io.grpc.Channel;
 import io.grpc.Deadline;
 import io.grpc.Status;
@@ -53,7 +54,9 @@ class RealClusterKeysTest extends TwoRunningMembers {
             PermissionDenied.class,
             refused -> {
               assertThat(refused).hasMessageContaining("no user \"own\"");
-              shell(refused.problem().remedy().replace("--user root ", "--user root:pw "));
+              shell(
+                  Spelled.text(refused.problem().remedy())
+                      .replace("--user root ", "--user root:pw "));
             });
 
     assertThat(cluster.accessProblem(cluster.ownMetrics())).isEmpty();

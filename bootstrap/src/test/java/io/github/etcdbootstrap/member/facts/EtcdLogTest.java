@@ -2,7 +2,7 @@ package io.github.etcdbootstrap.member.facts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Spelled;
 import io.github.etcdbootstrap.member.change.EtcdLogCauses;
 import io.github.etcdbootstrap.member.plan.Golden;
 import java.io.IOException;
@@ -45,7 +45,8 @@ class EtcdLogTest {
       summary.append("# " + RECORDED.relativize(file) + "\n");
       read.corrupt().ifPresent(c -> summary.append("corrupt: " + c + "\n"));
       EtcdLogCauses.of(read)
-          .ifPresent(c -> summary.append("cause: " + c.cause() + "\ndo: " + c.remedy()));
+          .ifPresent(
+              c -> summary.append("cause: " + c.cause() + "\ndo: " + Spelled.text(c.remedy())));
       summary.append(EtcdLogCauses.of(read).isPresent() ? "\n\n" : "nothing to say\n\n");
     }
     Golden.check("etcdlog/summary.txt", summary.toString());
@@ -98,8 +99,8 @@ class EtcdLogTest {
     if (!beforeItsLog) {
       EtcdLog read = EtcdLog.read(List.of(), both);
       assertThat(read.corrupt().isPresent()).isEqualTo(read(file).corrupt().isPresent());
-      assertThat(EtcdLogCauses.of(read).map(Problem::remedy))
-          .isEqualTo(EtcdLogCauses.of(read(file)).map(Problem::remedy));
+      assertThat(EtcdLogCauses.of(read).map(Spelled::remedy))
+          .isEqualTo(EtcdLogCauses.of(read(file)).map(Spelled::remedy));
     }
   }
 

@@ -10,6 +10,7 @@ import io.github.etcdbootstrap.core.model.Mark;
 import io.github.etcdbootstrap.core.model.Mark.State;
 import io.github.etcdbootstrap.core.port.Host;
 import io.github.etcdbootstrap.core.port.Layout;
+import io.github.etcdbootstrap.core.text.Spelled;
 import io.github.etcdbootstrap.member.plan.ExampleCluster;
 import io.github.etcdbootstrap.member.plan.FakeHost;
 import io.github.etcdbootstrap.member.plan.FakeSeed;
@@ -85,7 +86,7 @@ class SeedObserverTest extends ObservedHost {
     world.seed.files.put(Birth.FILE, ExampleCluster.EARLIER_BIRTH.toContent());
 
     assertThat(observe().seed().birth()).isEmpty();
-    assertThat(observe().seed().unreadableBirth().orElseThrow().remedy())
+    assertThat(Spelled.text(observe().seed().unreadableBirth().orElseThrow().remedy()))
         .startsWith(
             "if `restore` was interrupted, run it again; otherwise delete that file (rm"
                 + " /media/usb/")

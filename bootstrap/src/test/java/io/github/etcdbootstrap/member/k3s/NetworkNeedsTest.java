@@ -13,6 +13,7 @@ import io.github.etcdbootstrap.core.model.Ownership;
 import io.github.etcdbootstrap.core.port.FileState;
 import io.github.etcdbootstrap.core.port.Host;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Spelled;
 import io.github.etcdbootstrap.member.plan.ExampleCluster;
 import io.github.etcdbootstrap.member.plan.FakeHost;
 import io.github.etcdbootstrap.member.plan.FakeWorld;
@@ -115,7 +116,9 @@ class NetworkNeedsTest {
   void printsTheOptionsForFreeNetworksBesideThoseThatWereTyped() {
     routes(DEFAULT, "eth0 00002A0A 00000000 00FFFFFF", "wg0 0000340A 00000000 0000FFFF");
 
-    assertThat(needs(" --disable traefik '--node-label=a=b c'").missing().get(0).remedy())
+    assertThat(
+            Spelled.text(
+                needs(" --disable traefik '--node-label=a=b c'").missing().get(0).remedy()))
         .startsWith(
             "give K3s other networks: --k3s-extra-args '--disable=traefik"
                 + " '\\''--node-label=a=b c'\\'' --cluster-cidr=10.62.0.0/16"
@@ -139,7 +142,8 @@ class NetworkNeedsTest {
             true);
     nodes.add(other);
     assertThat(causes("")).containsExactly(cause);
-    assertThat(needs("").missing().get(0).remedy()).contains("cannot change its own later");
+    assertThat(Spelled.text(needs("").missing().get(0).remedy()))
+        .contains("cannot change its own later");
 
     file("/etc/rancher/k3s/config.yaml", "cluster-cidr: 10.52.0.0/16\n");
     assertThat(causes("")).isEmpty();

@@ -13,6 +13,7 @@ import io.github.etcdbootstrap.core.port.FileState;
 import io.github.etcdbootstrap.core.port.Host;
 import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.core.text.Spelled;
 import io.github.etcdbootstrap.member.plan.ExampleCluster;
 import io.github.etcdbootstrap.member.plan.FakeWorld;
 import io.github.etcdbootstrap.member.status.KubernetesObjects;
@@ -187,7 +188,7 @@ class ServerSetupTest {
     assertThat(refusal.reason())
         .isEqualTo(Phrases.K3S_ALREADY_HAS_DEPLOYMENTS_HERE + ", and would start without them");
     assertThat(refusal.evidence()).containsExactly(what);
-    assertThat(refusal.commands())
+    assertThat(Spelled.texts(refusal.remedies()))
         .containsExactly(
             "to keep them: " + toKeep,
             "to start without them: run this command again with --begin-empty");

@@ -10,8 +10,8 @@ import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.IpAddress;
 import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.model.MemberName;
-import io.github.etcdbootstrap.core.port.OwnersCommands;
 import io.github.etcdbootstrap.core.port.SmallFiles;
+import io.github.etcdbootstrap.core.text.Spelled;
 import io.github.etcdbootstrap.member.k3s.VolumeStatus.Listed;
 import io.github.etcdbootstrap.member.plan.ExampleCluster;
 import java.time.Instant;
@@ -110,9 +110,9 @@ class VolumeStatusTest {
     StrandedVolume stranded = finding.stranded().orElseThrow();
     Member back =
         new Member(new MemberName(stranded.volume().node()), new IpAddress("192.168.7.13"));
-    assertThat(stranded.problem(List.of(back), OwnersCommands.onLaptop("")).remedy())
+    assertThat(Spelled.text(stranded.problem(List.of(back)).remedy()))
         .isEqualTo("etcd-bootstrap up --k3s");
-    assertThat(stranded.problem(List.of(), OwnersCommands.onLaptop("")).remedy())
+    assertThat(Spelled.text(stranded.problem(List.of()).remedy()))
         .endsWith("volume restore home/db");
   }
 

@@ -12,6 +12,7 @@ import io.github.etcdbootstrap.core.port.Cluster.MemberList;
 import io.github.etcdbootstrap.core.port.Cluster.PeerPage;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.RunOptions;
+import io.github.etcdbootstrap.core.text.Spelled;
 import io.github.etcdbootstrap.member.facts.Facts;
 import io.github.etcdbootstrap.member.facts.Observer;
 import io.github.etcdbootstrap.member.plan.ExampleCluster;
@@ -37,6 +38,6 @@ class DisasterRecoveryTest {
 
   private static List<String> ways(FakeWorld world) {
     Facts facts = new Observer(world.world(), world.config, RunOptions.NONE).observe();
-    return DisasterRecovery.ofSurvivor(facts, world.config);
+    return Spelled.texts(DisasterRecovery.ofSurvivor(facts, world.config));
   }
 }

@@ -9,6 +9,7 @@ import io.github.etcdbootstrap.core.model.Ownership;
 import io.github.etcdbootstrap.core.port.FileState;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.text.Damaged;
+import io.github.etcdbootstrap.core.text.Spelled;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -139,14 +140,14 @@ public final class DamagedWorld {
   /** Returns every line that `plan` prints. */
   public static List<String> messages(Supplier<Plan> planning) {
     Plan plan = planning.get();
-    List<String> messages = new ArrayList<>(plan.warnings());
+    List<String> messages = new ArrayList<>(Spelled.texts(plan.warnings()));
     plan.changes().forEach(change -> messages.add(change.describe()));
     plan.refusal()
         .ifPresent(
             refusal -> {
               messages.add(refusal.reason());
               messages.addAll(refusal.evidence());
-              messages.addAll(refusal.commands());
+              messages.addAll(Spelled.texts(refusal.remedies()));
             });
     return messages;
   }

@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.member.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.etcdbootstrap.core.port.DataHash;
+import io.github.etcdbootstrap.core.text.Spelled;
 import io.github.etcdbootstrap.member.plan.DataComparison.Verdict;
 import java.time.Duration;
 import java.util.List;
@@ -53,7 +54,7 @@ class DataComparisonTest {
             "m1: hash 0000000a (compacted to 7)",
             "m2: hash 0000000a (compacted to 7)",
             "m3: hash 0000000b (compacted to 7)");
-    assertThat(data.commands())
+    assertThat(Spelled.texts(data.commands()))
         .containsExactly(
             "on m3: rc-service etcd stop",
             "there move the folder `member` in the data folder aside",
@@ -87,7 +88,8 @@ class DataComparisonTest {
     DataComparison data = always(FIRST, hash(2, 0xb));
 
     assertThat(data.verdict()).isEqualTo(Verdict.DIFFERENT);
-    assertThat(data.commands()).noneMatch(c -> c.contains("on m1:") || c.contains("on m2:"));
+    assertThat(Spelled.texts(data.commands()))
+        .noneMatch(c -> c.contains("on m1:") || c.contains("on m2:"));
   }
 
   @Test

@@ -7,6 +7,7 @@ import io.github.etcdbootstrap.core.model.Birth;
 import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.model.Mark.State;
 import io.github.etcdbootstrap.core.model.NodeConfig;
+import io.github.etcdbootstrap.core.text.Spelled;
 import io.github.etcdbootstrap.member.change.MemberChange;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -20,7 +21,7 @@ class HostsFileHintTest {
   }
 
   private static Optional<String> afterwards(FactsBuilder scenario) {
-    return EtcHosts.hint(scenario.plan(), scenario.facts(), scenario.config);
+    return EtcHosts.hint(scenario.plan(), scenario.facts(), scenario.config).map(Spelled::text);
   }
 
   private static NodeConfig fourth(ClusterSpec spec) {

@@ -12,6 +12,7 @@ import io.github.etcdbootstrap.core.port.FileState;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.RunOptions;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.member.change.MarkWriter;
 import java.util.List;
 
@@ -315,7 +316,8 @@ final class LocalStories {
             aHealthyMember()
                 .certificates(
                     new Certificates.Verdict(
-                        List.of(), List.of("server.pem does not cover the service's name")))));
+                        List.of(),
+                        List.of(Remedy.of("server.pem does not cover the service's name"))))));
   }
 
   private static FileState link(String target) {

@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.etcdbootstrap.cli.PrintedAdvice;
 import io.github.etcdbootstrap.core.message.Message;
 import io.github.etcdbootstrap.core.port.MessageText;
-import io.github.etcdbootstrap.core.port.Reader;
+import io.github.etcdbootstrap.core.text.Reader;
+import io.github.etcdbootstrap.core.text.Remedy;
+import io.github.etcdbootstrap.core.text.RemedyPart;
+import io.github.etcdbootstrap.core.text.Spelled;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -64,10 +67,15 @@ class PlanStoriesTest {
   void whatLooksLikeACommandForThisHostIsDeclaredAsOne(Story story) {
     String seed = story.host().facts().seed().place();
     assertThat(story.remedies())
-        .filteredOn(remedy -> remedy.command().isEmpty() && !remedy.text().contains(seed))
-        .as("build it with Remedy.here or Remedy.on")
+        .filteredOn(remedy -> !isForOwnShell(remedy) && !Spelled.text(remedy).contains(seed))
+        .as("build it with Remedy.here")
         .noneMatch(
-            remedy -> Message.read(MessageText.toDo(remedy.text())).get(0).command().isPresent());
+            remedy ->
+                isForOwnShell(Message.read(Spelled.text(MessageText.toDo(remedy))).get(0).text()));
+  }
+
+  private static boolean isForOwnShell(Remedy remedy) {
+    return remedy.commands().stream().anyMatch(RemedyPart.Command::isForOwnShell);
   }
 
   @Test

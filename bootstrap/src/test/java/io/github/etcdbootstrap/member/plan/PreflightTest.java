@@ -17,6 +17,7 @@ import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Spelled;
 import io.github.etcdbootstrap.member.facts.Facts;
 import java.util.List;
 import java.util.Optional;
@@ -92,7 +93,7 @@ class PreflightTest {
             .name("x-k3s-m-2", "192.168.7.99", "192.168.7.12")
             .name("x-k3s-m-3", "192.168.7.13", "fd00::13");
     assertThat(problems(host)).isEmpty();
-    assertThat(host.plan().warnings())
+    assertThat(Spelled.texts(host.plan().warnings()))
         .containsExactly(
             "the name x-k3s-m-2 resolves to 192.168.7.12 here, and to 192.168.7.99 too, which"
                 + " cluster.yml does not know");
@@ -121,11 +122,11 @@ class PreflightTest {
         .containsExactly(problem);
     FactsBuilder member = aHealthyMember(ExampleCluster.config(ExampleCluster.named(), 1));
     String block = member.facts().file(Layout.HOSTS).content().orElseThrow().text();
-    assertThat(member.file(Layout.HOSTS, lines + block).plan().warnings())
+    assertThat(Spelled.texts(member.file(Layout.HOSTS, lines + block).plan().warnings()))
         .singleElement()
         .asString()
         .startsWith(problem + "; delete that line");
-    assertThat(member.file(Layout.HOSTS, block).plan().warnings()).isEmpty();
+    assertThat(Spelled.texts(member.file(Layout.HOSTS, block).plan().warnings())).isEmpty();
   }
 
   @ParameterizedTest
@@ -195,7 +196,7 @@ class PreflightTest {
         .satisfies(p -> assertThat(p.cause()).endsWith("free 100 MiB, needed 150 MiB"))
         .satisfies(
             p ->
-                assertThat(p.remedy())
+                assertThat(Spelled.text(p.remedy()))
                     .endsWith("not needed: rm -r /var/lib/etcd/aside/member-20260101T080000Z"));
   }
 

@@ -4,6 +4,7 @@ import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.core.text.Remedy;
+import io.github.etcdbootstrap.core.text.Spelled;
 import java.util.List;
 
 /**
@@ -21,7 +22,7 @@ record Story(String file, String title, FactsBuilder host) {
     try {
       return host.plan().refusal().map(Refusal::remedies).orElse(List.of());
     } catch (BadInput e) {
-      return e.problems().stream().map(Problem::fix).toList();
+      return e.problems().stream().map(Problem::remedy).toList();
     }
   }
 
@@ -29,12 +30,13 @@ record Story(String file, String title, FactsBuilder host) {
     try {
       Plan plan = host.plan();
       StringBuilder text = new StringBuilder(plan.row().map(n -> "row " + n + "\n").orElse(""));
-      text.append(plan.text());
-      plan.warnings().forEach(w -> text.append("warning: " + w + "\n"));
+      text.append(Spelled.text(plan.text()));
+      plan.warnings().forEach(w -> text.append("warning: " + Spelled.text(w) + "\n"));
       return text.toString();
     } catch (BadInput e) {
       StringBuilder text = new StringBuilder("wrong input\n");
-      e.problems().forEach(p -> text.append(p.cause() + "\n  do: " + p.remedy() + "\n"));
+      e.problems()
+          .forEach(p -> text.append(p.cause() + "\n  do: " + Spelled.text(p.remedy()) + "\n"));
       return text.toString();
     }
   }

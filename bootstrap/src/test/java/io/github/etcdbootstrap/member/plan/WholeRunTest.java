@@ -13,6 +13,7 @@ import io.github.etcdbootstrap.core.port.Cluster.ListedMember;
 import io.github.etcdbootstrap.core.port.FileState;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.Step;
+import io.github.etcdbootstrap.core.text.Spelled;
 import io.github.etcdbootstrap.member.change.Change;
 import io.github.etcdbootstrap.member.change.FileChange;
 import java.time.Duration;
@@ -37,11 +38,11 @@ class WholeRunTest {
   @Test
   void theFirstRunMakesAllChangesAndTheSecondNone() {
     FakeWorld host = bareHosts(1).get(0);
-    String planned = host.planning().get().text();
+    String planned = Spelled.text(host.planning().get().text());
 
     Convergence.Result outcome = run(host);
 
-    assertThat(Plan.of(host.report.applied, List.of()).text()).isEqualTo(planned);
+    assertThat(Spelled.text(Plan.of(host.report.applied, List.of()).text())).isEqualTo(planned);
     assertThat(outcome.changes()).isEqualTo(host.report.applied.size());
     TreeMap<HostPath, FileState> finished = new TreeMap<>(host.host.files);
     assertThat(run(host).changes()).isZero();
@@ -106,7 +107,8 @@ class WholeRunTest {
             .endpoint("https://192.168.7.12:2379")
             .build());
 
-    assertThat(host.planning().get().text()).contains("cluster.yml says 192.168.7.21, but");
+    assertThat(Spelled.text(host.planning().get().text()))
+        .contains("cluster.yml says 192.168.7.21, but");
     assertRefusedUntouched(host);
   }
 

@@ -5,10 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.etcdbootstrap.core.model.EtcdId;
 import io.github.etcdbootstrap.core.port.Cluster.ListedMember;
 import io.github.etcdbootstrap.core.port.Cluster.MemberStatus;
-import io.github.etcdbootstrap.core.port.OwnersCommands;
 import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.release.PinnedReleases;
-import io.github.etcdbootstrap.core.text.Remedy;
+import io.github.etcdbootstrap.core.text.Spelled;
 import io.github.etcdbootstrap.member.plan.ExampleCluster;
 import io.github.etcdbootstrap.member.plan.StatusBuilder;
 import java.util.Arrays;
@@ -117,11 +116,8 @@ class AlarmAdviceTest {
 
   private static List<String> steps(MemberStatus... statuses) {
     return new AlarmSteps(
-            List.of(statuses),
-            ExampleCluster.config(),
-            OwnersCommands.onLaptop(""),
-            PinnedReleases.load()::newestOf)
-        .all().stream().map(Remedy::text).toList();
+            List.of(statuses), ExampleCluster.config(), PinnedReleases.load()::newestOf)
+        .all().stream().map(Spelled::text).toList();
   }
 
   @Test

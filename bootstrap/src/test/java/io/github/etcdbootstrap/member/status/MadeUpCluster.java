@@ -1,6 +1,7 @@
 package io.github.etcdbootstrap.member.status;
 
 import io.github.etcdbootstrap.cli.PrintedAdvice;
+import io.github.etcdbootstrap.core.command.CommonOptions;
 import io.github.etcdbootstrap.core.command.Console;
 import io.github.etcdbootstrap.core.k3s.K3sNode;
 import io.github.etcdbootstrap.core.k3s.K3sVersion;
@@ -12,15 +13,14 @@ import io.github.etcdbootstrap.core.port.Cluster.ListedMember;
 import io.github.etcdbootstrap.core.port.Cluster.MemberStatus;
 import io.github.etcdbootstrap.core.port.Cluster.MemberStatus.Contact;
 import io.github.etcdbootstrap.core.port.Layout;
-import io.github.etcdbootstrap.core.port.OwnersCommands;
-import io.github.etcdbootstrap.core.port.Reader;
 import io.github.etcdbootstrap.core.port.RunOptions;
 import io.github.etcdbootstrap.core.status.Finding;
 import io.github.etcdbootstrap.core.status.Overview;
 import io.github.etcdbootstrap.core.status.PiReading;
-import io.github.etcdbootstrap.core.status.PiShell;
 import io.github.etcdbootstrap.core.status.Vitals;
+import io.github.etcdbootstrap.core.text.Place;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Reader;
 import io.github.etcdbootstrap.member.facts.UnresolvedNames;
 import io.github.etcdbootstrap.member.k3s.VolumeStatus;
 import io.github.etcdbootstrap.member.plan.ExampleCluster;
@@ -123,7 +123,7 @@ final class MadeUpCluster {
 
   private void send(String name, List<String> lines) {
     reports.put(name, lines);
-    readings.put(name, PiReading.of(new Vitals(name, PiShell.over("ssh root@" + name), lines)));
+    readings.put(name, PiReading.of(new Vitals(name, Place.over("ssh root@" + name), lines)));
   }
 
   /** Takes the lines with this beginning out of a Pi's report. */
@@ -144,7 +144,7 @@ final class MadeUpCluster {
 
   Session session() {
     return new Session(
-        world.world(new Console(false)),
+        world.world(new Console(new CommonOptions())),
         world.config,
         ExampleCluster.SERVICE_FILES,
         RunOptions.NONE);
@@ -167,7 +167,7 @@ final class MadeUpCluster {
             heard,
             disks,
             systems,
-            new VolumeStatus(List.of(photos), ofVolumes, 0, now));
+            new VolumeStatus(List.of(photos), ofVolumes, 0, now, true));
 
     MemberStates states =
         new MemberStates(members, forbidden, Optional.empty(), unresolved, withoutTls);
@@ -193,7 +193,7 @@ final class MadeUpCluster {
   }
 
   Overview overview(Reader reader) {
-    return new Verdict(session(), answers(), new OwnersCommands("", reader))
+    return new Verdict(session(), answers(), reader)
         .overview(List.of("spare-1"), new NoDifferences());
   }
 

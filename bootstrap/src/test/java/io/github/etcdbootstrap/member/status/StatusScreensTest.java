@@ -7,6 +7,8 @@ import io.github.etcdbootstrap.core.status.Overview;
 import io.github.etcdbootstrap.core.status.OverviewScreen;
 import io.github.etcdbootstrap.core.status.PiReading;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.RemedyPrinter;
+import io.github.etcdbootstrap.core.text.Spelled;
 import io.github.etcdbootstrap.core.text.Terminal;
 import io.github.etcdbootstrap.member.plan.Golden;
 import io.github.etcdbootstrap.member.plan.StatusBuilder;
@@ -25,16 +27,19 @@ class StatusScreensTest {
             overview.pis(),
             overview.facts(),
             overview.findings().stream()
-                .filter(one -> !one.remedy().text().contains("--etcd"))
+                .filter(one -> !Spelled.text(one.remedy()).contains("--etcd"))
                 .toList());
     List<String> rows =
-        new OverviewScreen(shown, false)
+        new OverviewScreen(shown, false, RemedyPrinter.PLAIN)
             .lines().stream().flatMap(line -> Terminal.USUAL.split(line).stream()).toList();
     assertThat(rows).hasSizeLessThan(Terminal.USUAL.rows());
     Golden.check("status/" + name + ".txt", String.join("\n", rows) + "\n");
-    assertThat(new OverviewScreen(overview, true).text().replaceAll("\u001b\\[\\d+m", ""))
+    assertThat(
+            new OverviewScreen(overview, true, RemedyPrinter.PLAIN)
+                .text()
+                .replaceAll("\u001b\\[\\d+m", ""))
         .as("colours change nothing else")
-        .isEqualTo(new OverviewScreen(overview, false).text());
+        .isEqualTo(new OverviewScreen(overview, false, RemedyPrinter.PLAIN).text());
   }
 
   private final MadeUpCluster cluster = new MadeUpCluster(3, 0);

@@ -6,6 +6,7 @@ import io.github.etcdbootstrap.core.port.Cluster.MemberList;
 import io.github.etcdbootstrap.core.port.Cluster.MemberStatus;
 import io.github.etcdbootstrap.core.port.Cluster.PeerPage;
 import io.github.etcdbootstrap.core.status.Overview;
+import io.github.etcdbootstrap.core.text.Spelled;
 import io.github.etcdbootstrap.member.facts.PeerFault;
 import io.github.etcdbootstrap.member.plan.ExampleCluster;
 import io.github.etcdbootstrap.member.plan.StatusBuilder;
@@ -18,7 +19,7 @@ class UnreachableMembersTest {
   private final MadeUpCluster cluster = new MadeUpCluster(3, 0);
 
   private String remedy() {
-    return cluster.overview().worst().orElseThrow().remedy().text();
+    return Spelled.text(cluster.overview().worst().orElseThrow().remedy());
   }
 
   @Test

@@ -12,9 +12,11 @@ import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.status.Finding;
 import io.github.etcdbootstrap.core.status.Overview;
 import io.github.etcdbootstrap.core.status.PiReading;
-import io.github.etcdbootstrap.core.status.PiShell;
+import io.github.etcdbootstrap.core.text.Place;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.Shell;
+import io.github.etcdbootstrap.core.text.Spelled;
 import io.github.etcdbootstrap.member.plan.ExampleCluster;
 import io.github.etcdbootstrap.member.plan.StatusBuilder;
 import java.nio.charset.StandardCharsets;
@@ -34,7 +36,7 @@ class VerdictTest {
   }
 
   private String remedy() {
-    return cluster.overview().worst().orElseThrow().remedy().text();
+    return Spelled.text(cluster.overview().worst().orElseThrow().remedy());
   }
 
   private void inSeed(String file, String text) {
@@ -64,7 +66,7 @@ class VerdictTest {
     }
 
     assertThat(alone.overview().verdict()).startsWith("Warning: pi2 is a member of etcd");
-    assertThat(alone.overview().worst().orElseThrow().remedy().text())
+    assertThat(Spelled.text(alone.overview().worst().orElseThrow().remedy()))
         .contains("etcd-bootstrap host remove pi2", "put its line back");
   }
 
@@ -103,7 +105,8 @@ class VerdictTest {
     cluster.stopEtcd(3);
     cluster.answer("x-k3s-m-3", "stopped k3s", disk);
     assertThat(verdict()).startsWith("Failure: x-k3s-m-3: the disk of /ssd");
-    assertThat(cluster.overview().findings().get(1).remedy().text()).startsWith("once the disk");
+    assertThat(Spelled.text(cluster.overview().findings().get(1).remedy()))
+        .startsWith("once the disk");
     cluster.stopEtcd(2);
     assertThat(verdict()).startsWith("Outage: x-k3s-m-3: the disk of /ssd");
   }
@@ -115,7 +118,7 @@ class VerdictTest {
     cluster.answer("x-k3s-m-3", changed, k3sFile("config.yaml", "node-label: [a"));
     assertThat(verdict()).startsWith("Warning: K3s cannot read its settings on x-k3s-m-3");
     assertThat(cluster.overview().findings())
-        .noneMatch(finding -> finding.remedy().text().contains("rc-service k3s restart"));
+        .noneMatch(finding -> Spelled.text(finding.remedy()).contains("rc-service k3s restart"));
 
     String tls = "configs: {a.lan: {tls: {%s}}}";
     cluster.answer(
@@ -339,7 +342,7 @@ class VerdictTest {
     storeNode(true);
     assertThat(verdict()).startsWith(Phrases.ALL_IS_WELL);
     assertThat(cluster.overview().findings())
-        .anyMatch(note -> note.remedy().text().equals("kubectl uncordon x-k3s-a-1"));
+        .anyMatch(note -> Spelled.text(note.remedy()).equals("kubectl uncordon x-k3s-a-1"));
 
     storeNode(false, "DiskPressure");
     assertThat(cluster.overview().worst().orElseThrow().toString())
@@ -355,9 +358,9 @@ class VerdictTest {
   @Test
   void aCommandForAPiReachesItsRootAsItIs() {
     String line = "echo \"$HOME *\" >>file";
-    assertThat(Shell.split(PiShell.over("ssh root@pi").of(line)))
+    assertThat(Shell.split(Spelled.text(Remedy.shell(line).at(Place.over("ssh root@pi")))))
         .containsExactly("ssh", "root@pi", line);
-    assertThat(Shell.split(PiShell.over("ssh me@pi doas").of(line)))
+    assertThat(Shell.split(Spelled.text(Remedy.shell(line).at(Place.over("ssh me@pi doas")))))
         .containsExactly("ssh", "me@pi", "doas", "sh -c \"echo \\\"\\$HOME *\\\" >>file\"");
   }
 

@@ -9,12 +9,12 @@ import io.github.etcdbootstrap.core.model.NodeFile;
 import io.github.etcdbootstrap.core.model.Ownership;
 import io.github.etcdbootstrap.core.model.SharedAddress;
 import io.github.etcdbootstrap.core.port.Layout;
-import io.github.etcdbootstrap.core.port.OwnersCommands;
 import io.github.etcdbootstrap.core.program.Program;
 import io.github.etcdbootstrap.core.status.Finding;
 import io.github.etcdbootstrap.core.status.PiReading;
-import io.github.etcdbootstrap.core.status.PiShell;
 import io.github.etcdbootstrap.core.status.Vitals;
+import io.github.etcdbootstrap.core.text.Place;
+import io.github.etcdbootstrap.core.text.Reader;
 import io.github.etcdbootstrap.member.plan.DesiredState;
 import java.util.ArrayList;
 import java.util.List;
@@ -92,9 +92,8 @@ class WantedFilesTest {
             Optional.empty(),
             Optional.empty(),
             KnownPi.K3s.NONE,
-            PiReading.of(new Vitals("pi", PiShell.HERE, lines)));
-    return new WantedFiles(
-            cluster.session(), (spec, vitals, node, nodes) -> sent, OwnersCommands.onLaptop(""))
+            PiReading.of(new Vitals("pi", Place.HERE, lines)));
+    return new WantedFiles(cluster.session(), (spec, vitals, node, nodes) -> sent, Reader.LAPTOP)
         .files(pi, List.of(pi)).stream().map(Finding::toString).collect(Collectors.joining());
   }
 

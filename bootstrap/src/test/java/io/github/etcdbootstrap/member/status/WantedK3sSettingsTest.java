@@ -7,11 +7,11 @@ import io.github.etcdbootstrap.core.k3s.ServerSettings;
 import io.github.etcdbootstrap.core.k3s.Token;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.NodeConfig;
-import io.github.etcdbootstrap.core.port.OwnersCommands;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.status.Finding;
-import io.github.etcdbootstrap.core.status.PiShell;
 import io.github.etcdbootstrap.core.status.Vitals;
+import io.github.etcdbootstrap.core.text.Place;
+import io.github.etcdbootstrap.core.text.Reader;
 import io.github.etcdbootstrap.member.k3s.ServerSetup;
 import java.util.List;
 import java.util.Optional;
@@ -37,8 +37,8 @@ class WantedK3sSettingsTest {
         text.lines()
             .map(line -> "text %s %s".formatted(ServerSettings.MORE.child(file), line))
             .toList();
-    return new WantedK3sSettings(cluster.world.seed, List.of(server), OwnersCommands.onLaptop(""))
-        .of(new Vitals("pi", PiShell.HERE, lines), config);
+    return new WantedK3sSettings(cluster.world.seed, List.of(server), Reader.LAPTOP)
+        .of(new Vitals("pi", Place.HERE, lines), config);
   }
 
   @ParameterizedTest

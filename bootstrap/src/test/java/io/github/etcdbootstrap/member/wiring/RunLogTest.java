@@ -8,6 +8,7 @@ import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.LocalMember.OwnHealth;
 import io.github.etcdbootstrap.core.program.Program;
 import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.core.text.Spelled;
 import io.github.etcdbootstrap.member.command.FakeSessions;
 import io.github.etcdbootstrap.member.command.FakeSessions.Ran;
 import io.github.etcdbootstrap.member.plan.ExampleCluster;
@@ -27,7 +28,7 @@ class RunLogTest {
   void recordsTheChangesAndTheResult() {
     FakeSessions sessions = on(1);
     sessions.warnings.add("conf.yml.in:3: `debug` is left out");
-    List<String> planned = sessions.world.planning().get().text().lines().toList();
+    List<String> planned = Spelled.text(sessions.world.planning().get().text()).lines().toList();
     sessions.run();
 
     assertThat(sessions.logged)

@@ -16,6 +16,7 @@ import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.Staging;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Spelled;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -101,7 +102,7 @@ class ImageHostTest {
   void namesThePackageForAMissingJava() throws Exception {
     Files.delete(image.root.real("usr/lib/jvm/java-17-openjdk/bin/java"));
     assertThat(causes()).contains("has no Java");
-    assertThat(image.host().problems().get(0).remedy())
+    assertThat(Spelled.text(image.host().problems().get(0).remedy()))
         .contains("openjdk17-jre-headless", "update-ca-certificates");
   }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.Report;
+import io.github.etcdbootstrap.core.text.Spelled;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -99,7 +100,9 @@ class AlpineMirrorTest implements Report {
     assertThatThrownBy(() -> release(Optional.of("3.21")))
         .isInstanceOfSatisfying(
             HostFailure.class,
-            e -> assertThat(e.problem().remedy()).contains("alpine-rpi-3.21.…", "--alpine FILE"));
+            e ->
+                assertThat(Spelled.text(e.problem().remedy()))
+                    .contains("alpine-rpi-3.21.…", "--alpine FILE"));
   }
 
   @Test

@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.owner.command;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.etcdbootstrap.core.command.CommonOptions;
 import io.github.etcdbootstrap.core.command.Console;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.owner.card.BootMedium;
@@ -44,7 +45,7 @@ class AlpineOptionsTest {
     new CommandLine(options).parseArgs(arguments);
     OwnersFolder seed = OwnersFolder.at(top + "/seed");
     Console console =
-        new Console(false) {
+        new Console(new CommonOptions()) {
           @Override
           public void warning(String what) {
             warnings.add(what);

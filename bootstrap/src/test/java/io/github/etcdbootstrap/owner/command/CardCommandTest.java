@@ -18,7 +18,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class CardCommandTest {
-  private static final String WITH_K3S = " --k3s\nFor etcd without K3s, leave out --k3s.\n";
+  private static final String WITH_K3S =
+      "up --k3s --seed %s\nFor etcd without K3s, leave out --k3s.\n";
 
   @TempDir private Path top;
   private Path seed;
@@ -67,7 +68,7 @@ class CardCommandTest {
     assertThat(card(TestMedium.make(top.resolve("3")), "x-k3s-m-3=192.168.7.13/16").out())
         .endsWith(" x-k3s-m-4=192.168.7.14/16\n");
     assertThat(card(TestMedium.make(top.resolve("2")), "x-k3s-m-2", "=", "192.168.7.12").out())
-        .endsWith("up --seed " + seed + WITH_K3S);
+        .endsWith(WITH_K3S.formatted(seed));
     assertThat(seed.resolve("alpine-release")).hasContent("3.22\n");
     assertThat(Files.readAllLines(seed.resolve("known_hosts")))
         .hasSize(3)
@@ -174,7 +175,7 @@ class CardCommandTest {
         .startsWith("pi-2: 10.0.0.6/24")
         .endsWith(
             "\nNext, a minute after all Pis in %s/cluster.yml are switched on:\n  etcd-bootstrap %s"
-                .formatted(seed, up.strip() + WITH_K3S));
+                .formatted(seed, WITH_K3S.formatted(seed)));
     Files.createDirectories(seed.resolve("members"));
     Files.createFile(seed.resolve("members/pi-1-00000000000000aa.started"));
     assertThat(card(top.resolve("1"), "pi-2").out())
@@ -184,9 +185,9 @@ class CardCommandTest {
         .endsWith(
             """
             Next, a minute later, for another member of the cluster:
-              etcd-bootstrap up --seed SEED root@10.0.0.7
+              etcd-bootstrap up root@10.0.0.7 --seed SEED
             or for a K3s agent, which only runs pods:
-              etcd-bootstrap up --seed SEED --agent root@10.0.0.7
+              etcd-bootstrap up --agent root@10.0.0.7 --seed SEED
             """
                 .replace("SEED", seed.toString()));
   }

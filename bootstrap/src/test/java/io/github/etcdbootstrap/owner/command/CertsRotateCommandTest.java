@@ -44,7 +44,7 @@ class CertsRotateCommandTest {
         .contains(
             "created a certificate authority, valid until ",
             "/seed/next/a.pem: issued, for 10.0.0.1")
-        .contains(" up --seed %1$s/seed --ca-dir %1$s/seed-ca\n".formatted(top));
+        .contains(" up --ca-dir %1$s/seed-ca --seed %1$s/seed\n".formatted(top));
     assertThat(top.resolve("seed-ca/next/ca-key.pem")).exists();
 
     String made = Files.readString(top.resolve("seed/next/client.pem"));

@@ -8,6 +8,7 @@ import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.program.Program;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
+import io.github.etcdbootstrap.core.text.RemedyPrinter;
 import io.github.etcdbootstrap.member.plan.FakeClock;
 import io.github.etcdbootstrap.member.wiring.RunLog;
 import io.github.etcdbootstrap.owner.files.LogFolder;
@@ -59,7 +60,12 @@ class CommandLogTest {
         logs().create(LogFolder.Kind.RUN, Instant.EPOCH.plusSeconds(60L * minute), "heading");
     CommandLog log = new CommandLog(OwnersFolder.at(seed.toString()), Optional.of(file));
     UpView screen =
-        new UpView(new PrintStream(OutputStream.nullOutputStream()), false, new FakeClock(), null);
+        new UpView(
+            new PrintStream(OutputStream.nullOutputStream()),
+            false,
+            new FakeClock(),
+            null,
+            RemedyPrinter.PLAIN);
     screen.logTo(log::message);
     screen.say(message);
     log.keepIfFailed(exit, false);
@@ -98,7 +104,10 @@ class CommandLogTest {
 
   @Test
   void anInternalErrorKeepsItsStack() {
-    run(0, ExitCode.FAILED, RunLog.fullMessage(new ArrayIndexOutOfBoundsException(3)));
+    run(
+        0,
+        ExitCode.FAILED,
+        RunLog.fullMessage(new ArrayIndexOutOfBoundsException(3), RemedyPrinter.PLAIN));
 
     assertThat(logs().last(LogFolder.Kind.FAILED).orElseThrow())
         .contains("ArrayIndexOutOfBoundsException", "CommandLogTest.java:");

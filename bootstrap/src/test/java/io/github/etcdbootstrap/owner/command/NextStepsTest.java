@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.seed.ClusterFile;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
+import io.github.etcdbootstrap.core.text.Spelled;
 import io.github.etcdbootstrap.member.plan.ExampleCluster;
 import io.github.etcdbootstrap.member.plan.Golden;
 import io.github.etcdbootstrap.owner.command.NextSteps.Started;
@@ -32,7 +33,8 @@ class NextStepsTest {
     HostPath jar = HostPath.of("/home/me/etcd-bootstrap.jar");
     Golden.check(
         "cli/next-steps.txt",
-        new NextSteps(ExampleCluster.spec(), seed, authority, true, jar, Started.NO).text());
+        Spelled.text(
+            new NextSteps(ExampleCluster.spec(), seed, authority, true, jar, Started.NO).text()));
   }
 
   /** The stick has newer records of the hosts than the folder from which it was copied. */
@@ -59,7 +61,9 @@ class NextStepsTest {
     OwnersFolder seed = OwnersFolder.at("/media/usb/seed");
     OwnersFolder authority = OwnersFolder.at("/media/usb/seed-ca");
     assertThat(
-            new NextSteps(ExampleCluster.spec(), seed, authority, false, JAR, Started.YES).text())
+            Spelled.text(
+                new NextSteps(ExampleCluster.spec(), seed, authority, false, JAR, Started.YES)
+                    .text()))
         .contains("1. The CA's key is not in /media/usb/seed-ca", "--ca-dir FOLDER")
         .doesNotContain("Keep");
   }
@@ -112,14 +116,15 @@ class NextStepsTest {
   private static String steps(String seed, String authority, Started started) {
     var members = List.of(Map.entry("a", "10.0.0.1"), Map.entry("b", "fd00::2"));
     var file = NewClusterFile.of("x", members, Optional.empty(), Optional.empty());
-    return new NextSteps(
-            ClusterFile.read("cluster.yml", file),
-            OwnersFolder.at(seed),
-            OwnersFolder.at(authority),
-            true,
-            JAR,
-            started)
-        .text();
+    return Spelled.text(
+        new NextSteps(
+                ClusterFile.read("cluster.yml", file),
+                OwnersFolder.at(seed),
+                OwnersFolder.at(authority),
+                true,
+                JAR,
+                started)
+            .text());
   }
 
   /** Runs the commands in a text with fake programs, and returns the arguments of each. */

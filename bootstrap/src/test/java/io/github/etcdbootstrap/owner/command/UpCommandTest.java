@@ -3,20 +3,20 @@ package io.github.etcdbootstrap.owner.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.etcdbootstrap.core.command.CommonOptions;
+import io.github.etcdbootstrap.core.text.Spelled;
 import io.github.etcdbootstrap.owner.up.host.Job.RestoreJob;
-import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
-import java.util.stream.Stream;
+import io.github.etcdbootstrap.owner.up.host.UnfinishedCommand;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
 /** Tests the commands that messages suggest after a line of `up`. */
 class UpCommandTest {
-  private static SuggestedCommand after(String typed) {
+  private static UnfinishedCommand after(String typed) {
     UpCommand up = new UpCommand();
     up.options = new CommonOptions();
     new CommandLine(up).parseArgs(typed.split(" "));
-    return up.next();
+    return up.unfinished();
   }
 
   @ParameterizedTest
@@ -34,7 +34,7 @@ class UpCommandTest {
     "--reboot pi --ca-dir keys, up --reboot pi --ca-dir keys"
   })
   void theNextCommandRepeatsOnlyWhatIsNotDone(String typed, String next) {
-    assertThat(after(typed).again(Stream.of())).isEqualTo("etcd-bootstrap " + next);
+    assertThat(Spelled.text(after(typed).again())).isEqualTo("etcd-bootstrap " + next);
   }
 
   @ParameterizedTest
@@ -44,7 +44,7 @@ class UpCommandTest {
     "--update, --yes && etcd-bootstrap host update"
   })
   void aSuggestedRestoreKeepsTheRestOfTheLine(String typed, String rest) {
-    assertThat(after(typed).withoutQuestion(RestoreJob.of("my file")))
+    assertThat(Spelled.text(after(typed).withoutQuestion(RestoreJob.of("my file"))))
         .isEqualTo("etcd-bootstrap cluster restore 'my file' " + rest);
   }
 }

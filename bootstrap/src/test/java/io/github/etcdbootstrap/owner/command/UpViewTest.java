@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.owner.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.etcdbootstrap.core.message.LiveLines;
+import io.github.etcdbootstrap.core.text.RemedyPrinter;
 import io.github.etcdbootstrap.member.plan.FakeClock;
 import io.github.etcdbootstrap.owner.up.ReachedHosts;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
@@ -24,7 +25,8 @@ class UpViewTest {
           new PrintStream(out, true, StandardCharsets.UTF_8),
           true,
           clock,
-          question -> Optional.of("Y"));
+          question -> Optional.of("Y"),
+          RemedyPrinter.PLAIN);
 
   private String shown() {
     return out.toString(StandardCharsets.UTF_8);
@@ -114,7 +116,8 @@ class UpViewTest {
 
   @Test
   void asksOnlyOnATerminal() {
-    UpView log = new UpView(System.out, false, clock, question -> Optional.of("Y"));
+    UpView log =
+        new UpView(System.out, false, clock, question -> Optional.of("Y"), RemedyPrinter.PLAIN);
 
     assertThat(view.confirm("Continue?")).isTrue();
     assertThat(log.confirm("Continue?")).isFalse();

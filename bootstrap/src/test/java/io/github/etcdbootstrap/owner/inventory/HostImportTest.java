@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.core.text.Remedy;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -21,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class HostImportTest {
   private static ImportedHosts read(String name, Content content) {
-    return ImportedHosts.read(name, content, "init").orElseThrow();
+    return ImportedHosts.read(name, content, Remedy.owners("seed init")).orElseThrow();
   }
 
   @Test
@@ -292,8 +293,11 @@ class HostImportTest {
   @ParameterizedTest
   @ValueSource(strings = {"cluster: k3s\nmembers: {a: 10.0.0.1}\n", "members: {}\n"})
   void leavesAClusterFileToItsOwnReader(String text) {
-    assertThat(ImportedHosts.read("/dev/fd/63", Content.of(text), "init")).isEmpty();
-    assertThat(ImportedHosts.read("my.yml", Content.of("other: {a: b}\n"), "init")).isEmpty();
+    assertThat(ImportedHosts.read("/dev/fd/63", Content.of(text), Remedy.owners("seed init")))
+        .isEmpty();
+    assertThat(
+            ImportedHosts.read("my.yml", Content.of("other: {a: b}\n"), Remedy.owners("seed init")))
+        .isEmpty();
   }
 
   @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.core.text.Remedy;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -13,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class InventoryRolesTest {
   private static ImportedHosts read(String lines) {
     String text = lines.replace("; ", "\n").replace("@", " ansible_host=10.0.0.") + "\n";
-    return ImportedHosts.read("f", Content.of(text), "init").orElseThrow();
+    return ImportedHosts.read("f", Content.of(text), Remedy.owners("seed init")).orElseThrow();
   }
 
   @ParameterizedTest
@@ -61,7 +62,7 @@ class InventoryRolesTest {
       delimiter = '|',
       textBlock =
           """
-          [leaders]; a@1; [workers]; b@2                 | members: a (leaders), b (workers) | others: init --member a=10.0.0.1
+          [leaders]; a@1; [workers]; b@2                 | members: a (leaders), b (workers) | others: etcd-bootstrap seed init --member a=10.0.0.1
           [home]; pi1@1; nas@5                           | pi1 (home), nas (home)  | --member pi1=10.0.0.1 --member nas=10.0.0.5
           [servers]; pi1@1; nas@5                        | pi1 (servers), nas      | --member nas=10.0.0.5
           [servers]; nas@5; [pis]; pi1@1                 | nas (servers), pi1 (pis) | --member pi1=10.0.0.1

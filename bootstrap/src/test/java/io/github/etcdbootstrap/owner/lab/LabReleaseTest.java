@@ -12,6 +12,7 @@ import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.release.ReleaseDownload;
 import io.github.etcdbootstrap.core.release.Tarballs;
+import io.github.etcdbootstrap.core.text.Spelled;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -91,7 +92,8 @@ class LabReleaseTest {
 
     HostFailure failure = catchThrowableOfType(HostFailure.class, () -> fetch(other));
     assertThat(failure.problem().cause()).contains(Phrases.ITS_CHECKSUM_IS);
-    assertThat(failure.problem().remedy()).endsWith("/lab --etcd etcd-v3.5.2-linux-arm64.tar.gz");
+    assertThat(Spelled.text(failure.problem().remedy()))
+        .endsWith("/lab --etcd etcd-v3.5.2-linux-arm64.tar.gz");
     assertThat(Path.of(folder.seed())).isEmptyDirectory();
   }
 

@@ -3,7 +3,6 @@ package io.github.etcdbootstrap.owner.seed;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.etcdbootstrap.core.model.Content;
-import io.github.etcdbootstrap.core.pki.Issuance;
 import io.github.etcdbootstrap.hosts.support.LocalCommand;
 import java.io.IOException;
 import java.io.InputStream;
@@ -161,7 +160,7 @@ class KeptNamesTest extends SeedMakerFixture {
 
   private List<String> dropped() {
     return messages.stream()
-        .filter(Issuance::isDroppedName)
+        .filter(droppedNames::contains)
         .map(line -> line.replace(seed + "/", ""))
         .toList();
   }

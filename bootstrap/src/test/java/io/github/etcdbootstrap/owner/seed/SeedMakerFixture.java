@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.owner.seed;
 import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.pki.Passphrase;
+import io.github.etcdbootstrap.core.pki.SeedLog;
 import io.github.etcdbootstrap.core.port.Clock;
 import io.github.etcdbootstrap.core.program.SystemClock;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
@@ -27,6 +28,7 @@ public abstract class SeedMakerFixture {
 
   public final Clock clock = new SystemClock();
   public final List<String> messages = new ArrayList<>();
+  public final List<String> droppedNames = new ArrayList<>();
   public Path seed;
 
   @BeforeEach
@@ -46,7 +48,12 @@ public abstract class SeedMakerFixture {
         Passphrase.NONE,
         SeedMaker.TEN_YEARS,
         clock,
-        messages::add);
+        (kind, line) -> {
+          messages.add(line);
+          if (kind == SeedLog.Kind.DROPPED_NAME) {
+            droppedNames.add(line);
+          }
+        });
   }
 
   public static Content clusterYml(List<Map.Entry<String, String>> members) {

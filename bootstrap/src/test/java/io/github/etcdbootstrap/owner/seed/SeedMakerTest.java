@@ -225,7 +225,7 @@ class SeedMakerTest extends SeedMakerFixture {
               Passphrase.NONE,
               SeedMaker.TEN_YEARS,
               clock,
-              line -> {
+              (kind, line) -> {
                 lines.add(line);
                 if (lines.size() == last) {
                   throw new IllegalStateException("cut");

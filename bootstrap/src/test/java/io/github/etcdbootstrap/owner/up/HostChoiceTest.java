@@ -9,7 +9,7 @@ import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.host.SeedRevision;
-import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
+import io.github.etcdbootstrap.owner.up.host.UnfinishedCommand;
 import io.github.etcdbootstrap.owner.up.model.ModelFleets;
 import io.github.etcdbootstrap.owner.up.model.ModelPi;
 import io.github.etcdbootstrap.owner.up.seed.SshLogins;
@@ -68,7 +68,7 @@ class HostChoiceTest {
   private HostSurvey visit(String... named) {
     UpSeed seed = new UpSeed(OwnersFolder.at(folder.toString()), null, "", Optional.empty());
     List<Destination> hosts = Stream.of(named).map(Destination::of).toList();
-    TypedCommand line = new TypedCommand(List.of(), hosts, Duration.ZERO, new SuggestedCommand(""));
+    TypedCommand line = new TypedCommand(List.of(), hosts, Duration.ZERO, UnfinishedCommand.NONE);
     return new HostSearch(seed, line, null, null, false, null).surveyAll(this::look);
   }
 

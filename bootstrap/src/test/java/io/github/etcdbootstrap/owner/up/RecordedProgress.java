@@ -1,7 +1,8 @@
 package io.github.etcdbootstrap.owner.up;
 
 import io.github.etcdbootstrap.cli.PrintedAdvice;
-import io.github.etcdbootstrap.core.port.Reader;
+import io.github.etcdbootstrap.core.text.Reader;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.Summary;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
@@ -101,7 +102,7 @@ public class RecordedProgress implements Progress {
 
   /** Tests of a single step have no end of a run. */
   @Override
-  public void sayLast(Supplier<String> text) {
+  public void sayLast(Supplier<Remedy> text) {
     say(text.get());
   }
 

@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.owner.up.agent;
 import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.owner.up.host.HostProblems;
 import io.github.etcdbootstrap.owner.up.host.Job;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
@@ -89,7 +90,8 @@ public record CheckAgents(UpContext context, K3sRequest request, List<Destinatio
   static Problem alreadyMember(ReachedHost host, UpContext context) {
     return host.problem(
         "this is a member of the cluster, and runs pods as a K3s server",
-        "leave it out, or remove it first: " + context.next().of(new Job.RemovalJob(host.name())));
+        Remedy.of(
+            "leave it out, or remove it first: %s", new Job.RemovalJob(host.name()).asRemedy()));
   }
 
   /** Reports a K3s that this program has not installed, such as the agent of another cluster. */

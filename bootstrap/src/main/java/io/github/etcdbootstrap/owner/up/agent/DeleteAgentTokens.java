@@ -1,8 +1,8 @@
 package io.github.etcdbootstrap.owner.up.agent;
 
 import io.github.etcdbootstrap.core.k3s.K3sNode;
-import io.github.etcdbootstrap.core.port.MessageText;
 import io.github.etcdbootstrap.core.text.Enumeration;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.owner.up.host.Job;
 import io.github.etcdbootstrap.owner.up.k3s.JoinTokens;
@@ -66,15 +66,14 @@ public record DeleteAgentTokens(UpContext context) implements FleetStep {
   }
 
   private void adviseRemoval(K3sNode node) {
-    String remedy =
-        "put its line back, or remove it: " + context.next().of(new Job.RemovalJob(node.name()));
+    Remedy remedy =
+        Remedy.of(
+            "put its line back, or remove it: %s", new Job.RemovalJob(node.name()).asRemedy());
     context
         .view()
         .warning(
-            "the agent %s has no line in %s, but K3s still has its node and its token\n%s"
-                .formatted(
-                    node.name(),
-                    context.seed().folder().nameOf(AgentList.FILE),
-                    MessageText.toDo(remedy)));
+            "the agent %s has no line in %s, but K3s still has its node and its token"
+                .formatted(node.name(), context.seed().folder().nameOf(AgentList.FILE)),
+            remedy);
   }
 }

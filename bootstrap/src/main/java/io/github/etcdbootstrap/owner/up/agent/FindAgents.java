@@ -1,9 +1,11 @@
 package io.github.etcdbootstrap.owner.up.agent;
 
 import io.github.etcdbootstrap.core.model.Member;
+import io.github.etcdbootstrap.core.port.Remedies;
 import io.github.etcdbootstrap.core.seed.PreparedCards;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.Job;
 import io.github.etcdbootstrap.owner.up.host.Progress;
@@ -44,8 +46,9 @@ public record FindAgents(UpContext context, List<Destination> typed) implements 
     HostSurvey likeMembers = fleet.survey().only(named::contains);
     for (ReachedHost agent : likeMembers.hosts()) {
       view.say(
-          "%s is a K3s agent, and is repaired as one. To make it a member, first run: %s"
-              .formatted(agent.label(), removal(agent.name())));
+          Remedy.of(
+              "%s is a K3s agent, and is repaired as one. To make it a member, first run: %s",
+              agent.label(), removal(agent.name())));
     }
     HostSurvey known = known(fleet);
     HostSurvey asAgents =
@@ -125,14 +128,15 @@ public record FindAgents(UpContext context, List<Destination> typed) implements 
     }
   }
 
-  private String noLongerListed(Member member, Destination login) {
-    String again = context.next().with("--agent " + login.login());
-    return "%s is a member, so it is no longer in the list of agents. To make it an agent:\n  %s\n  %s"
-        .formatted(member.name(), removal(member.name().value()), again);
+  private Remedy noLongerListed(Member member, Destination login) {
+    Remedy again = Remedies.UP.with("--agent " + login.login());
+    return Remedy.of(
+        "%s is a member, so it is no longer in the list of agents. To make it an agent:\n  %s\n  %s",
+        member.name(), removal(member.name().value()), again);
   }
 
-  private String removal(String name) {
-    return context.next().of(new Job.RemovalJob(name));
+  private Remedy removal(String name) {
+    return new Job.RemovalJob(name).asRemedy();
   }
 
   private boolean isAgent(ReachedHost host) {

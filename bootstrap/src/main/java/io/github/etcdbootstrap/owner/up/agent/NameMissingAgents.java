@@ -4,8 +4,10 @@ import io.github.etcdbootstrap.core.k3s.K3sNode;
 import io.github.etcdbootstrap.core.message.CardAdvice;
 import io.github.etcdbootstrap.core.message.SilentMembers;
 import io.github.etcdbootstrap.core.port.ExitCode;
+import io.github.etcdbootstrap.core.port.Remedies;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
-import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
+import io.github.etcdbootstrap.owner.up.host.UnfinishedCommand;
 import io.github.etcdbootstrap.owner.up.seed.AgentList;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import io.github.etcdbootstrap.owner.up.step.Changes;
@@ -48,7 +50,7 @@ public record NameMissingAgents(UpContext context, List<Destination> typed) impl
     if (!names.isEmpty()) {
       context.view().say(advice(names));
     }
-    notJoined(fleet).forEach(name -> context.view().say(context.next().giveUp(name)));
+    notJoined(fleet).forEach(name -> context.view().say(UnfinishedCommand.giveUp(name)));
     return Changes.found(fleet);
   }
 
@@ -79,13 +81,13 @@ public record NameMissingAgents(UpContext context, List<Destination> typed) impl
    * Says how to bring them back, also on a new card. `--spare` looks for spare cards of all agents,
    * however long they have been silent.
    */
-  private String advice(List<String> names) {
-    SuggestedCommand up = context.next();
+  private Remedy advice(List<String> names) {
+
     CardAdvice cards = context.cardAdvice();
-    String onNewCards = cards.hasSpares(names) ? up.with("--spare " + names.get(0)) : up.toString();
-    return "%s: a K3s agent that does not answer. K3s works without it.\n%s"
-        .formatted(
-            String.join(", ", names),
-            SilentMembers.remedies(names, up.toString(), onNewCards, cards));
+    Remedy onNewCards =
+        cards.hasSpares(names) ? Remedies.UP.with("--spare " + names.get(0)) : Remedies.UP;
+    return Remedy.of(
+        "%s: a K3s agent that does not answer. K3s works without it.\n%s",
+        String.join(", ", names), SilentMembers.remedies(names, Remedies.UP, onNewCards, cards));
   }
 }

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.owner.up.agent;
 
 import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.MessageText;
+import io.github.etcdbootstrap.core.port.Remedies;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.owner.up.host.StepFailure;
 import io.github.etcdbootstrap.owner.up.k3s.K3sRequest;
@@ -26,7 +27,7 @@ public record RequireK3sServer(UpContext context, K3sRequest request) implements
           MessageText.of(
               new Problem(
                   "no K3s server runs yet that an agent could join",
-                  "install K3s first: " + context.next().with("--k3s"))));
+                  Remedies.UP.with("--k3s").after("install K3s first: "))));
     }
   }
 }

@@ -11,8 +11,10 @@ import io.github.etcdbootstrap.core.model.NodeFile;
 import io.github.etcdbootstrap.core.model.Ownership;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.Layout;
+import io.github.etcdbootstrap.core.port.Remedies;
 import io.github.etcdbootstrap.core.program.Program;
 import io.github.etcdbootstrap.core.seed.KubeconfigFile;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.owner.up.gate.K3sAction;
 import io.github.etcdbootstrap.owner.up.gate.K3sGate;
 import io.github.etcdbootstrap.owner.up.gate.K3sState;
@@ -87,8 +89,8 @@ public record SetUpAgents(UpContext context, K3sRequest request, boolean isRollo
     return Changes.found(fleet.lookAgain(agents)).then(any -> failed);
   }
 
-  private static String advice(UpContext context) {
-    return "Some agents of K3s need attention. Once that is fixed:\n  " + context.next();
+  private static Remedy advice(UpContext context) {
+    return Remedy.of("Some agents of K3s need attention. Once that is fixed:\n  %s", Remedies.UP);
   }
 
   private static List<ReachedHost> usable(Fleet fleet) {
@@ -236,7 +238,7 @@ public record SetUpAgents(UpContext context, K3sRequest request, boolean isRollo
   private HostFailure noServer() {
     return new HostFailure(
         "this machine lacks the token, address or version of K3s' servers",
-        "fetch them: " + context.next().with("--k3s"));
+        Remedies.UP.with("--k3s").after("fetch them: "));
   }
 
   private static List<NodeFile> missingFiles(ReachedHost host) {

@@ -5,7 +5,6 @@ import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.Folder;
 import io.github.etcdbootstrap.core.port.SeedFile;
 import io.github.etcdbootstrap.owner.up.host.Progress;
-import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import io.github.etcdbootstrap.owner.up.host.UpOutcome;
 
 /**
@@ -21,11 +20,11 @@ public record FirstMessage(Folder seed) {
   }
 
   /** Sends the message if it has not been sent yet; returns the exit code. */
-  public int send(UpOutcome outcome, Progress view, SuggestedCommand next) {
+  public int send(UpOutcome outcome, Progress view) {
     if (seed.read(FILE).isEmpty() || !outcome.canSend()) {
       return ExitCode.OK;
     }
     seed.remove(FILE);
-    return outcome.sendFirstMessage(view, next);
+    return outcome.sendFirstMessage(view);
   }
 }

@@ -13,7 +13,6 @@ public record SendFirstMessage(UpContext context) implements UnplannedStep {
     return fleet.withFailure(
         Subject.OTHER,
         new FirstMessage(context.seed().folder())
-            .send(
-                context.outcome(fleet.survey(), fleet.results()), context.view(), context.next()));
+            .send(context.outcome(fleet.survey(), fleet.results()), context.view()));
   }
 }

@@ -6,6 +6,7 @@ import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.text.KeyLines;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.owner.up.host.KnownReasons;
 import io.github.etcdbootstrap.owner.up.host.Progress;
@@ -81,7 +82,7 @@ record DisklessHost(ReachedHost host, KeyLines<Key> disks) {
     String next = disks.has(Key.ERASED) ? "; do not switch it off: its card is partly erased" : "";
     return disks.all(Key.LACKS).stream()
         .map(this::problem)
-        .map(problem -> new Problem(problem.cause(), problem.remedy() + next))
+        .map(problem -> new Problem(problem.cause(), problem.remedy().then(next)))
         .toList();
   }
 
@@ -166,7 +167,6 @@ record DisklessHost(ReachedHost host, KeyLines<Key> disks) {
     String[] words = lacks.split(" ", 3);
     String first = words.length > 1 ? words[1] : "";
     String second = words.length > 2 ? words[2] : "";
-    String ssh = host.remote().rootCommand();
     Problem problem =
         switch (words[0]) {
           case "pi" ->
@@ -176,8 +176,9 @@ record DisklessHost(ReachedHost host, KeyLines<Key> disks) {
           case "disk" ->
               new Problem(
                   "the card that it booted from cannot be found: it may have been pulled" + " out",
-                  "put that card back in, restart it, then run the same command again: %s reboot"
-                      .formatted(ssh));
+                  host.shell("reboot")
+                      .after(
+                          "put that card back in, restart it, then run the same command again: "));
           case "one" ->
               new Problem(
                   "%s also contains Alpine's files, so it may have booted from there"
@@ -202,7 +203,7 @@ record DisklessHost(ReachedHost host, KeyLines<Key> disks) {
               new Problem(
                   "%s is in use at %s, and an installation would interrupt that"
                       .formatted(first, second),
-                  "unmount it if you do not need it: %s umount %s".formatted(ssh, second));
+                  host.shell("umount " + second).after("unmount it if you do not need it: "));
           case "memory" ->
               new Problem(
                   "not enough memory is free: an installation needs %s MB".formatted(first),
@@ -210,21 +211,22 @@ record DisklessHost(ReachedHost host, KeyLines<Key> disks) {
           case "repositories" ->
               new Problem(
                   "its /etc/apk/repositories names no mirror",
-                  "choose one there: %s setup-apkrepos -1".formatted(ssh));
+                  host.shell("setup-apkrepos -1").after("choose one there: "));
           case "update" ->
               new Problem(
                   "apk cannot read its repositories: " + words(lacks),
-                  KnownReasons.remedy(lacks)
-                          .orElse("check its Internet connection, gateway and DNS")
-                      + ". To try it: %s apk update".formatted(ssh));
+                  Remedy.of(
+                      "%s. To try it: %s",
+                      KnownReasons.remedy(lacks)
+                          .orElse("check its Internet connection, gateway and DNS"),
+                      host.shell("apk update")));
           case "tag" ->
               new Problem(
                   "/etc/apk/repositories has a tagged repository, %s, and an installation would"
                           .formatted(first)
                       + " use it for every package",
-                  "disable it until Alpine is installed on the card: %s sed -i s/^@/#@/"
-                          .formatted(ssh)
-                      + " /etc/apk/repositories");
+                  host.shell("sed -i s/^@/#@/ /etc/apk/repositories")
+                      .after("disable it until Alpine is installed on the card: "));
           case "add" ->
               !lacks.contains("no such package") && KnownReasons.remedy(lacks).isPresent()
                   ? new Problem(
@@ -232,9 +234,9 @@ record DisklessHost(ReachedHost host, KeyLines<Key> disks) {
                       KnownReasons.remedy(lacks).orElseThrow())
                   : new Problem(
                       "its package mirror lacks a package that would be installed: " + words(lacks),
-                      "choose another mirror: %s setup-apkrepos -1; or, if you added that package and do"
-                              .formatted(ssh)
-                          + " not need it, remove it there: apk del NAME");
+                      Remedy.of(
+                          "choose another mirror: %s; or, if you added that package and do not need it, remove it there: apk del NAME",
+                          host.shell("setup-apkrepos -1")));
           case "java" -> host.withoutJava();
           default ->
               new Problem(

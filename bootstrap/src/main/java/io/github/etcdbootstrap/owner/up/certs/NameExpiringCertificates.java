@@ -23,7 +23,7 @@ public record NameExpiringCertificates(UpSeed seed, Progress view) implements Fl
   private List<String> warnings() {
     return seed.spec().stream()
         .flatMap(spec -> seed.maker().expiring(spec).stream())
-        .map("warning: "::concat)
+        .map(text -> "warning: " + view.printer().text(text))
         .toList();
   }
 }

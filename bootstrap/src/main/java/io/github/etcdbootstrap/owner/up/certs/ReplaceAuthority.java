@@ -2,8 +2,10 @@ package io.github.etcdbootstrap.owner.up.certs;
 
 import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.port.Cluster.ListedMember;
+import io.github.etcdbootstrap.core.port.Remedies;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.owner.seed.CaRotation.State;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.Job.LockoutJob;
@@ -94,7 +96,7 @@ public record ReplaceAuthority(UpContext context, RestoreDecision restore, boole
         && !Lockout.isRunning(seed())
         && Stream.of(Seed.K3S_TOKEN, Seed.KUBECONFIG)
             .anyMatch(file -> seed().folder().read(file).isPresent())) {
-      context.view().say(ALSO_STOLEN + context.next().of(LockoutJob.KEYS_ONLY));
+      context.view().say(LockoutJob.KEYS_ONLY.asRemedy().after(ALSO_STOLEN));
     }
     return anotherPass(fleet);
   }
@@ -118,7 +120,7 @@ public record ReplaceAuthority(UpContext context, RestoreDecision restore, boole
       problems.add(
           new Problem(
               "etcd does not list its members, so its CA stays as it is",
-              "check that a quorum of members is on, then run: " + context.next()));
+              Remedy.of("check that a quorum of members is on, then run: %s", Remedies.UP)));
     }
     members.stream()
         .flatMap(listed -> listed.all().stream())

@@ -7,14 +7,15 @@ import io.github.etcdbootstrap.core.port.Cluster.ListedMember;
 import io.github.etcdbootstrap.core.port.Deadline;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.Refusal;
+import io.github.etcdbootstrap.core.port.Remedies;
 import io.github.etcdbootstrap.core.text.Json;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.Job.RestoreJob;
 import io.github.etcdbootstrap.owner.up.host.ListedMembers;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.host.StepFailure;
-import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import io.github.etcdbootstrap.owner.up.seed.UpgradePath;
 import io.github.etcdbootstrap.owner.up.ssh.NoAnswer;
 import io.github.etcdbootstrap.owner.up.step.Changes;
@@ -113,15 +114,15 @@ public record ChangeEtcdVersion(UpContext context) implements FleetStep {
   }
 
   /** A repair with the running version takes the new one out of cluster.yml, if it is there. */
-  private List<String> repairFirst(UpgradePath path) {
-    SuggestedCommand next = context.next();
+  private List<Remedy> repairFirst(UpgradePath path) {
     EtcdVersion running = Collections.min(path.running());
     boolean isSaved =
         context.seed().spec().filter(spec -> spec.version().equals(running)).isEmpty();
     return List.of(
-        "fix that first, with the current version: "
-            + (isSaved ? next.with("--etcd " + running) : next.toString()),
-        "then: " + next.with("--etcd " + path.wanted()));
+        Remedy.of(
+            "fix that first, with the current version: %s",
+            isSaved ? Remedies.UP.with("--etcd " + running) : Remedies.UP),
+        Remedies.UP.with("--etcd " + path.wanted()).after("then: "));
   }
 
   /** Leaves the first version to this pass, and the second one to the next. */
@@ -166,11 +167,9 @@ public record ChangeEtcdVersion(UpContext context) implements FleetStep {
         throw new HostFailure(
             "etcd does not convert its data to the format of %s: %s"
                 .formatted(reader.series(), enabled.reason()),
-            "stay with the version that runs, or restore a snapshot from before the upgrade, which"
-                + " `snapshot list` shows: "
-                + context.next().of(RestoreJob.of("FILE"))
-                + " --etcd "
-                + reader);
+            Remedy.of(
+                "stay with the version that runs, or restore a snapshot from before the upgrade, which `snapshot list` shows: %s",
+                RestoreJob.of("FILE").asRemedy().with("--etcd " + reader)));
       }
       context.clock().sleep(PAUSE);
       // After an upgrade or downgrade, etcd refuses another one for some seconds.

@@ -4,9 +4,10 @@ import io.github.etcdbootstrap.core.message.SilentMembers;
 import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.MessageText;
-import io.github.etcdbootstrap.core.port.OwnersCommands;
+import io.github.etcdbootstrap.core.port.Remedies;
 import io.github.etcdbootstrap.core.port.UnlistedMember;
 import io.github.etcdbootstrap.core.status.Finding;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.owner.up.host.HostResult;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
@@ -64,19 +65,20 @@ public record FindLeader(UpContext context) implements FleetStep {
         .map(HostSurvey.Missing::problem)
         .map(
             problem ->
-                "%s; the next `up` brings it up to date\n%s"
-                    .formatted(problem.cause(), MessageText.toDo(problem.remedy())))
+                Remedy.of(
+                    "%s; the next `up` brings it up to date\n%s",
+                    problem.cause(), MessageText.toDo(problem.remedy())))
         .forEach(context.view()::say);
   }
 
   private void showUnlistedMembers(List<UnlistedMember> members) {
-    OwnersCommands commands = context.next().remedies();
+
     members.forEach(
-        member -> context.view().say(Finding.of(member, commands, /* isCopy= */ false).toString()));
+        member -> context.view().say(Finding.of(member, /* isCopy= */ false).message()));
   }
 
   /** Says what it means that there is no leader, and what to do. */
-  private String problem(List<ReachedHost> healthy, UpOutcome outcome) {
+  private Remedy problem(List<ReachedHost> healthy, UpOutcome outcome) {
     List<String> silent =
         context.members().stream()
             .map(Member::name)
@@ -86,13 +88,16 @@ public record FindLeader(UpContext context) implements FleetStep {
     SilentMembers others = outcome.count(silent);
     List<String> unlisted = others.names().stream().filter(name -> !silent.contains(name)).toList();
     if (!unlisted.isEmpty() && !others.hasMajority()) {
-      return "error: etcd has no leader. %s\n%s"
-          .formatted(others.state(), MessageText.toDo(UnlistedMember.switchOn(unlisted)));
+      return Remedy.of(
+          "error: etcd has no leader. %s\n%s",
+          others.state(), MessageText.toDo(UnlistedMember.switchOn(unlisted)));
     }
     return silent.isEmpty() || others.hasMajority()
-        ? "error: no member of etcd is the leader, so the cluster cannot work now\n  do: check the network between the Pis, and their firewalls for TCP port 2380; then see: "
-            + context.next().status()
-        : "error: etcd has no leader. %s\n%s"
-            .formatted(others.state(), context.next().remedies(others, context.cardAdvice()));
+        ? Remedy.of(
+            "error: no member of etcd is the leader, so the cluster cannot work now\n  do: check the network between the Pis, and their firewalls for TCP port 2380; then see: %s",
+            Remedies.STATUS)
+        : Remedy.of(
+            "error: etcd has no leader. %s\n%s",
+            others.state(), context.unfinished().remedies(others, context.cardAdvice()));
   }
 }

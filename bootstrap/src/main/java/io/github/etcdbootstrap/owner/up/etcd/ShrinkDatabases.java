@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.owner.up.etcd;
 
 import io.github.etcdbootstrap.core.message.MembersTable;
 import io.github.etcdbootstrap.core.model.DatabaseSize;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.owner.up.gate.MemberGate;
 import io.github.etcdbootstrap.owner.up.host.Job;
 import io.github.etcdbootstrap.owner.up.host.Progress;
@@ -50,7 +51,7 @@ public record ShrinkDatabases(UpContext context, boolean isWanted) implements Fl
                         new HostChange(
                                 host, "shrink its database: " + size(host), () -> shrink(host))
                             .shownAs("shrinking its database", "")))
-        .ifFailed(host -> host.label() + ": its database was not shrunk")
+        .ifFailed(host -> Remedy.of(host.label() + ": its database was not shrunk"))
         .checkedInPlan(now -> MemberGate.foreseeRestarts(areLarge.get(true), now))
         .finishing(Job.DefragJob.class);
   }

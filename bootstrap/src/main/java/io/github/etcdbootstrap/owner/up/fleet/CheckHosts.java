@@ -9,10 +9,7 @@ import io.github.etcdbootstrap.owner.up.step.UpContext;
 public record CheckHosts(UpContext hosts) implements Check {
   @Override
   public void check(Fleet fleet) {
-    hosts
-        .check(fleet.survey())
-        .warnings(hosts.seed())
-        .forEach(warning -> hosts.view().say("warning: " + warning));
+    hosts.check(fleet.survey()).warnings(hosts.seed()).forEach(hosts.view()::warning);
     fleet.hosts().forEach(this::warnOfChrony);
   }
 

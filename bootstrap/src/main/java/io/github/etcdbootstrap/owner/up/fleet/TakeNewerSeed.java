@@ -1,8 +1,9 @@
 package io.github.etcdbootstrap.owner.up.fleet;
 
-import io.github.etcdbootstrap.core.port.MessageText;
+import io.github.etcdbootstrap.core.port.Remedies;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Enumeration;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.Summary;
 import io.github.etcdbootstrap.owner.up.seed.NewerSeed;
@@ -37,11 +38,11 @@ public record TakeNewerSeed(UpContext context, Runnable beforeOtherAuthority) im
 
   private void warnOfUnapplied(List<String> differences) {
     String title = "these settings may be older than the cluster, so none is applied:";
-    String remedy =
-        "to apply one, copy it from %s into the fetched seed, then run: %s"
-            .formatted(new ReplacedFiles(context.seed().folder()).place(), context.next());
-    Summary.list(title, differences)
-        .ifPresent(list -> context.view().warning(list + "\n" + MessageText.toDo(remedy)));
+    Remedy remedy =
+        Remedy.of(
+            "to apply one, copy it from %s into the fetched seed, then run: %s",
+            new ReplacedFiles(context.seed().folder()).place(), Remedies.UP);
+    Summary.list(title, differences).ifPresent(list -> context.view().warning(list, remedy));
   }
 
   private Fleet take(NewerSeed newer, Fleet fleet) {
@@ -68,9 +69,10 @@ public record TakeNewerSeed(UpContext context, Runnable beforeOtherAuthority) im
     if (context.view().confirm(missing + ". Delete it there too?")) {
       return true;
     }
-    String remedy =
-        "if you have deleted it on purpose, delete it again, then run: " + context.next();
-    context.view().warning(missing + ", so it is taken from them\n" + MessageText.toDo(remedy));
+    Remedy remedy =
+        Remedy.when(
+            "if you have deleted it on purpose, ", "delete it again, then run: %s", Remedies.UP);
+    context.view().warning("%s, so it is taken from them".formatted(missing), remedy);
     return false;
   }
 }

@@ -66,8 +66,9 @@ record GateAnswer(boolean isPermitted, String self, List<String> down, Optional<
     if (down.isEmpty()) {
       return host.problem(
           "not taken down, because etcd cannot tell whether the other members are up",
-          "repair the cluster with `up`, then run the same command again. If etcd hangs there: %s rc-service etcd restart"
-              .formatted(host.remote().rootCommand()));
+          host.shell("rc-service etcd restart")
+              .after(
+                  "repair the cluster with `up`, then run the same command again. If etcd hangs there: "));
     }
     String names = String.join(", ", down);
     return host.problem(

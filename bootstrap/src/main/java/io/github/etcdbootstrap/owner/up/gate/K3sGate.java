@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.owner.up.gate;
 import io.github.etcdbootstrap.core.k3s.K3sNode;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.Refusal;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.owner.up.host.K3sService;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.host.RemoteService;
@@ -219,12 +220,13 @@ public record K3sGate(
   }
 
   /** Returns the command with which the owner restarts K3s on a host. */
-  public String restartCommand(ReachedHost host) {
+  public Remedy restartCommand(ReachedHost host) {
     return script(host).restartCommand();
   }
 
-  public String restartAdvice(ReachedHost host) {
-    return "if K3s hangs on %s, restart it: %s".formatted(host.label(), restartCommand(host));
+  public Remedy restartAdvice(ReachedHost host) {
+    return Remedy.when(
+        "if K3s hangs on %s, ".formatted(host.label()), "restart it: %s", restartCommand(host));
   }
 
   /** Returns the change that restarts K3s on a host. */

@@ -5,6 +5,7 @@ import io.github.etcdbootstrap.core.host.OutputListener;
 import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.MessageText;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.owner.up.host.K3sService;
 import io.github.etcdbootstrap.owner.up.host.KnownReasons;
@@ -46,38 +47,6 @@ record K3sScript(ReachedHost host, String service, Progress view) {
 
   private static final int LONGEST_LINE = 1000;
   private static final int LAST_LINES = 5;
-
-  /**
-   * Remedies by the messages of K3s or its installer. The arguments are the ssh command for this
-   * host and its name.
-   */
-  private static final List<Map.Entry<String, String>> REMEDIES =
-      List.of(
-          Map.entry("[Nn]o space left", "make room on its card, then run the same command again"),
-          Map.entry(
-              "[Rr]ead-only file system",
-              "its card is failing: try `host reboot` for it, and replace the card if that does not help"),
-          Map.entry(
-              "its download of K3s .* is gone",
-              "let no other `up` run meanwhile, then run the same command again"),
-          Map.entry(
-              "Node password rejected",
-              "K3s still expects the old card of this Pi. Delete that entry, then run the same"
-                  + " command again: %1$s /usr/local/bin/k3s kubectl -n kube-system delete secret"
-                  + " %2$s.node-password.k3s"),
-          Map.entry(
-              "[Oo]ut of memory|containerd exited: signal: killed",
-              "its memory has run out, and K3s needs 2 GB: stop other programs on this Pi, then run the same command again"),
-          Map.entry(
-              "default route",
-              "set a gateway in its /etc/network/interfaces and restart it; without Internet, any"
-                  + " address of its network works"),
-          Map.entry(
-              "different token",
-              "run the same command again: it names the file with the wrong token"),
-          Map.entry(
-              "server/tls.* newer than datastore",
-              "K3s has newer certificates than the restored data: move its folder server/tls aside there"));
 
   /**
    * The beginning of the installer's progress messages, and the messages of the script `k3s` while
@@ -127,8 +96,8 @@ record K3sScript(ReachedHost host, String service, Progress view) {
   }
 
   /** Returns the command with which the owner restarts it from this machine. */
-  String restartCommand() {
-    return "%s rc-service %s restart".formatted(host.remote().rootCommand(), service);
+  Remedy restartCommand() {
+    return host.shell("rc-service %s restart".formatted(service));
   }
 
   /**
@@ -168,37 +137,80 @@ record K3sScript(ReachedHost host, String service, Progress view) {
   private StepFailure failure(K3sAction action, boolean isInstalled, List<String> output) {
     List<String> last =
         output.subList(Math.max(0, output.size() - (isInstalled ? 1 : LAST_LINES)), output.size());
-    String remedy = remedy(isInstalled, String.join("\n", output), String.join("\n", last));
+    Remedy remedy = remedy(isInstalled, String.join("\n", output), String.join("\n", last));
     if (action == K3sAction.AWAIT && output.contains(STALLED)) {
-      remedy += "\n" + MessageText.toDo("if it hangs, restart it: " + restartCommand());
+      remedy =
+          remedy.then(
+              Remedy.of(
+                  "\n%s",
+                  MessageText.toDo(
+                      Remedy.when("if it hangs, ", "restart it: %s", restartCommand()))));
     }
-    String text =
-        "%s: error: %s\n%s\n%s"
-            .formatted(
-                host.label(),
-                isInstalled
-                    ? "K3s is installed, but its node is not ready"
-                    : "K3s could not be installed or started",
-                last.stream().map(MessageText::evidence).collect(Collectors.joining("\n")),
-                MessageText.toDo(remedy));
+    Remedy text =
+        Remedy.of(
+            "%s: error: %s\n%s\n%s",
+            host.label(),
+            isInstalled
+                ? "K3s is installed, but its node is not ready"
+                : "K3s could not be installed or started",
+            last.stream().map(MessageText::evidence).collect(Collectors.joining("\n")),
+            MessageText.toDo(remedy));
     return new StepFailure(
         ExitCode.FAILED, new Problem(output.get(output.size() - 1), remedy), text);
   }
 
-  private String remedy(boolean isInstalled, String all, String last) {
+  private Remedy remedy(boolean isInstalled, String all, String last) {
     Optional<String> known = KnownReasons.remedy(all);
     if (known.isPresent() && !isInstalled && !last.matches("(?s).*(No space left|Read-only).*")) {
-      return known.get();
+      return Remedy.of(known.get());
     }
-    return REMEDIES.stream()
-        .filter(way -> Pattern.compile(way.getKey()).matcher(last).find())
-        .map(Map.Entry::getValue)
-        .findFirst()
-        .orElse(
-            isInstalled
-                ? "find the cause in its log, then run the same command again: %1$s tail -n 50"
-                    + " /var/log/%3$s.log"
-                : "fix the problem above, then run the same command again")
-        .formatted(host.remote().rootCommand(), host.name(), service);
+    for (Map.Entry<String, Remedy> way : remedies()) {
+      if (Pattern.compile(way.getKey()).matcher(last).find()) {
+        return way.getValue();
+      }
+    }
+    if (!isInstalled) {
+      return Remedy.of("fix the problem above, then run the same command again");
+    }
+    return host.shell("tail -n 50 /var/log/%s.log".formatted(service))
+        .after("find the cause in its log, then run the same command again: ");
+  }
+
+  /** Returns patterns for the last lines of K3s or its installer, each with its remedy. */
+  private List<Map.Entry<String, Remedy>> remedies() {
+    return List.of(
+        Map.entry(
+            "[Nn]o space left",
+            Remedy.of("make room on its card, then run the same command again")),
+        Map.entry(
+            "[Rr]ead-only file system",
+            Remedy.of(
+                "its card is failing: try `host reboot` for it, and replace the card if that does not help")),
+        Map.entry(
+            "its download of K3s .* is gone",
+            Remedy.of("let no other `up` run meanwhile, then run the same command again")),
+        Map.entry(
+            "Node password rejected",
+            host.shell(
+                    "/usr/local/bin/k3s kubectl -n kube-system delete secret %s.node-password.k3s"
+                        .formatted(host.name()))
+                .after(
+                    "K3s still expects the old card of this Pi. Delete that entry, then run the same command again: ")),
+        Map.entry(
+            "[Oo]ut of memory|containerd exited: signal: killed",
+            Remedy.of(
+                "its memory has run out, and K3s needs 2 GB: stop other programs on this Pi, then run the same command again")),
+        Map.entry(
+            "default route",
+            Remedy.of(
+                "set a gateway in its /etc/network/interfaces and restart it; without Internet, any"
+                    + " address of its network works")),
+        Map.entry(
+            "different token",
+            Remedy.of("run the same command again: it names the file with the wrong token")),
+        Map.entry(
+            "server/tls.* newer than datastore",
+            Remedy.of(
+                "K3s has newer certificates than the restored data: move its folder server/tls aside there")));
   }
 }

@@ -7,6 +7,7 @@ import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.MessageText;
 import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.text.Enumeration;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.owner.up.host.K3sNodes;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.ssh.HostTasks;
@@ -96,15 +97,16 @@ record OtherNodes(K3sGate gate, List<ReachedHost> reached, List<String> absent) 
                 reason, List.of("not ready: " + Enumeration.and(all)), remedy(down, silent)));
   }
 
-  private String remedy(List<String> down, List<ReachedHost> silent) {
-    List<String> lines = new ArrayList<>(silent.stream().map(gate::restartAdvice).toList());
+  private Remedy remedy(List<String> down, List<ReachedHost> silent) {
+    List<Remedy> lines = new ArrayList<>(silent.stream().map(gate::restartAdvice).toList());
     if (down.isEmpty() && silent.isEmpty()) {
-      lines.add(NetworkPlugin.REMEDY);
+      lines.add(Remedy.of(NetworkPlugin.REMEDY));
     }
     lines.add(
-        (down.isEmpty() ? "" : "switch on or repair %s, ".formatted(Enumeration.and(down)))
-            + "then run the same command again");
-    return String.join("\n" + MessageText.TO_DO, lines);
+        Remedy.of(
+            (down.isEmpty() ? "" : "switch on or repair %s, ".formatted(Enumeration.and(down)))
+                + "then run the same command again"));
+    return Remedy.join("\n" + MessageText.TO_DO, lines);
   }
 
   /** A host that gives no answer is not ready. */

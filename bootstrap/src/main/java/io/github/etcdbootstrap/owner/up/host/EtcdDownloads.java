@@ -1,5 +1,6 @@
 package io.github.etcdbootstrap.owner.up.host;
 
+import io.github.etcdbootstrap.core.message.Message;
 import io.github.etcdbootstrap.core.model.Architecture;
 import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.model.Content;
@@ -104,11 +105,8 @@ public record EtcdDownloads(Source source, Map<String, NodeFile> loaded) {
    */
   public synchronized Optional<NodeFile> forRepair(HostResult failed, ClusterSpec spec) {
     ReachedHost host = failed.host();
-    boolean namesTarball =
-        host.identity().architecture().stream()
-            .anyMatch(
-                own -> failed.problem().contains(Release.nameOf(spec.version(), own) + ".tar.gz"));
-    return host.report().hasRelease(spec.version()) && namesTarball
+    boolean lacksTarball = !failed.text(Message.Kind.NO_RELEASE).isEmpty();
+    return host.report().hasRelease(spec.version()) && lacksTarball
         ? load(host, spec)
         : Optional.empty();
   }

@@ -7,16 +7,16 @@ import io.github.etcdbootstrap.core.model.EtcdVersion;
 import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.model.Quorum;
 import io.github.etcdbootstrap.core.port.HostFailure;
-import io.github.etcdbootstrap.core.port.OwnersCommands;
 import io.github.etcdbootstrap.core.port.UnlistedMember;
 import io.github.etcdbootstrap.core.release.PinnedReleases;
 import io.github.etcdbootstrap.core.seed.MemberIdentity;
 import io.github.etcdbootstrap.core.status.EtcdMetrics;
 import io.github.etcdbootstrap.core.status.Finding;
-import io.github.etcdbootstrap.core.status.PiShell;
 import io.github.etcdbootstrap.core.status.VersionsInUse;
 import io.github.etcdbootstrap.core.status.Vitals;
 import io.github.etcdbootstrap.core.status.VitalsFindings;
+import io.github.etcdbootstrap.core.text.Place;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import io.github.etcdbootstrap.owner.up.ssh.HostTasks;
 import java.time.Duration;
@@ -56,8 +56,8 @@ public record FinalMemberStates(
     String name = member.name().value();
     try {
       String answer = host.ask("its vitals", HostScript.VITALS.call(name));
-      PiShell shell = PiShell.over(host.remote().rootCommand());
-      return Optional.of(new Vitals(name, shell, answer.lines().toList()));
+      Place place = Place.over(host.remote().rootCommand());
+      return Optional.of(new Vitals(name, place, answer.lines().toList()));
     } catch (HostFailure e) {
       return Optional.empty();
     }
@@ -131,25 +131,24 @@ public record FinalMemberStates(
    *
    * @param mayUpgrade false if no member is healthy, as during an alarm
    */
-  public List<String> findings(OwnersCommands commands, Instant now, boolean mayUpgrade) {
+  public List<Remedy> findings(Instant now, boolean mayUpgrade) {
     List<EtcdVersion> versions =
         spec.members().stream()
             .flatMap(member -> report(member).flatMap(EtcdMetrics::version).stream())
             .toList();
-    Stream<String> note =
-        VersionsInUse.note(
-                versions, quorum().size(), PinnedReleases.load()::newestOf, now, commands)
-            .stream()
+    Stream<Remedy> note =
+        VersionsInUse.note(versions, quorum().size(), PinnedReleases.load()::newestOf, now).stream()
             .map(
                 one ->
-                    "note: "
-                        + one.text()
-                        + (one.remedy().isEmpty() ? "" : ": " + one.remedy().text()));
-    Stream<String> warnings =
+                    Remedy.of(
+                        "note: %s%s",
+                        one.text(),
+                        one.remedy().isEmpty() ? Remedy.NONE : one.remedy().after(": ")));
+    Stream<Remedy> warnings =
         spec.members().stream()
             .filter(answers::containsKey)
-            .flatMap(member -> new VitalsFindings(answers.get(member), commands).all().stream())
-            .map(one -> one.withSeverity(Finding.Severity.WARNING).toString());
+            .flatMap(member -> new VitalsFindings(answers.get(member)).all().stream())
+            .map(one -> one.withSeverity(Finding.Severity.WARNING).message());
     return (mayUpgrade ? Stream.concat(warnings, note) : warnings).toList();
   }
 }

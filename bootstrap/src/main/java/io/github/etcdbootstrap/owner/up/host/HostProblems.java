@@ -145,9 +145,11 @@ public record HostProblems(ReachedHost host, HostReport report) {
             system ->
                 host.problem(
                     "runs %s, and this program needs Alpine Linux".formatted(system),
-                    "erase its card with Raspberry Pi Imager, and prepare it on this machine:"
-                        + " etcd-bootstrap card NAME="
-                        + host.address().map(IpAddress::value).orElse("ADDRESS")));
+                    Remedy.of(
+                        "erase its card with Raspberry Pi Imager, and prepare it on this machine: %s",
+                        Remedy.owners(
+                            "card NAME="
+                                + host.address().map(IpAddress::value).orElse("ADDRESS")))));
   }
 
   private Optional<Problem> diskProblem() {

@@ -3,9 +3,8 @@ package io.github.etcdbootstrap.owner.up.host;
 import io.github.etcdbootstrap.core.host.CommandInput;
 import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.host.OutputListener;
-import io.github.etcdbootstrap.core.message.CommandNames;
 import io.github.etcdbootstrap.core.message.Message;
-import io.github.etcdbootstrap.core.text.SafeText;
+import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.owner.up.ssh.HostCall;
 import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import java.time.Duration;
@@ -45,18 +44,23 @@ public record HostProgram(ReachedHost host) {
 
   private HostResult run(
       List<String> command, CommandInput input, OutputListener listener, Runnable passed) {
-    Consumer<String> lines = line -> read(line).forEach(said -> pass(said, listener, passed));
+    Consumer<String> lines =
+        line -> Message.read(line).forEach(said -> pass(said, listener, passed));
     return result(host.run(call(command, input).withListener(new OutputListener(lines, lines))));
   }
 
-  private static void pass(Message message, OutputListener listener, Runnable passed) {
-    Stream<String> lines = message.text().lines().filter(line -> !line.isBlank());
+  private void pass(Message message, OutputListener listener, Runnable passed) {
+    Stream<String> lines =
+        HostResult.of(host, ExitCode.OK, message)
+            .text(message.kind())
+            .lines()
+            .filter(line -> !line.isBlank());
     switch (message.kind()) {
       case RESULT -> lines.forEach(line -> listener.out().accept(line.strip()));
       case PROGRESS, WARNING -> lines.forEach(line -> listener.err().accept(line.strip()));
       case COMMAND -> passed.run();
       // These are shown at the end.
-      case PROBLEM, ADVICE, ADDRESSES, UNLISTED, OTHER -> {}
+      case PROBLEM, ADVICE, ADDRESSES, UNLISTED, NO_RELEASE, OTHER -> {}
     }
   }
 
@@ -66,22 +70,10 @@ public record HostProgram(ReachedHost host) {
 
   private HostResult result(Commands.Outcome outcome) {
     List<Message> messages =
-        Stream.of(outcome.err(), outcome.out()).flatMap(String::lines).flatMap(this::read).toList();
+        Stream.of(outcome.err(), outcome.out())
+            .flatMap(String::lines)
+            .flatMap(line -> Message.read(line).stream())
+            .toList();
     return new HostResult(host, outcome.exit(), messages, Optional.empty());
-  }
-
-  /**
-   * Reads a message, and rewrites its commands so that they can be typed on this machine. JSON
-   * hides control characters from the connection, so they are made visible here.
-   */
-  private Stream<Message> read(String line) {
-    CommandNames names = host.commandNames();
-    return Message.read(line).stream()
-        .map(
-            said ->
-                new Message(
-                    said.kind(),
-                    SafeText.printable(names.rewrite(said.text(), said.command())),
-                    said.command()));
   }
 }

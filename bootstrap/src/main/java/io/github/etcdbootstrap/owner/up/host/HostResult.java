@@ -5,7 +5,11 @@ import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.Renumbering;
 import io.github.etcdbootstrap.core.port.UnlistedMember;
+import io.github.etcdbootstrap.core.program.Program;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Reader;
+import io.github.etcdbootstrap.core.text.Remedy;
+import io.github.etcdbootstrap.core.text.SafeText;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -46,12 +50,21 @@ public record HostResult(
     return failure.isEmpty() && (exit == ExitCode.FAILED || exit == ExitCode.REFUSED);
   }
 
-  /** Returns the texts of one kind of message, as they would be on a terminal. */
+  /** Returns the messages of one kind, as the host has made them. */
+  Remedy said(Message.Kind kind) {
+    return Remedy.join(
+        "",
+        messages.stream().filter(message -> message.kind() == kind).map(Message::text).toList());
+  }
+
+  /** Returns the messages of one kind, with commands that can be typed on this machine. */
   public String text(Message.Kind kind) {
-    return messages.stream()
-        .filter(message -> message.kind() == kind)
-        .map(Message::text)
-        .collect(Collectors.joining());
+    return spelled(host.relayed(said(kind)));
+  }
+
+  /** JSON hides control characters from the connection, so they are made visible here. */
+  private static String spelled(Remedy text) {
+    return SafeText.printable(Program.printer(Reader.LAPTOP, "").text(text));
   }
 
   /** Returns the members' old and new addresses, if their change has cost the quorum. */
@@ -77,8 +90,12 @@ public record HostResult(
    * messages: then all that was printed is the reason.
    */
   public String problem() {
-    String problem = text(Message.Kind.PROBLEM);
-    return (problem.isEmpty() ? text(Message.Kind.OTHER) : problem).stripTrailing();
+    return spelled(host.relayed(saidProblem())).stripTrailing();
+  }
+
+  Remedy saidProblem() {
+    Remedy problem = said(Message.Kind.PROBLEM);
+    return problem.isEmpty() ? said(Message.Kind.OTHER) : problem;
   }
 
   /** Returns in one line why the command failed, in its own words. */
@@ -95,7 +112,7 @@ public record HostResult(
    * @param failure the message if it has not; the reason is added
    * @throws HostFailure if it has not
    */
-  public void requireSuccess(String failure, String remedy) {
+  public void requireSuccess(String failure, Remedy remedy) {
     if (!succeeded()) {
       throw new HostFailure(host.label() + ": " + failure + ": " + reason(), remedy);
     }

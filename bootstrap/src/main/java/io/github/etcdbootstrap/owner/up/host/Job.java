@@ -1,5 +1,6 @@
 package io.github.etcdbootstrap.owner.up.host;
 
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.Shell;
 import java.time.Duration;
 import java.time.LocalDate;
@@ -9,11 +10,15 @@ import java.util.stream.Collectors;
 
 /**
  * Work that is done once, such as a restore. A command of `host`, `cluster` or `volume` builds one,
- * the steps of `up` carry it out, and a message suggests it with {@link SuggestedCommand#of}.
+ * the steps of `up` carry it out, and a message suggests it with {@link #asRemedy}.
  */
 public interface Job {
   /** Returns the command that requests this job, such as `host remove x-k3s-m-3`. */
   String command();
+
+  default Remedy asRemedy() {
+    return Remedy.owners(command());
+  }
 
   /** Returns true if it has a question that `--yes` answers. */
   default boolean asks() {

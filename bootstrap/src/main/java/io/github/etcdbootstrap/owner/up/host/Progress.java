@@ -6,6 +6,7 @@ import io.github.etcdbootstrap.core.port.MessageText;
 import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.port.Report;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.WaitTime;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import java.net.URI;
@@ -69,12 +70,16 @@ public interface Progress extends Report {
   /** Prints a line that stays, above those that change. */
   void say(String line);
 
+  default void say(Remedy text) {
+    say(printer().text(text));
+  }
+
   default void say(Problem problem) {
     say(MessageText.of(problem));
   }
 
   default void say(Refusal refusal) {
-    say(MessageText.of(refusal).stripTrailing());
+    say(MessageText.of(refusal));
   }
 
   @Override
@@ -84,7 +89,7 @@ public interface Progress extends Report {
 
   @Override
   default void sourceFailed(URI source, Problem why) {
-    say(why.cause() + "; " + why.remedy());
+    say(why.inOneLine());
   }
 
   /** Prints only one line, since a download usually takes a few seconds. */
@@ -106,8 +111,8 @@ public interface Progress extends Report {
   Summary summary();
 
   /** Prints a text at the end of the run, where the owner looks for what comes next. */
-  default void sayLast(Supplier<String> text) {
-    summary().add(text);
+  default void sayLast(Supplier<Remedy> text) {
+    summary().add(() -> printer().text(text.get()));
   }
 
   /** Asks a yes-or-no question, unless this run has already asked the same one. */

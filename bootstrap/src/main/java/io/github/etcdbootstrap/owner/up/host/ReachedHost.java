@@ -3,7 +3,6 @@ package io.github.etcdbootstrap.owner.up.host;
 import com.google.errorprone.annotations.CheckReturnValue;
 import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.k3s.ServerSettings;
-import io.github.etcdbootstrap.core.message.CommandNames;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.model.IpAddress;
@@ -13,6 +12,7 @@ import io.github.etcdbootstrap.core.port.Host;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.MessageText;
 import io.github.etcdbootstrap.core.text.Parse;
+import io.github.etcdbootstrap.core.text.Place;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.Shell;
@@ -72,7 +72,7 @@ public record ReachedHost(Destination destination, RemoteHost remote, HostReport
             remote,
             HostScript.LOOK.call(),
             to.label() + ": its state cannot be read",
-            "check that it runs Alpine Linux, and that this works: ssh " + to.login());
+            Remedy.of("check that it runs Alpine Linux, and that this works: ssh " + to.login()));
     HostReport report = new HostReport(look.answer());
     if (report.wasReachedAtSharedAddress()) {
       throw new HostFailure(
@@ -99,6 +99,10 @@ public record ReachedHost(Destination destination, RemoteHost remote, HostReport
 
   /** Returns a problem of this host. */
   public Problem problem(String cause, String remedy) {
+    return problem(cause, Remedy.of(remedy));
+  }
+
+  public Problem problem(String cause, Remedy remedy) {
     return new Problem(cause.startsWith(label() + " ") ? cause : label() + ": " + cause, remedy);
   }
 
@@ -114,10 +118,14 @@ public record ReachedHost(Destination destination, RemoteHost remote, HostReport
    * @throws HostFailure if it has not
    */
   public void requireSuccess(Commands.Outcome outcome, String failure, String remedy) {
+    requireSuccess(outcome, failure, Remedy.of(remedy));
+  }
+
+  public void requireSuccess(Commands.Outcome outcome, String failure, Remedy remedy) {
     if (!outcome.succeeded()) {
       throw new HostFailure(
           label() + ": " + failure + ": " + outcome.reason(),
-          KnownReasons.remedy(outcome.reason()).orElse(remedy));
+          KnownReasons.remedy(outcome.reason()).map(Remedy::of).orElse(remedy));
     }
   }
 
@@ -151,7 +159,7 @@ public record ReachedHost(Destination destination, RemoteHost remote, HostReport
 
   /** Rewrites a problem so that its commands can be typed on this machine. */
   public Problem forOwner(Problem there) {
-    return problem(there.cause(), commandNames().rewrite(there.fix()));
+    return problem(there.cause(), relayed(there.remedy()));
   }
 
   /**
@@ -166,16 +174,16 @@ public record ReachedHost(Destination destination, RemoteHost remote, HostReport
     requireSuccess(
         run(HostScript.SET_CLOCK.call(Long.toString(now.getEpochSecond()))),
         "its clock is behind and cannot be set",
-        commandNames()
-            .rewrite(Remedy.here("", "rc-service ntpd restart || rc-service chronyd restart")));
+        relayed(Remedy.shell("rc-service ntpd restart || rc-service chronyd restart")));
   }
 
   /** Explains that the package mirror of this host answers, but has no version of Java to use. */
   public Problem withoutJava() {
     return new Problem(
         "its package mirror has no Java 17, 21 or 25",
-        "choose another mirror: %s setup-apkrepos -1; or write a newer Alpine image to its card"
-            .formatted(remote.rootCommand()));
+        shell("setup-apkrepos -1")
+            .after("choose another mirror: ")
+            .then("; or write a newer Alpine image to its card"));
   }
 
   public void installJava() {
@@ -239,8 +247,8 @@ public record ReachedHost(Destination destination, RemoteHost remote, HostReport
         remote,
         call,
         "%s: %s cannot be read".formatted(label(), subject),
-        "run the same command again. If it fails again, check its card and memory: %s dmesg"
-            .formatted(remote.rootCommand()));
+        shell("dmesg")
+            .after("run the same command again. If it fails again, check its card and memory: "));
   }
 
   /** Returns whether a folder exists, or a file that is not empty. */
@@ -342,7 +350,7 @@ public record ReachedHost(Destination destination, RemoteHost remote, HostReport
             remote,
             HostScript.ETCDCTL.call(arguments),
             "%s: etcd gives no answer to `%s`".formatted(label(), String.join(" ", arguments)),
-            "check that a quorum of members is on, then run the same command again")
+            Remedy.of("check that a quorum of members is on, then run the same command again"))
         .answer(parser);
   }
 
@@ -368,9 +376,14 @@ public record ReachedHost(Destination destination, RemoteHost remote, HostReport
     return new HostProgram(this);
   }
 
-  /** Returns how the owner runs commands of this program on the host from this machine. */
-  public CommandNames commandNames() {
-    return CommandNames.viaSsh(remote.rootCommand());
+  /** Returns a line for root's shell on this host. */
+  public Remedy shell(String line) {
+    return Remedy.shell(line).at(Place.over(remote.rootCommand()));
+  }
+
+  /** Returns a remedy of this host for the owner's machine. */
+  public Remedy relayed(Remedy there) {
+    return new RelayedRemedy(any -> remote.rootCommand()).of(there);
   }
 
   /**

@@ -6,7 +6,8 @@ import io.github.etcdbootstrap.core.port.MessageText;
 import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Problem;
-import java.util.stream.Collectors;
+import io.github.etcdbootstrap.core.text.Remedy;
+import io.github.etcdbootstrap.core.text.RemedyPrinter;
 import java.util.stream.Stream;
 
 /**
@@ -16,14 +17,14 @@ public final class StepFailure extends HostFailure {
   private static final long serialVersionUID = 1L;
 
   private final int exit;
-  private final String text;
+  private final transient Remedy text;
   private final boolean cancels;
 
-  public StepFailure(int exit, Problem problem, String text) {
+  public StepFailure(int exit, Problem problem, Remedy text) {
     this(exit, problem, text, false);
   }
 
-  private StepFailure(int exit, Problem problem, String text, boolean cancels) {
+  private StepFailure(int exit, Problem problem, Remedy text, boolean cancels) {
     super(problem);
     this.exit = exit;
     this.text = text;
@@ -33,8 +34,12 @@ public final class StepFailure extends HostFailure {
   /**
    * @param text the whole message; empty if a question has said it all
    */
+  public StepFailure(int exit, Remedy text) {
+    this(exit, new Problem(RemedyPrinter.PLAIN.text(text), ""), text);
+  }
+
   public StepFailure(int exit, String text) {
-    this(exit, new Problem(text, ""), text);
+    this(exit, Remedy.of(text));
   }
 
   public static StepFailure of(HostFailure failure) {
@@ -48,15 +53,12 @@ public final class StepFailure extends HostFailure {
     return new StepFailure(
         ExitCode.FAILED,
         wrong.problems().get(0),
-        wrong.problems().stream().map(MessageText::of).collect(Collectors.joining("\n")));
+        Remedy.join("\n", wrong.problems().stream().map(MessageText::of).toList()));
   }
 
   public static StepFailure refused(Refusal... refusals) {
     return new StepFailure(
-        ExitCode.REFUSED,
-        Stream.of(refusals)
-            .map(one -> MessageText.of(one).stripTrailing())
-            .collect(Collectors.joining("\n")));
+        ExitCode.REFUSED, Remedy.join("\n", Stream.of(refusals).map(MessageText::of).toList()));
   }
 
   /**
@@ -99,7 +101,7 @@ public final class StepFailure extends HostFailure {
     return exit;
   }
 
-  public String text() {
+  public Remedy text() {
     return text;
   }
 }

@@ -2,7 +2,6 @@ package io.github.etcdbootstrap.owner.up.host;
 
 import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.message.CardAdvice;
-import io.github.etcdbootstrap.core.message.CommandNames;
 import io.github.etcdbootstrap.core.message.Message;
 import io.github.etcdbootstrap.core.message.SilentMembers;
 import io.github.etcdbootstrap.core.message.WaysBack;
@@ -12,9 +11,12 @@ import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.MessageText;
+import io.github.etcdbootstrap.core.port.Remedies;
 import io.github.etcdbootstrap.core.port.Renumbering;
 import io.github.etcdbootstrap.core.port.UnlistedMember;
 import io.github.etcdbootstrap.core.text.Remedy;
+import io.github.etcdbootstrap.core.text.RemedyPrinter;
+import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import io.github.etcdbootstrap.owner.up.ssh.HostScript;
@@ -70,17 +72,20 @@ public record UpOutcome(
   }
 
   /** Returns the cause and the remedy of each problem. */
-  public List<String> problems() {
+  public List<String> problems(RemedyPrinter printer) {
     return Stream.of(
-            explained().stream(),
-            missing.stream().map(host -> MessageText.of(host.problem())),
-            results.stream().flatMap(end -> end.failure().stream()).map(MessageText::of))
+            explained(printer).stream(),
+            missing.stream().map(host -> printer.text(MessageText.of(host.problem()))),
+            results.stream()
+                .flatMap(end -> end.failure().stream())
+                .map(MessageText::of)
+                .map(printer::text))
         .flatMap(lines -> lines)
         .toList();
   }
 
   public void showProblems(Progress view) {
-    problems().forEach(view::say);
+    problems(view.printer()).forEach(view::say);
   }
 
   /**
@@ -88,27 +93,27 @@ public record UpOutcome(
    *
    * @param cards how Pis get new cards
    */
-  public String advice(SuggestedCommand next, CardAdvice cards) {
+  public Remedy advice(UnfinishedCommand next, CardAdvice cards) {
     Optional<Renumbering> moved =
         results.stream().flatMap(end -> end.renumbering().stream()).findFirst();
     if (moved.isPresent()) {
-      return waysBack(moved.get(), next);
+      return waysBack(moved.get());
     }
     List<Member> notJoined = notJoined();
-    String repair = repair(next, cards, notJoined.isEmpty());
+    Remedy repair = repair(next, cards, notJoined.isEmpty());
     for (Member member : notJoined) {
-      repair += "\n" + next.giveUp(member.name().value());
+      repair = repair.then(Remedy.of("\n%s", UnfinishedCommand.giveUp(member.name().value())));
     }
-    List<String> alive =
+    List<Remedy> alive =
         missing.stream()
             .filter(HostSurvey.Missing::isAlive)
             .map(
                 host ->
-                    "%s is on, but cannot be used yet:\n%s"
-                        .formatted(
-                            host.destination().label(), MessageText.toDo(host.problem().remedy())))
+                    Remedy.of(
+                        "%s is on, but cannot be used yet:\n%s",
+                        host.destination().label(), MessageText.toDo(host.problem().remedy())))
             .toList();
-    return alive.isEmpty() ? repair : repair + "\n" + String.join("\n", alive);
+    return alive.isEmpty() ? repair : Remedy.of("%s\n%s", repair, Remedy.join("\n", alive));
   }
 
   /** Returns the lines of cluster.yml whose Pis have failed, and that etcd does not list. */
@@ -132,7 +137,7 @@ public record UpOutcome(
   /**
    * @param haveAllJoined false if the lines of cluster.yml do not tell how many members may fail
    */
-  private String repair(SuggestedCommand next, CardAdvice cards, boolean haveAllJoined) {
+  private Remedy repair(UnfinishedCommand next, CardAdvice cards, boolean haveAllJoined) {
     Stream<Destination> unknown =
         missing.stream()
             .map(HostSurvey.Missing::destination)
@@ -141,17 +146,18 @@ public record UpOutcome(
         .filter(SilentMembers::hasMajority)
         .map(
             off ->
-                (haveAllJoined ? off.state() : off.silence() + ".")
-                    + "\n"
-                    + next.remedies(off, cards))
+                Remedy.of(
+                    "%s\n%s",
+                    haveAllJoined ? off.state() : off.silence() + ".", next.remedies(off, cards)))
         .orElseGet(
             () ->
-                "Some hosts need attention, see above. Once that is fixed:\n  "
-                    + next.again(unknown));
+                Remedy.of(
+                    "Some hosts need attention, see above. Once that is fixed:\n  %s",
+                    next.again(unknown)));
   }
 
   /** The commands name the hosts, since this machine does not reach their old addresses. */
-  private String waysBack(Renumbering moved, SuggestedCommand next) {
+  private Remedy waysBack(Renumbering moved) {
     String logins =
         Stream.concat(
                 results.stream().map(end -> end.host().destination()),
@@ -163,14 +169,15 @@ public record UpOutcome(
                             .toString()))
             .sorted()
             .collect(Collectors.joining(" "));
-    return String.join(
+    return Remedy.join(
             "\n",
             new WaysBack(moved)
                 .lines(
                     place + "/" + ClusterSpec.FILE,
-                    any -> List.of("here: " + next.with(logins)),
-                    "here: " + next.of(Job.RestoreJob.NEWEST)))
-        + "\nOn the first way, this machine shows a member as down until it has moved. Go on unless `up` says that a host needs attention.";
+                    any -> List.of(Remedies.UP.with(logins).after("here: ")),
+                    Job.RestoreJob.NEWEST.asRemedy().after("here: ")))
+        .then(
+            "\nOn the first way, this machine shows a member as down until it has moved. Go on unless `up` says that a host needs attention.");
   }
 
   /** Returns the members that were not reached, if that is the only problem. */
@@ -200,7 +207,7 @@ public record UpOutcome(
   }
 
   /** Sends the first alert, so that the owner sees it arrive; returns the exit code. */
-  public int sendFirstMessage(Progress view, SuggestedCommand next) {
+  public int sendFirstMessage(Progress view) {
     ReachedHost from =
         results.stream().filter(HostResult::succeeded).findFirst().orElseThrow().host();
     Commands.Outcome sent = from.run(HostScript.ALERT.call("try").within(ALERT_TIMEOUT));
@@ -213,22 +220,20 @@ public record UpOutcome(
       view.say(
           from.problem(
               "the first message could not be sent: " + sent.reason(),
-              "fix that, or give another address: " + next.with("--alert")));
+              Remedy.of("fix that, or give another address: %s", Remedies.UP.with("--alert"))));
     }
     return sent.succeeded() ? ExitCode.OK : ExitCode.FAILED;
   }
 
   /** Returns each host's problem. The long advice below it is the same for all, and added once. */
-  private List<String> explained() {
+  private List<String> explained(RemedyPrinter printer) {
     List<String> lines = new ArrayList<>();
     boolean hasAdvice = false;
     for (HostResult end : results) {
       boolean hasFailed = !end.succeeded() && end.exit() != ExitCode.CHANGES_PENDING;
       if (hasFailed && !end.problem().isEmpty()) {
-        Stream<Message> messages = end.messages().stream().map(said -> forOwner(end.host(), said));
-        HostResult shown = HostResult.of(end.host(), end.exit(), messages.toArray(Message[]::new));
-        lines.add(end.host().label() + ": " + shown.problem());
-        String advice = shown.text(Message.Kind.ADVICE).stripTrailing();
+        lines.add(end.host().label() + ": " + forOwner(end.host(), end.saidProblem(), printer));
+        String advice = forOwner(end.host(), end.said(Message.Kind.ADVICE), printer);
         if (!hasAdvice && !advice.isEmpty()) {
           lines.add(advice.lines().dropWhile(String::isBlank).collect(Collectors.joining("\n")));
           hasAdvice = true;
@@ -242,23 +247,24 @@ public record UpOutcome(
    * Makes a host's message fit this machine. The host names its copy of the seed; it is replaced by
    * the seed on this machine, where the owner can fix it.
    */
-  private Message forOwner(ReachedHost from, Message said) {
-    String text = said.text().replace(Layout.PRIVATE_SEED.value(), place);
-    Optional<String> named = said.command().flatMap(Remedy.HostCommand::member);
-    for (Member member : members) {
-      if (named.equals(Optional.of(member.name().value()))) {
-        text = text.replace(from.commandNames().command(), commandNamesOf(member).command());
-      }
-    }
-    return new Message(said.kind(), text);
+  private String forOwner(ReachedHost from, Remedy said, RemedyPrinter printer) {
+    RelayedRemedy relayed = new RelayedRemedy(member -> sshTo(member.orElse(""), from));
+    String text = SafeText.printable(printer.text(relayed.of(said)));
+    return text.replace(Layout.PRIVATE_SEED.value(), place).stripTrailing();
   }
 
-  private CommandNames commandNamesOf(Member member) {
-    return results.stream()
-        .map(HostResult::host)
-        .filter(host -> member.name().matchesHostname(host.name()))
-        .findFirst()
-        .map(ReachedHost::commandNames)
-        .orElseGet(() -> CommandNames.viaSsh("ssh root@" + member.address()));
+  /** Returns the way to a member, or to {@code otherwise} if no member has this name. */
+  private String sshTo(String name, ReachedHost otherwise) {
+    for (Member member : members) {
+      if (member.name().value().equals(name)) {
+        return results.stream()
+            .map(HostResult::host)
+            .filter(host -> member.name().matchesHostname(host.name()))
+            .findFirst()
+            .map(host -> host.remote().rootCommand())
+            .orElse("ssh root@" + member.address());
+      }
+    }
+    return otherwise.remote().rootCommand();
   }
 }

@@ -62,8 +62,10 @@ record AddressRepair(SharedAddress address, List<ReachedHost> servers, UpContext
       throw new HostFailure(
           "no server holds K3s' address %s, although K3s is ready on %s"
               .formatted(address, ReachedHost.names(ready)),
-          "find the cause in keepalived's messages, then run the same command again: %s grep Keepalived /var/log/messages"
-              .formatted(ready.get(0).remote().rootCommand()));
+          ready
+              .get(0)
+              .shell("grep Keepalived /var/log/messages")
+              .after("find the cause in keepalived's messages, then run the same command again: "));
     }
     Fleet fleet = before.lookAgain(servers);
     List<ReachedHost> holders = AddressCheck.holders(address, fleet.hosts());

@@ -1,6 +1,7 @@
 package io.github.etcdbootstrap.owner.up.k3s;
 
 import io.github.etcdbootstrap.core.port.MessageText;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.host.StepFailure;
@@ -31,10 +32,9 @@ public record AskAboutExistingK3s(K3sRequest k3s, Progress view) implements Flee
   private void ask(List<ReachedHost> deployed) {
     for (ReachedHost host : deployed) {
       view.say(
-          host.label()
-              + ": "
-              + MessageText.of(host.report().k3s().lostDeployments().orElseThrow())
-                  .stripTrailing());
+          Remedy.of(
+              "%s: %s",
+              host.label(), MessageText.of(host.report().k3s().lostDeployments().orElseThrow())));
     }
     StepFailure.refuseUnless(K3sRequest.mayBeginWithout(deployed, view));
   }

@@ -7,8 +7,11 @@ import io.github.etcdbootstrap.core.k3s.ServiceScript;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.MessageText;
 import io.github.etcdbootstrap.core.port.Refusal;
+import io.github.etcdbootstrap.core.port.Remedies;
 import io.github.etcdbootstrap.core.text.Enumeration;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Reader;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.owner.up.gate.K3sGate;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
@@ -23,7 +26,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Gives K3s' servers the options of `--k3s-extra-args`, one after the other. Each service says what
@@ -99,7 +101,7 @@ public record ChangeK3sOptions(UpContext context, K3sRequest request) implements
       throw StepFailure.refused(
               Refusal.stands(
                   "K3s' options were not changed, since that needs a yes",
-                  "to change them: " + context.next().again(Stream.of()) + " --yes"))
+                  context.unfinished().again().with("--yes").after("to change them: ")))
           .cancelling();
     }
     context.saveSnapshot("the change", members);
@@ -107,7 +109,7 @@ public record ChangeK3sOptions(UpContext context, K3sRequest request) implements
   }
 
   /** Names the way on, and the way back to the options that the failed server has kept. */
-  private String advice(OptionPlan plan, List<ReachedHost> left, ReachedHost failed) {
+  private Remedy advice(OptionPlan plan, List<ReachedHost> left, ReachedHost failed) {
     List<ReachedHost> changed =
         plan.servers().stream()
             .map(OptionPlan.Server::host)
@@ -121,14 +123,12 @@ public record ChangeK3sOptions(UpContext context, K3sRequest request) implements
             .filter(option -> !option.isSecret())
             .toList();
     return changed.isEmpty()
-        ? "The other servers were not touched."
-        : "K3s has the new options on %s only. To continue: %s\nTo take them back: %s"
-            .formatted(
-                names(changed),
-                context.next().again(Stream.of()),
-                context
-                    .next()
-                    .with("--k3s --k3s-extra-args " + Shell.quote(K3sOption.text(before))));
+        ? Remedy.of("The other servers were not touched.")
+        : Remedy.of(
+            "K3s has the new options on %s only. To continue: %s\nTo take them back: %s",
+            names(changed),
+            context.unfinished().again(),
+            Remedies.UP.with("--k3s --k3s-extra-args " + Shell.quote(K3sOption.text(before))));
   }
 
   private static String names(List<ReachedHost> hosts) {
@@ -142,10 +142,9 @@ public record ChangeK3sOptions(UpContext context, K3sRequest request) implements
             () -> K3sSettings.inServices(fleet.usable()))
         .map(
             found ->
-                "note: %s\n%s"
-                    .formatted(
-                        found.difference(context.next().remedies()),
-                        MessageText.toDo(context.next().remedies().of(found.remedy()))))
+                Remedy.of(
+                    "note: %s\n%s",
+                    found.difference(Reader.LAPTOP), MessageText.toDo(found.remedy())))
         .ifPresent(context.view()::say);
   }
 }

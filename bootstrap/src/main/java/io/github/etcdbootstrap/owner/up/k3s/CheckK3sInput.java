@@ -6,7 +6,6 @@ import io.github.etcdbootstrap.core.k3s.NodeSetting;
 import io.github.etcdbootstrap.core.k3s.OwnEtcdOptions;
 import io.github.etcdbootstrap.core.k3s.Registries;
 import io.github.etcdbootstrap.core.model.Birth;
-import io.github.etcdbootstrap.core.port.MessageText;
 import io.github.etcdbootstrap.core.port.SmallFiles;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Problem;
@@ -36,7 +35,7 @@ public record CheckK3sInput(SmallFiles seed, InstallLine typed, boolean hasJob, 
       List<K3sOption> present = K3sSettings.inServices(fleet.hosts());
       List<K3sOption> added = options.stream().filter(one -> !present.contains(one)).toList();
       BadInput.throwIfAny(OwnEtcdOptions.among(added).stream().toList());
-      view.warning(idle.get().cause() + "\n" + MessageText.toDo(idle.get().remedy()));
+      view.warning(idle.get().cause(), idle.get().remedy());
     }
   }
 }

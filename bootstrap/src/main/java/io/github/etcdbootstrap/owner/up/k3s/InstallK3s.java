@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.owner.up.k3s;
 
 import io.github.etcdbootstrap.core.k3s.SecretOptions;
 import io.github.etcdbootstrap.core.port.ExitCode;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.owner.up.host.HostResult;
 import io.github.etcdbootstrap.owner.up.host.K3sNodes;
 import io.github.etcdbootstrap.owner.up.host.Progress;
@@ -155,12 +156,15 @@ public record InstallK3s(UpContext context, K3sRequest request, Predicate<Fleet>
     return isConfirmed;
   }
 
-  private Changes showNodes(Fleet fleet, String again) {
+  private Changes showNodes(Fleet fleet, Remedy again) {
     fleet.nodes().readyFirst(fleet.workingServers()).stream()
         .findFirst()
         .ifPresentOrElse(
             new NodeTable(context.seed().folder(), context.view())::show,
-            () -> context.view().say("Once K3s runs, this fetches the kubeconfig: " + again));
+            () ->
+                context
+                    .view()
+                    .say(Remedy.of("Once K3s runs, this fetches the kubeconfig: %s", again)));
     return Changes.NONE;
   }
 }

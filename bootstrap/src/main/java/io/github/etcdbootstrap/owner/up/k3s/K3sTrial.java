@@ -7,6 +7,7 @@ import io.github.etcdbootstrap.core.model.SharedAddress;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.MessageText;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.owner.up.gate.K3sAction;
 import io.github.etcdbootstrap.owner.up.gate.K3sGate;
 import io.github.etcdbootstrap.owner.up.host.HostFiles;
@@ -54,8 +55,9 @@ record K3sTrial(K3sGate gate, ReachedHost host, HostPath file) {
         withOld
             .map(Problem::remedy)
             .orElse(
-                "correct that, then run the command again. K3s' log: %s tail -n 200 /var/log/%s.log"
-                    .formatted(host.remote().rootCommand(), gate.service(host))));
+                Remedy.of(
+                    "correct that, then run the command again. K3s' log: %s",
+                    host.shell("tail -n 200 /var/log/%s.log".formatted(gate.service(host))))));
   }
 
   /** Asks the gate once more, since writing to a slow card takes a while. */

@@ -1,6 +1,8 @@
 package io.github.etcdbootstrap.owner.up.k3s;
 
 import io.github.etcdbootstrap.core.model.IpAddress;
+import io.github.etcdbootstrap.core.port.Remedies;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.owner.up.gate.K3sAction;
 import io.github.etcdbootstrap.owner.up.gate.K3sGate;
@@ -75,9 +77,9 @@ public record K3sTrust(UpContext context, boolean agreed, boolean isLockout) {
                   .problem(
                       "K3s reads %s, which this program does not update"
                           .formatted(String.join(", ", host.k3sCertificateFiles())),
-                      "make it use /etc/etcd/ca.pem, client.pem and client-key.pem: %s; then run the same"
-                              .formatted(context.next().with("--k3s"))
-                          + " command again"));
+                      Remedy.of(
+                          "make it use /etc/etcd/ca.pem, client.pem and client-key.pem: %s; then run the same command again",
+                          Remedies.UP.with("--k3s"))));
     }
     return others.isEmpty();
   }
@@ -89,12 +91,14 @@ public record K3sTrust(UpContext context, boolean agreed, boolean isLockout) {
     if (!agreed && !view().confirm(question)) {
       view()
           .say(
-              "K3s trusts the new CA only after a restart, and would lose its datastore without one. To"
-                  + " continue: %s\nOr restart K3s yourself, and run `up` again:\n"
-                      .formatted(context.next().with("--yes"))
-                  + older.stream()
-                      .map(host -> "  " + host.remote().rootCommand() + " " + RESTART)
-                      .collect(Collectors.joining("\n")));
+              Remedy.of(
+                  """
+                  K3s trusts the new CA only after a restart, and would lose its datastore without one. To continue: %s
+                  Or restart K3s yourself, and run `up` again:
+                    %s\
+                  """,
+                  Remedies.UP.with("--yes"),
+                  Remedy.join("\n  ", older.stream().map(host -> host.shell(RESTART)).toList())));
       return false;
     }
     return true;
@@ -106,9 +110,10 @@ public record K3sTrust(UpContext context, boolean agreed, boolean isLockout) {
     for (ReachedHost host : restarted) {
       List<String> old = TrustUpdate.olderK3sProcesses(host);
       if (!old.isEmpty()) {
-        String remedy =
-            "stop it, then run the same command again: %1$s kill %2$s; %1$s %3$s"
-                .formatted(host.remote().rootCommand(), String.join(" ", old), RESTART);
+        Remedy remedy =
+            Remedy.of(
+                "stop it, then run the same command again: %s; %s",
+                host.shell("kill " + String.join(" ", old)), host.shell(RESTART));
         view().say(host.problem("K3s was restarted, but its old process has not exited", remedy));
         allEnded = false;
       }

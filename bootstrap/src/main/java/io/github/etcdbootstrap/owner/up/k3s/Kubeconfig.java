@@ -3,12 +3,12 @@ package io.github.etcdbootstrap.owner.up.k3s;
 import io.github.etcdbootstrap.core.model.Majority;
 import io.github.etcdbootstrap.core.model.SharedAddress;
 import io.github.etcdbootstrap.core.port.HostFailure;
-import io.github.etcdbootstrap.core.port.MessageText;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.seed.K3sLogin;
 import io.github.etcdbootstrap.core.seed.KubeconfigFile;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.seed.SeedIntake;
@@ -101,12 +101,12 @@ public record Kubeconfig(SeedIntake intake, Progress progress) implements FleetS
       if (login.isPresent()) {
         logins.put(server, login.get());
       } else if (server.report().k3s().hasKubeconfig()) {
-        String remedy =
-            "K3s writes it again when it starts: %s rc-service k3s restart"
-                .formatted(server.remote().rootCommand());
+        Remedy remedy =
+            server.shell("rc-service k3s restart").after("K3s writes it again when it starts: ");
         progress.warning(
-            "%s: /etc/rancher/k3s/k3s.yaml is not as K3s writes it, and is not used\n%s"
-                .formatted(server.label(), MessageText.toDo(remedy)));
+            "%s: /etc/rancher/k3s/k3s.yaml is not as K3s writes it, and is not used"
+                .formatted(server.label()),
+            remedy);
       }
     }
     return logins;

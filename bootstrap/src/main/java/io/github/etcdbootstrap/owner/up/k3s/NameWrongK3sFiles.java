@@ -7,6 +7,7 @@ import io.github.etcdbootstrap.core.port.MessageText;
 import io.github.etcdbootstrap.core.port.SmallFiles;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.StepFailure;
 import io.github.etcdbootstrap.owner.up.step.Check;
@@ -27,9 +28,9 @@ public record NameWrongK3sFiles(SmallFiles seed, boolean hasJob, Progress view) 
       NodeSetting.check(seed);
     } catch (BadInput e) {
       Problem wrong = e.problems().get(0);
-      String remedy = wrong.remedy() + ". Until then the Pis keep the settings that they have";
+      Remedy remedy = wrong.remedy().then(". Until then the Pis keep the settings that they have");
       if (hasJob) {
-        view.warning(wrong.cause() + "\n" + MessageText.toDo(remedy));
+        view.warning(wrong.cause(), remedy);
       } else {
         throw new StepFailure(
             ExitCode.WRONG_INPUT, MessageText.of(new Problem(wrong.cause(), remedy)));

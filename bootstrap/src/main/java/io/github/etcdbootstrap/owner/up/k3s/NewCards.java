@@ -5,6 +5,7 @@ import io.github.etcdbootstrap.core.k3s.ServerSettings;
 import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.text.Enumeration;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
@@ -39,16 +40,16 @@ public record NewCards(UpContext context, Fleet fleet) {
       context
           .view()
           .say(
-              """
-          warning: %s: the secret in K3s' option %s was lost with the old card.
-            To set it again, write it into %s there, then run:
-            %s rc-service k3s restart\
-          """
-                  .formatted(
-                      host.label(),
-                      Enumeration.and(node.hiddenOptions()),
-                      ServerSettings.CONFIG,
-                      host.remote().rootCommand()));
+              Remedy.of(
+                  """
+                  warning: %s: the secret in K3s' option %s was lost with the old card.
+                    To set it again, write it into %s there, then run:
+                    %s\
+                  """,
+                  host.label(),
+                  Enumeration.and(node.hiddenOptions()),
+                  ServerSettings.CONFIG,
+                  host.shell("rc-service k3s restart")));
     }
     host.requireSuccess(
         fleet.usable().get(0).etcdctl("del", node.passwordKey()),

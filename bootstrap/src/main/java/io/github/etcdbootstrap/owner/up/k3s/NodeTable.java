@@ -4,6 +4,7 @@ import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
@@ -21,7 +22,7 @@ record NodeTable(OwnersFolder seed, Progress view) {
     view.sayLast(() -> text(server));
   }
 
-  private String text(ReachedHost server) {
+  private Remedy text(ReachedHost server) {
     String said = "";
     String unknown = "";
     try {
@@ -36,11 +37,13 @@ record NodeTable(OwnersFolder seed, Progress view) {
             .collect(Collectors.joining());
     String program = said.lines().filter(l -> l.matches("/\\S+/k3s")).findFirst().orElse("k3s");
     boolean hasKubectl = Commands.ofUser(System.getenv()).has("kubectl");
-    return (view.isTerminal() ? "" : unknown + nodes)
-        + "To list the nodes of K3s:\n  "
-        + (hasKubectl
-            ? "export KUBECONFIG=%s; kubectl get nodes"
-                .formatted(Shell.quote(seed.nameOf(Seed.KUBECONFIG)))
-            : server.remote().rootCommand() + " " + program + " kubectl get nodes");
+    return Remedy.of(
+        "%sTo list the nodes of K3s:\n  %s",
+        view.isTerminal() ? "" : unknown + nodes,
+        hasKubectl
+            ? Remedy.of(
+                "export KUBECONFIG=%s; kubectl get nodes",
+                Shell.quote(seed.nameOf(Seed.KUBECONFIG)))
+            : server.shell(program + " kubectl get nodes"));
   }
 }

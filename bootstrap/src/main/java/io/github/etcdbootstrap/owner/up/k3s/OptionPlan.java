@@ -9,6 +9,7 @@ import io.github.etcdbootstrap.core.k3s.ServiceScript;
 import io.github.etcdbootstrap.core.model.SharedAddress;
 import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.text.Enumeration;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.owner.up.host.K3sNodes;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import java.util.ArrayList;
@@ -125,8 +126,9 @@ record OptionPlan(List<Server> servers) {
         ("%s: these options cannot be written into %s: it is not from K3s' installer, or a value"
                 + " has `>>` or several lines")
             .formatted(host.name(), ServerSettings.SERVICE),
-        "write them into %s there, then run: %s rc-service k3s restart"
-            .formatted(ServerSettings.CONFIG, host.remote().rootCommand()));
+        Remedy.of(
+            "write them into %s there, then run: %s",
+            ServerSettings.CONFIG, host.shell("rc-service k3s restart")));
   }
 
   /**

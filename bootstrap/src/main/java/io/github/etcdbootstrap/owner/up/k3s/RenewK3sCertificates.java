@@ -6,6 +6,7 @@ import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.MessageText;
 import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.owner.up.gate.K3sAction;
 import io.github.etcdbootstrap.owner.up.gate.K3sGate;
 import io.github.etcdbootstrap.owner.up.host.HostProblems;
@@ -25,7 +26,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -94,19 +94,22 @@ public record RenewK3sCertificates(UpContext context, HostRole role) implements 
         .describedAs(hosts.stream().map(host -> host.label() + ": restart" + PURPOSE).toList());
   }
 
-  private String postponed(List<ReachedHost> hosts, K3sGate gate, String reason) {
-    return hosts.stream()
-        .map(
-            host ->
-                "warning: %s: K3s' certificates expire on %s, and their renewal is postponed\n%s\n%s"
-                    .formatted(
+  private Remedy postponed(List<ReachedHost> hosts, K3sGate gate, String reason) {
+    return Remedy.join(
+        "\n",
+        hosts.stream()
+            .map(
+                host ->
+                    Remedy.of(
+                        "warning: %s: K3s' certificates expire on %s, and their renewal is postponed\n%s\n%s",
                         host.label(),
                         certificate(host).orElseThrow().lastDay(),
                         MessageText.evidence(reason),
                         MessageText.toDo(
-                            "repair that and run `up`, or restart K3s yourself before that day: "
-                                + gate.restartCommand(host))))
-        .collect(Collectors.joining("\n"));
+                            Remedy.of(
+                                "repair that and run `up`, or restart K3s yourself before that day: %s",
+                                gate.restartCommand(host)))))
+            .toList());
   }
 
   private Stream<ReachedHost> due(Fleet fleet) {
@@ -160,15 +163,19 @@ public record RenewK3sCertificates(UpContext context, HostRole role) implements 
     return Optional.of(
         host.problem(
             "its clock is not set, so K3s cannot renew its certificates, which expire soon",
-            "set it, then run `up` again: %s date -u -s @%d"
-                .formatted(host.remote().rootCommand(), now.getEpochSecond())));
+            Remedy.of(
+                "set it, then run `up` again: %s",
+                host.shell("date -u -s @" + now.getEpochSecond()))));
   }
 
   private static Problem notRenewed(ReachedHost host, K3sService k3s) {
     return host.problem(
         "K3s was restarted, but its certificates still expire on " + k3s.certificate().lastDay(),
-        "renew them by hand, then run `up` again: %1$s sh -c 'rc-service %2$s stop; k3s certificate rotate; rc-service %2$s start'"
-            .formatted(host.remote().rootCommand(), k3s.name()));
+        Remedy.of(
+            "renew them by hand, then run `up` again: %s",
+            host.shell(
+                "rc-service %1$s stop; k3s certificate rotate; rc-service %1$s start"
+                    .formatted(k3s.name()))));
   }
 
   /** Names the nodes that are neither members nor agents that `up` has set up. */

@@ -6,6 +6,7 @@ import io.github.etcdbootstrap.core.k3s.NetworkPlugin;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.MessageText;
 import io.github.etcdbootstrap.core.text.Enumeration;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
@@ -42,10 +43,9 @@ public record ReportK3sNeeds(Progress view) implements UnplannedStep {
   private void report(ReachedHost host) {
     K3sNeeds needs = host.report().k3s().needs();
     needs.deferred().forEach(need -> view.summary().deferred(need, host));
-    String remedy = "see why: %s %s meet".formatted(host.remote().rootCommand(), Layout.K3S_NEEDS);
+    Remedy remedy = host.shell(Layout.K3S_NEEDS + " meet").after("see why: ");
     for (String need : needs.missing()) {
-      view.say(
-          "warning: %s: K3s lacks %s\n%s".formatted(host.label(), need, MessageText.toDo(remedy)));
+      view.warning("%s: K3s lacks %s".formatted(host.label(), need), remedy);
     }
   }
 }

@@ -5,6 +5,8 @@ import io.github.etcdbootstrap.core.k3s.K3sVersion;
 import io.github.etcdbootstrap.core.k3s.ServerSettings;
 import io.github.etcdbootstrap.core.message.Message;
 import io.github.etcdbootstrap.core.port.HostFailure;
+import io.github.etcdbootstrap.core.port.Remedies;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.owner.up.gate.K3sAction;
 import io.github.etcdbootstrap.owner.up.gate.K3sGate;
 import io.github.etcdbootstrap.owner.up.host.HostResult;
@@ -24,7 +26,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Prepares hosts for K3s, lets them download it, and installs it.
@@ -56,11 +57,11 @@ record ServerInstallation(UpContext context, K3sRequest request, Fleet fleet) {
    * Returns the command to run again. Without the option `--k3s`, `up` only brings back servers
    * that K3s lists, so a restored cluster without any needs it.
    */
-  String again() {
+  Remedy again() {
     if (request.isWanted()) {
-      return context.next().again(Stream.of());
+      return context.unfinished().again();
     }
-    return fleet.nodes().all().isEmpty() ? context.next().with("--k3s") : context.next().toString();
+    return fleet.nodes().all().isEmpty() ? Remedies.UP.with("--k3s") : Remedies.UP;
   }
 
   /**
@@ -84,7 +85,8 @@ record ServerInstallation(UpContext context, K3sRequest request, Fleet fleet) {
     for (HostResult end : prepared) {
       for (Message message : end.messages()) {
         if (end.succeeded() && message.kind() == Message.Kind.WARNING) {
-          String text = message.text().stripTrailing();
+          String text =
+              HostResult.of(end.host(), end.exit(), message).text(message.kind()).stripTrailing();
           warnings.computeIfAbsent(text, any -> new ArrayList<>()).add(end.host());
         }
       }
@@ -98,7 +100,8 @@ record ServerInstallation(UpContext context, K3sRequest request, Fleet fleet) {
     UpOutcome outcome = context.outcome(HostSurvey.NONE, prepared);
     if (!outcome.succeeded()) {
       throw new StepFailure(
-          outcome.exit(), "Not all Pis are ready for K3s. Once that is fixed:\n  " + again());
+          outcome.exit(),
+          Remedy.of("Not all Pis are ready for K3s. Once that is fixed:\n  %s", again()));
     }
   }
 
@@ -196,7 +199,7 @@ record ServerInstallation(UpContext context, K3sRequest request, Fleet fleet) {
   /** Says what to do after a host has failed. */
   Changes withAdvice(Changes changes) {
     return changes.ifFailed(
-        any -> "K3s is not running on all Pis yet. Once that is fixed:\n  " + again());
+        any -> Remedy.of("K3s is not running on all Pis yet. Once that is fixed:\n  %s", again()));
   }
 
   /** Adds what follows the installation, whether it succeeds or fails. */

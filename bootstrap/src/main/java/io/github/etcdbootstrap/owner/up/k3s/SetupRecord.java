@@ -25,7 +25,7 @@ public record SetupRecord(UpContext context, K3sRequest request) {
   }
 
   public Changes begin(Fleet fleet) {
-    UnfinishedSetup typed = UnfinishedSetup.among(context.next().unfinished());
+    UnfinishedSetup typed = UnfinishedSetup.among(context.unfinished().options());
     UnfinishedSetup earlier = UnfinishedSetup.in(folder());
     boolean isFirst =
         isAgreed() && fleet.hosts().stream().noneMatch(host -> host.report().k3s().isInstalled());
@@ -57,7 +57,7 @@ public record SetupRecord(UpContext context, K3sRequest request) {
     }
     // A run on a terminal ends with the findings of `status`.
     if (!context.terminal()) {
-      context.view().sayLast(setup.finding(seed, context.next().remedies())::toString);
+      context.view().sayLast(setup.finding(seed)::message);
     }
     return Changes.NONE;
   }

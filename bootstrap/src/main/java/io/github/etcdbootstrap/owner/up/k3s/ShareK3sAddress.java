@@ -7,7 +7,9 @@ import io.github.etcdbootstrap.core.model.Ownership;
 import io.github.etcdbootstrap.core.model.SharedAddress;
 import io.github.etcdbootstrap.core.port.Deadline;
 import io.github.etcdbootstrap.core.port.HostFailure;
+import io.github.etcdbootstrap.core.port.Remedies;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.owner.up.gate.K3sAction;
 import io.github.etcdbootstrap.owner.up.gate.K3sGate;
 import io.github.etcdbootstrap.owner.up.gate.K3sState;
@@ -62,9 +64,10 @@ public record ShareK3sAddress(UpContext context, Optional<Content> typed) implem
     if (typed.isPresent()
         && servers.isEmpty()
         && fleet.hosts().stream().noneMatch(ShareK3sAddress::isKeeping)) {
-      String later =
-          "K3s gets the address %s once it is installed: %s"
-              .formatted(address.get(), context.next().with("--k3s"));
+      Remedy later =
+          Remedy.of(
+              "K3s gets the address %s once it is installed: %s",
+              address.get(), Remedies.UP.with("--k3s"));
       return Changes.NONE.thenRun(() -> context.view().say(later));
     }
     // Servers that run keepalived already come first: they learn of the new servers before one of
@@ -98,9 +101,9 @@ public record ShareK3sAddress(UpContext context, Optional<Content> typed) implem
                     .shownAs("setting up K3s' address " + address.get(), "set up " + what))
         .ifFailed(
             any ->
-                "Not all servers share %s.\n  to continue: %s\n  to take it back: %s"
-                    .formatted(
-                        what, context.next(), context.next().with("--k3s-address " + earlier)))
+                Remedy.of(
+                    "Not all servers share %s.\n  to continue: %s\n  to take it back: %s",
+                    what, Remedies.UP, Remedies.UP.with("--k3s-address " + earlier)))
         .then(any -> repair.afterSetup())
         .leadingToMore();
   }

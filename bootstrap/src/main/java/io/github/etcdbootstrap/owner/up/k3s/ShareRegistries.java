@@ -3,8 +3,10 @@ package io.github.etcdbootstrap.owner.up.k3s;
 import io.github.etcdbootstrap.core.k3s.Registries;
 import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.port.MessageText;
+import io.github.etcdbootstrap.core.port.Remedies;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.owner.up.gate.K3sGate;
 import io.github.etcdbootstrap.owner.up.host.HostFiles;
@@ -64,8 +66,9 @@ public record ShareRegistries(UpContext context, HostRole role) implements Fleet
             host -> change(gate, host, needs.get(host)))
         .ifFailed(
             any ->
-                "The seed's registries.yaml has not reached all nodes yet. To take it back, undo your edit of %s, then run: %s"
-                    .formatted(context.seed().folder().nameOf(Seed.REGISTRIES), context.next()));
+                Remedy.of(
+                    "The seed's registries.yaml has not reached all nodes yet. To take it back, undo your edit of %s, then run: %s",
+                    context.seed().folder().nameOf(Seed.REGISTRIES), Remedies.UP));
   }
 
   private Optional<Registries> wanted() {

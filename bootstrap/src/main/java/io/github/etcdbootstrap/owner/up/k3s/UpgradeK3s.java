@@ -7,6 +7,7 @@ import io.github.etcdbootstrap.core.k3s.ServerSettings;
 import io.github.etcdbootstrap.core.k3s.UnfinishedUpgrade;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.owner.up.gate.K3sAction;
 import io.github.etcdbootstrap.owner.up.gate.K3sGate;
 import io.github.etcdbootstrap.owner.up.host.Job;
@@ -46,7 +47,7 @@ public record UpgradeK3s(UpContext context, K3sRequest request, FleetStep agents
     }
     if (!isWanted || fleet.hasMemberFailed()) {
       UnfinishedUpgrade.of(fleet.nodes().all())
-          .ifPresent(upgrade -> context.view().say(upgrade.words(context.next().toString())));
+          .ifPresent(upgrade -> context.view().say(upgrade.words()));
       return Changes.NONE;
     }
     // Only a run can look up a channel, since the host needs curl for that.
@@ -171,8 +172,9 @@ public record UpgradeK3s(UpContext context, K3sRequest request, FleetStep agents
         .then(any -> refused.ifFailed(host -> continuation()));
   }
 
-  private String continuation() {
-    return "The upgrade of K3s is not complete. To continue: " + context.next().again(Stream.of());
+  private Remedy continuation() {
+    return Remedy.of(
+        "The upgrade of K3s is not complete. To continue: %s", context.unfinished().again());
   }
 
   private void requireAgentsCanFollow(Fleet fleet, K3sVersion step) {
@@ -180,8 +182,9 @@ public record UpgradeK3s(UpContext context, K3sRequest request, FleetStep agents
     if (!left.isEmpty()) {
       throw new HostFailure(
           "K3s was not upgraded to %s: that is too new for %s".formatted(step, left),
-          "upgrade K3s there, or remove it: %s. Then run the same command again"
-              .formatted(context.next().of(new Job.RemovalJob("NAME"))));
+          Remedy.of(
+              "upgrade K3s there, or remove it: %s. Then run the same command again",
+              new Job.RemovalJob("NAME").asRemedy()));
     }
   }
 
@@ -213,8 +216,8 @@ public record UpgradeK3s(UpContext context, K3sRequest request, FleetStep agents
     if (script.contains("K3S_EXEC")) {
       throw new HostFailure(
           host.label() + ": K3s comes from Alpine's package there",
-          "upgrade it there, then run the same command again: %s apk upgrade k3s"
-              .formatted(host.remote().rootCommand()));
+          host.shell("apk upgrade k3s")
+              .after("upgrade it there, then run the same command again: "));
     }
     List<String> words =
         ServerSettings.ServiceArguments.words(host.read(ServerSettings.SERVICE_CONF), script);

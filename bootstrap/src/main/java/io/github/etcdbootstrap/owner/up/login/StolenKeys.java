@@ -6,6 +6,7 @@ import io.github.etcdbootstrap.core.port.Folder;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.seed.PreparedCards;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.ssh.HostTasks;
@@ -94,7 +95,7 @@ public record StolenKeys(Folder seed, Progress view, boolean terminal) {
             new Problem(
                 "the card that was prepared for %s may accept a stolen ssh key"
                     .formatted(card.host().name()),
-                "prepare it again: etcd-bootstrap card " + card.host().name()));
+                Remedy.owners("card " + card.host().name()).after("prepare it again: ")));
       }
     }
   }

@@ -1,6 +1,8 @@
 package io.github.etcdbootstrap.owner.up.remove;
 
 import io.github.etcdbootstrap.core.port.HostFailure;
+import io.github.etcdbootstrap.core.port.Remedies;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.owner.up.gate.MemberGate;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.k3s.JoinTokens;
@@ -77,8 +79,9 @@ record AgentRemoval(
       context
           .view()
           .warning(
-              "K3s may still accept the token of %s. Once a server works, run: %s"
-                  .formatted(name, context.next()));
+              Remedy.of(
+                  "K3s may still accept the token of %s. Once a server works, run: %s",
+                  name, Remedies.UP));
     }
   }
 }

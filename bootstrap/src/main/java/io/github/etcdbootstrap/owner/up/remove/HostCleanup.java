@@ -8,6 +8,7 @@ import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.text.KeyLines;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.owner.up.gate.ErasePermit;
 import io.github.etcdbootstrap.owner.up.host.K3sNodes;
 import io.github.etcdbootstrap.owner.up.host.Progress;
@@ -34,9 +35,10 @@ public record HostCleanup(Progress view) {
   private static final String VOLUMES_ARE_DELETED =
       "These volumes of K3s are deleted, and are in no snapshot of etcd:\n  %s";
 
-  private static final String COPIES_REMAIN =
-      "Their copies remain, and `status` then shows how to restore them on another Pi. To make"
-          + " fresh ones first: etcd-bootstrap volume copy";
+  private static final Remedy COPIES_REMAIN =
+      Remedy.of(
+          "Their copies remain, and `status` then shows how to restore them on another Pi. To make fresh ones first: %s",
+          Remedy.owners("volume copy"));
 
   private enum Key {
     VOLUME
@@ -60,7 +62,7 @@ public record HostCleanup(Progress view) {
   Stream<String> describeVolumesOfLeaving(ReachedHost host, OwnersFolder seed) {
     List<String> lines = new ArrayList<>(describeVolumes(List.of(host)).toList());
     if (!lines.isEmpty() && VolumeFiles.in(seed, List.of()).isPresent()) {
-      lines.add(COPIES_REMAIN);
+      lines.add(view.printer().text(COPIES_REMAIN));
     }
     return lines.stream();
   }
@@ -136,8 +138,9 @@ public record HostCleanup(Progress view) {
         server.run(HostScript.KUBECTL.call("delete-node", node).within(QUERY_TIMEOUT));
     if (!said.succeeded()) {
       view.say(
-          "warning: K3s still lists the node %s. To delete it: %s /usr/local/bin/%s"
-              .formatted(node, server.remote().rootCommand(), command));
+          Remedy.of(
+              "warning: K3s still lists the node %s. To delete it: %s",
+              node, server.shell("/usr/local/bin/" + command)));
     }
   }
 }

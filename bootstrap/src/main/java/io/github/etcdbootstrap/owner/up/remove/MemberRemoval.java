@@ -7,7 +7,9 @@ import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.Folder;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.Layout;
+import io.github.etcdbootstrap.core.port.Remedies;
 import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.owner.seed.EditedClusterFile;
 import io.github.etcdbootstrap.owner.up.gate.K3sGate;
 import io.github.etcdbootstrap.owner.up.gate.MemberGate;
@@ -92,7 +94,7 @@ final class MemberRemoval {
     if (spec.members().equals(List.of(member))) {
       throw new BadInput(
           member.name() + " is the only member",
-          "to remove the whole cluster: " + context.next().of(new DestroyJob()));
+          Remedy.of("to remove the whole cluster: %s", new DestroyJob().asRemedy()));
     }
   }
 
@@ -155,7 +157,7 @@ final class MemberRemoval {
     } else if (others.isEmpty()) {
       throw new HostFailure(
           "no other member answers, so %s cannot leave".formatted(member.name()),
-          "repair the cluster first: " + context.next());
+          Remedy.of("repair the cluster first: %s", Remedies.UP));
     } else if (isListed()) {
       leave(others.get(0), "leave", member.name().value());
     }
@@ -170,7 +172,9 @@ final class MemberRemoval {
     } else if (!ended.succeeded()) {
       throw new StepFailure(
           ExitCode.REFUSED,
-          String.join("\n", context.outcome(HostSurvey.NONE, List.of(ended)).problems()));
+          String.join(
+              "\n",
+              context.outcome(HostSurvey.NONE, List.of(ended)).problems(context.view().printer())));
     }
   }
 

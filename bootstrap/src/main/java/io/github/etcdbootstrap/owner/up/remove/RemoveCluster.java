@@ -4,8 +4,10 @@ import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.MessageText;
 import io.github.etcdbootstrap.core.port.Refusal;
+import io.github.etcdbootstrap.core.port.Remedies;
 import io.github.etcdbootstrap.core.status.UnfinishedSetup;
 import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.owner.up.gate.ErasePermit;
 import io.github.etcdbootstrap.owner.up.gate.MemberGate;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
@@ -38,7 +40,7 @@ public record RemoveCluster(UpContext hosts) implements FleetStep {
     HostSurvey survey = fleet.survey().plus(agents).distinct(true);
     BadInput.throwIfAny(PreflightResult.otherClusters(survey.hosts(), hosts.seed()));
     if (!survey.missing().isEmpty()) {
-      throw new StepFailure(ExitCode.REFUSED, missing(survey).collect(Collectors.joining("\n")));
+      throw new StepFailure(ExitCode.REFUSED, Remedy.join("\n", missing(survey).toList()));
     }
     LastSnapshot snapshot =
         new LastSnapshot(hosts.seed().snapshots(), hosts.view(), hosts.clock().now());
@@ -58,12 +60,13 @@ public record RemoveCluster(UpContext hosts) implements FleetStep {
     hosts
         .view()
         .say(
-            """
-        The cluster "%s" was removed from %s. Alpine, Java and other files stay there.
-        %s
-          start a new, empty cluster:  %s\
-        """
-                .formatted(cluster, names(survey.hosts()), snapshot.description(), hosts.next()));
+            Remedy.of(
+                """
+                The cluster "%s" was removed from %s. Alpine, Java and other files stay there.
+                %s
+                  start a new, empty cluster:  %s\
+                """,
+                cluster, names(survey.hosts()), snapshot.description(), Remedies.UP));
   }
 
   /** Returns the hosts from which an earlier run has not removed everything yet. */
@@ -78,16 +81,18 @@ public record RemoveCluster(UpContext hosts) implements FleetStep {
   }
 
   /** Refuses to leave a member behind, which would continue alone or with others. */
-  private Stream<String> missing(HostSurvey survey) {
+  private Stream<Remedy> missing(HostSurvey survey) {
     Refusal refusal =
         Refusal.stands(
             "nothing was removed, because not all Pis answer",
-            "switch them on, then run the same command again",
-            "if one is gone for good, delete its line in %s first"
-                .formatted(hosts.seed().inventoryFile()));
+            Remedy.of("switch them on, then run the same command again"),
+            Remedy.when(
+                "if one is gone for good, ",
+                "delete its line in %s first",
+                hosts.seed().inventoryFile()));
     return Stream.concat(
         survey.missing().stream().map(host -> MessageText.of(host.problem())),
-        Stream.of(MessageText.of(refusal).stripTrailing()));
+        Stream.of(MessageText.of(refusal)));
   }
 
   private List<String> description(List<ReachedHost> left) {
@@ -128,7 +133,7 @@ public record RemoveCluster(UpContext hosts) implements FleetStep {
                             permit.host(),
                             "remove K3s and etcd",
                             () -> new HostCleanup(view).clean(permit))))
-        .ifFailed(any -> "The cluster is only partly removed.");
+        .ifFailed(any -> Remedy.of("The cluster is only partly removed."));
   }
 
   private static String names(List<ReachedHost> hosts) {

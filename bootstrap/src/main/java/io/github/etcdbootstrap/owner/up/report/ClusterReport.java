@@ -4,6 +4,7 @@ import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.port.Folder;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.RemedyPrinter;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.ssh.HostScript;
@@ -59,7 +60,8 @@ public record ClusterReport(Folder seed, Supplier<String> overview, String headi
   }
 
   private String part(String host, Problem problem) {
-    String why = "\n%s\n%s\n".formatted(problem.cause(), problem.remedy());
+    String why =
+        "\n%s\n%s\n".formatted(problem.cause(), RemedyPrinter.PLAIN.text(problem.remedy()));
     return title(host) + PublicText.of(seed).of(why);
   }
 

@@ -21,7 +21,7 @@ public record ConfirmRestore(UpContext context, RestoreDecision restore, boolean
   public Changes changes(Fleet fleet) {
     if (!restore.isWanted(fleet.hosts())) {
       StepFailure.refuseIfAny(
-          new LostClusterAdvice(context.seed(), context.next(), context.clock().now())
+          new LostClusterAdvice(context.seed(), context.clock().now())
               .forNewCards(fleet.survey()).stream());
       return Changes.NONE;
     }

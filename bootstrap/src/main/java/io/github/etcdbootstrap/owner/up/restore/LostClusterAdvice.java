@@ -5,10 +5,12 @@ import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.model.Mark;
 import io.github.etcdbootstrap.core.model.Quorum;
 import io.github.etcdbootstrap.core.port.Refusal;
+import io.github.etcdbootstrap.core.port.Remedies;
 import io.github.etcdbootstrap.core.port.Voter;
 import io.github.etcdbootstrap.core.seed.MemberIdentity;
 import io.github.etcdbootstrap.core.text.Age;
 import io.github.etcdbootstrap.core.text.Enumeration;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.core.text.TimeFormat;
 import io.github.etcdbootstrap.owner.up.host.HostFiles;
@@ -17,7 +19,6 @@ import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.Job.RestoreJob;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
-import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
 import java.time.Duration;
 import java.time.Instant;
@@ -28,7 +29,7 @@ import java.util.Optional;
  * Tells the owner how to restore a cluster that has lost too many cards ever to have a majority
  * again.
  */
-public record LostClusterAdvice(UpSeed seed, SuggestedCommand next, Instant now) {
+public record LostClusterAdvice(UpSeed seed, Instant now) {
 
   /**
    * Refuses to start on new cards only, and names the snapshot to restore: no run on a host could
@@ -62,8 +63,11 @@ public record LostClusterAdvice(UpSeed seed, SuggestedCommand next, Instant now)
         Refusal.stands(
             "%s has lost its quorum for good: %s %s"
                 .formatted(cluster(), Enumeration.and(lost), cards),
-            "restore the newest data that is left; it asks first: " + next.of(RestoreJob.NEWEST),
-            "or, if the old cards still work, put them back, then: " + next));
+            Remedy.of(
+                "restore the newest data that is left; it asks first: %s",
+                RestoreJob.NEWEST.asRemedy()),
+            Remedy.when(
+                "or, if the old cards still work, ", "put them back, then: %s", Remedies.UP)));
   }
 
   /** Returns the members that have run in this cluster, and whose cards know nothing of it. */
@@ -88,7 +92,7 @@ public record LostClusterAdvice(UpSeed seed, SuggestedCommand next, Instant now)
   private Refusal withSnapshot(Instant newest) {
     return Refusal.stands(
         "no Pi has any data of " + cluster() + ": all cards are new",
-        "restore %s: %s".formatted(state(newest), next.of(RestoreJob.NEWEST)));
+        Remedy.of("restore %s: %s", state(newest), RestoreJob.NEWEST.asRemedy()));
   }
 
   /** Refuses to start if all cards are new and there is no snapshot either. */
@@ -106,11 +110,12 @@ public record LostClusterAdvice(UpSeed seed, SuggestedCommand next, Instant now)
         Refusal.stands(
                 "nothing is left of %s: all cards are new, and there is no snapshot in %s"
                     .formatted(cluster(), seed.snapshots().folder().place()),
-                "start an empty cluster: " + aside + " && " + next)
+                Remedy.of("start an empty cluster: %s && %s", Remedy.shell(aside), Remedies.UP))
             .with(
                 List.of(
-                    "If you have a snapshot somewhere else, such as on a NAS: "
-                        + next.of(RestoreJob.of("FILE")))));
+                    Remedy.when(
+                        "If you have a snapshot somewhere else, such as on a NAS: ",
+                        RestoreJob.of("FILE").asRemedy()))));
   }
 
   private boolean isAllLost(HostSurvey survey) {
@@ -143,15 +148,20 @@ public record LostClusterAdvice(UpSeed seed, SuggestedCommand next, Instant now)
     }
     if (left > 0) {
       view.say(
-          "Only if the other Pis are gone for good, restore the data that is left:\n  "
-              + next.of(RestoreJob.NEWEST));
+          Remedy.when(
+              "Only if the other Pis are gone for good, ",
+              "restore the data that is left:\n  %s",
+              RestoreJob.NEWEST.asRemedy()));
     } else {
       newest()
           .ifPresent(
               newest ->
                   view.say(
-                      "Only if the other Pis are gone for good, restore %s:\n  %s"
-                          .formatted(state(newest), next.of(RestoreJob.NEWEST))));
+                      Remedy.when(
+                          "Only if the other Pis are gone for good, ",
+                          "restore %s:\n  %s",
+                          state(newest),
+                          RestoreJob.NEWEST.asRemedy())));
     }
   }
 }

@@ -15,8 +15,7 @@ public record RequireRepairableQuorum(UpContext context, RestoreDecision restore
   public void check(Fleet fleet) {
     boolean isRestoring = restore.isWanted(fleet.hosts()) || !fleet.results().isEmpty();
     if (!isRestoring) {
-      LostClusterAdvice advice =
-          new LostClusterAdvice(context.seed(), context.next(), context.clock().now());
+      LostClusterAdvice advice = new LostClusterAdvice(context.seed(), context.clock().now());
       StepFailure.refuseIfAny(advice.forLostQuorum(fleet.hosts()).stream());
     }
   }

@@ -7,11 +7,11 @@ import io.github.etcdbootstrap.core.model.EtcdVersion;
 import io.github.etcdbootstrap.core.model.MinorStep;
 import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.release.PinnedReleases;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.owner.files.ImportedDatabase;
 import io.github.etcdbootstrap.owner.up.host.Job.RestoreJob;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
-import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import io.github.etcdbootstrap.owner.up.seed.SeedChanges;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
 import java.util.ArrayList;
@@ -37,8 +37,7 @@ record RestorableData(Optional<Refusal> refusal, SeedChanges changes, List<Strin
       UpSeed seed,
       ClusterSpec spec,
       List<ReachedHost> hosts,
-      SeedChanges before,
-      SuggestedCommand next) {
+      SeedChanges before) {
     SeedChanges changes = before;
     List<String> notes = new ArrayList<>();
     Optional<DatabaseState> state = from.database().map(ImportedDatabase::state);
@@ -51,7 +50,7 @@ record RestorableData(Optional<Refusal> refusal, SeedChanges changes, List<Strin
       String cause =
           "%s was written by etcd %s, which etcd %s cannot read"
               .formatted(SafeText.text(from.from()), newer.get().series(), spec.version());
-      Optional<String> remedy = remedy(from, newer.get(), hosts, next);
+      Optional<Remedy> remedy = remedy(from, newer.get(), hosts);
       if (remedy.isPresent()) {
         return new RestorableData(Optional.of(Refusal.stands(cause, remedy.get())), changes, notes);
       }
@@ -75,20 +74,18 @@ record RestorableData(Optional<Refusal> refusal, SeedChanges changes, List<Strin
   }
 
   /** Returns what the owner has to do before a newer etcd can be used; empty if nothing. */
-  private static Optional<String> remedy(
-      RestoreChoice.Source from,
-      EtcdVersion newer,
-      List<ReachedHost> hosts,
-      SuggestedCommand next) {
+  private static Optional<Remedy> remedy(
+      RestoreChoice.Source from, EtcdVersion newer, List<ReachedHost> hosts) {
     if (!MinorStep.isKnown(newer)) {
-      return Optional.of("use a newer etcd-bootstrap that knows this etcd version");
+      return Optional.of(Remedy.of("use a newer etcd-bootstrap that knows this etcd version"));
     }
     // If the restore fails, the existing data has to continue with the etcd that it has.
     if (hosts.stream().noneMatch(RestoreChoice::hasData)) {
       return Optional.empty();
     }
     return Optional.of(
-        "upgrade all members with the same command: %s --etcd %s"
-            .formatted(next.of(RestoreJob.of(from.from())), newer));
+        Remedy.of(
+            "upgrade all members with the same command: %s",
+            RestoreJob.of(from.from()).asRemedy().with("--etcd " + newer)));
   }
 }

@@ -3,7 +3,9 @@ package io.github.etcdbootstrap.owner.up.restore;
 import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.port.Folder;
 import io.github.etcdbootstrap.core.port.HostFailure;
+import io.github.etcdbootstrap.core.port.Remedies;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.owner.up.host.HostResult;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
@@ -96,13 +98,15 @@ public final class Restore {
                 .problem(
                     "its restore ended without an error, but the Pis do not report one founding record (birth.yml) for the"
                         + " restored cluster, so the others cannot join it",
-                    "check `etcd-bootstrap status` for the state of this Pi, then run the same command again"));
+                    Remedy.of(
+                        "check `%s` for the state of this Pi, then run the same command again",
+                        Remedies.STATUS)));
       }
       return new Restored(current, List.of(result));
     } catch (SshException e) {
       throw new HostFailure(
           e.problem().cause(),
-          e.problem().remedy() + "; then run it again: it continues from here");
+          e.problem().remedy().then("; then run it again: it continues from here"));
     }
   }
 

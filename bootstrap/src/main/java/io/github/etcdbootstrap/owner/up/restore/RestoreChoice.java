@@ -7,13 +7,13 @@ import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.text.Age;
 import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.core.text.TimeFormat;
 import io.github.etcdbootstrap.owner.files.ImportedDatabase;
 import io.github.etcdbootstrap.owner.up.host.HostSnapshot;
 import io.github.etcdbootstrap.owner.up.host.Job.RestoreJob;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
-import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import io.github.etcdbootstrap.owner.up.seed.SeedSnapshots;
 import java.time.Duration;
 import java.time.Instant;
@@ -28,8 +28,7 @@ import java.util.stream.Stream;
  *
  * @param work the folder on this machine into which a file is unpacked
  */
-public record RestoreChoice(
-    SeedSnapshots here, OwnersFolder work, SuggestedCommand next, Instant now) {
+public record RestoreChoice(SeedSnapshots here, OwnersFolder work, Instant now) {
   /**
    * The data to restore.
    *
@@ -130,9 +129,10 @@ public record RestoreChoice(
     }
     throw new BadInput(
         SafeText.text(chosen) + ": there is no such file here or on a host",
-        (chosen.contains("://") ? "this is a URL: download the file first; or " : "")
-            + "list the snapshots: "
-            + next.command("snapshot list"));
+        Remedy.of(
+            "%slist the snapshots: %s",
+            chosen.contains("://") ? "this is a URL: download the file first; or " : "",
+            Remedy.owners("snapshot list")));
   }
 
   /**
@@ -180,7 +180,7 @@ public record RestoreChoice(
             () ->
                 new BadInput(
                     "there is no snapshot in " + here.folder().place(),
-                    "name a file: " + next.of(RestoreJob.of("FILE"))));
+                    RestoreJob.of("FILE").asRemedy().after("name a file: ")));
   }
 
   /** Unpacks the file, so that it is ready to be sent to a host. */

@@ -7,6 +7,7 @@ import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.port.Voter;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.core.text.TimeFormat;
 import io.github.etcdbootstrap.owner.files.ImportedDatabase;
@@ -15,7 +16,7 @@ import io.github.etcdbootstrap.owner.up.host.Job.RestoreJob;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.host.StepFailure;
-import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
+import io.github.etcdbootstrap.owner.up.host.UnfinishedCommand;
 import io.github.etcdbootstrap.owner.up.restore.PendingRestore.Stage;
 import io.github.etcdbootstrap.owner.up.seed.SeedChanges;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
@@ -36,7 +37,7 @@ public final class RestoreDecision {
   private final Folder snapshots;
   private final RestoreChoice choice;
   private final Progress view;
-  private final SuggestedCommand next;
+  private final UnfinishedCommand next;
   private final Instant now;
   private final Optional<RestoreJob> typed;
 
@@ -48,12 +49,12 @@ public final class RestoreDecision {
       UpSeed seed,
       OwnersFolder work,
       Progress view,
-      SuggestedCommand next,
+      UnfinishedCommand next,
       Instant now,
       Optional<RestoreJob> typed) {
     this.seed = seed;
     this.snapshots = seed.snapshots().folder();
-    this.choice = new RestoreChoice(seed.snapshots(), work, next, now);
+    this.choice = new RestoreChoice(seed.snapshots(), work, now);
     this.view = view;
     this.next = next;
     this.now = now;
@@ -134,7 +135,7 @@ public final class RestoreDecision {
     if (abandoned.isPresent()) {
       PendingRestore.remove(snapshots);
       hosts.forEach(host -> RestoreSteps.forget(host, view));
-      view.say(RestoreFinisher.notRestored(seed.spec().orElseThrow(), abandoned.get(), next));
+      view.say(RestoreFinisher.notRestored(seed.spec().orElseThrow(), abandoned.get()));
     } else if (outdated(hosts).filter(pending -> pending.stage() == Stage.TYPED).isPresent()) {
       // Nobody has confirmed it, and no `up` can start an empty cluster here.
       PendingRestore.removeFile(snapshots);
@@ -184,7 +185,7 @@ public final class RestoreDecision {
     }
     List<ReachedHost> hosts = fleet.hosts();
     RestoreChoice.Source source = choice.of(file, hosts);
-    RestorableData data = RestorableData.of(source, seed, spec, hosts, fleet.changes(), next);
+    RestorableData data = RestorableData.of(source, seed, spec, hosts, fleet.changes());
     data.notes().forEach(view::say);
     noteUpgrade(source, fleet);
     StepFailure.refuseIfAny(data.refusal().stream());
@@ -196,21 +197,23 @@ public final class RestoreDecision {
     SeedChanges confirmed = data.changes().withRestored(Optional.of(restored));
     return Changes.found(fleet.with(confirmed))
         .thenRun(() -> confirm(question, yes))
-        .describedAs(plan(question, source, hosts));
+        .describedAs(plan(question, source, hosts).stream().map(view.printer()::text).toList());
   }
 
   /** Names the snapshot in the command, since cron may save a newer one before that is typed. */
-  private List<String> plan(
+  private List<Remedy> plan(
       RestorePrompt question, RestoreChoice.Source source, List<ReachedHost> hosts) {
-    List<String> lines = new ArrayList<>(List.of(question.description()));
+    List<Remedy> lines = new ArrayList<>(List.of(Remedy.of(question.description())));
     if (file().isEmpty() && !source.own()) {
       lines.add(
-          "To restore exactly this snapshot: "
-              + next.of(new RestoreJob(Optional.of(RestoreChoice.nameOf(source.from())), gone())));
+          Remedy.of(
+              "To restore exactly this snapshot: %s",
+              new RestoreJob(Optional.of(RestoreChoice.nameOf(source.from())), gone()).asRemedy()));
     }
     if (!isFirst(hosts)) {
       lines.add(
-          "stop K3s and etcd on all members, restore the data on one, and let the others join it");
+          Remedy.of(
+              "stop K3s and etcd on all members, restore the data on one, and let the others join it"));
     }
     return lines;
   }
@@ -306,7 +309,7 @@ public final class RestoreDecision {
   /** Refuses a restore of the newest data if neither this machine nor a reached host has any. */
   private Optional<Refusal> withoutData(HostSurvey survey, UnreachedMembers silent) {
     return silent.expected().isEmpty() || choice.hasAny(survey.hosts())
-        ? new LostClusterAdvice(seed, next, now).withoutSnapshot(survey)
+        ? new LostClusterAdvice(seed, now).withoutSnapshot(survey)
         : Optional.of(silent.withoutOtherData(snapshots.place(), next));
   }
 }

@@ -5,15 +5,16 @@ import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.model.Quorum;
 import io.github.etcdbootstrap.core.port.Folder;
 import io.github.etcdbootstrap.core.port.HostFailure;
+import io.github.etcdbootstrap.core.port.Remedies;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.port.UnlistedMember;
 import io.github.etcdbootstrap.core.text.Enumeration;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.owner.up.host.HostResult;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.Job.RestoreJob;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
-import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import io.github.etcdbootstrap.owner.up.host.UpOutcome;
 import io.github.etcdbootstrap.owner.up.restore.PendingRestore.Stage;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
@@ -27,10 +28,10 @@ import java.util.stream.Collectors;
  * Finishes a restore once `up` has run on all hosts: saves a snapshot of the restored cluster on
  * this machine, and tells the owner what is left to do.
  */
-public record RestoreFinisher(UpSeed seed, ClusterSpec spec, Progress view, SuggestedCommand next) {
+public record RestoreFinisher(UpSeed seed, ClusterSpec spec, Progress view) {
   public static RestoreFinisher of(UpContext hosts) {
     UpSeed seed = hosts.seed();
-    return new RestoreFinisher(seed, seed.spec().orElseThrow(), hosts.view(), hosts.next());
+    return new RestoreFinisher(seed, seed.spec().orElseThrow(), hosts.view());
   }
 
   private Folder snapshots() {
@@ -81,7 +82,7 @@ public record RestoreFinisher(UpSeed seed, ClusterSpec spec, Progress view, Sugg
         List<UnlistedMember> unlisted =
             new UpOutcome(missing, spec.members(), ended, seed.place()).unlisted();
         Quorum quorum = UnlistedMember.quorumWithInventory(unlisted, spec.members());
-        new LostClusterAdvice(seed, next, now).tell(hosts, quorum, view);
+        new LostClusterAdvice(seed, now).tell(hosts, quorum, view);
       }
     } else if (!pending.get().hasStarted(seed.history())) {
       tellNotRestored(pending.get(), !succeeded.isEmpty());
@@ -116,7 +117,7 @@ public record RestoreFinisher(UpSeed seed, ClusterSpec spec, Progress view, Sugg
   private void tellNotRestored(PendingRestore pending, boolean runs) {
     if (runs) {
       PendingRestore.remove(snapshots());
-      view.say(notRestored(spec, pending, next));
+      view.say(notRestored(spec, pending));
     } else {
       view.say(
           "%s is not restored yet: the next `up` continues. To cancel the restore: %s"
@@ -125,38 +126,40 @@ public record RestoreFinisher(UpSeed seed, ClusterSpec spec, Progress view, Sugg
   }
 
   /** The message when the old cluster continues in place of the requested restore. */
-  static String notRestored(ClusterSpec spec, PendingRestore pending, SuggestedCommand next) {
-    return "Nothing was restored: %s runs as before. To restore it after all: %s"
-        .formatted(spec.cluster(), next.of(pending.job()));
+  static Remedy notRestored(ClusterSpec spec, PendingRestore pending) {
+    return Remedy.of(
+        "Nothing was restored: %s runs as before. To restore it after all: %s",
+        spec.cluster(), pending.job().asRemedy());
   }
 
   private void done(
       PendingRestore pending, List<ReachedHost> hosts, List<HostSurvey.Missing> missing) {
     if (isOfK3s(hosts.get(0)) && !hasToken(seed, hosts)) {
       view.say(
-          "K3s needs the token of this data, which was not found. Write it into %s, then run: "
-                  .formatted(seed.folder().nameOf(Seed.K3S_TOKEN))
-              + next.with("--k3s"));
+          Remedy.of(
+              "K3s needs the token of this data, which was not found. Write it into %s, then run: %s",
+              seed.folder().nameOf(Seed.K3S_TOKEN), Remedies.UP.with("--k3s")));
     }
 
     if (!pending.kept().isEmpty()) {
       view.say(
-          "The data from before the restore was kept. To go back to it:\n  "
-              + next.of(RestoreJob.of(pending.kept())));
+          Remedy.of(
+              "The data from before the restore was kept. To go back to it:\n  %s",
+              RestoreJob.of(pending.kept()).asRemedy()));
     }
     if (!missing.isEmpty()) {
       view.say(missingMembers(missing));
     }
     if (!pending.unlisted().isEmpty()) {
       view.say(
-          ("The old data is still on %s, which cluster.yml lacks, and old members that start together may be the old cluster again.\n"
-                  + "  Erase each such card, or switch on one Pi at a time and add it again: %s")
-              .formatted(Enumeration.and(pending.unlisted()), next.with("root@ADDRESS")));
+          Remedy.of(
+              "The old data is still on %s, which cluster.yml lacks, and old members that start together may be the old cluster again.\n  Erase each such card, or switch on one Pi at a time and add it again: %s",
+              Enumeration.and(pending.unlisted()), Remedies.UP.with("root@ADDRESS")));
     }
   }
 
   /** Says what to do about missing members. Several may be a majority of the old cluster. */
-  private String missingMembers(List<HostSurvey.Missing> missing) {
+  private Remedy missingMembers(List<HostSurvey.Missing> missing) {
     String names =
         missing.stream()
             .map(host -> host.destination().label())
@@ -166,11 +169,9 @@ public record RestoreFinisher(UpSeed seed, ClusterSpec spec, Progress view, Sugg
             ? " still have the old data, and if they start together they may be the old cluster again."
                 + " So switch on one at a time, and run this after each: "
             : " may still have the old data. Once it is switched on, run: ";
-    return names
-        + advice
-        + next
-        + "\n  It then joins the restored cluster, and keeps its old data in %s/aside"
-            .formatted(spec.dataDir());
+    return Remedy.of(
+        "%s%s%s\n  It then joins the restored cluster, and keeps its old data in %s/aside",
+        names, advice, Remedies.UP, spec.dataDir());
   }
 
   /** Saves a snapshot at once: all cards could fail before the first scheduled one. */

@@ -2,12 +2,14 @@ package io.github.etcdbootstrap.owner.up.restore;
 
 import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.port.Refusal;
+import io.github.etcdbootstrap.core.port.Remedies;
 import io.github.etcdbootstrap.core.port.Voter;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.Job.RestoreJob;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
-import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
+import io.github.etcdbootstrap.owner.up.host.UnfinishedCommand;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +32,7 @@ record RestorePrompt(
     Optional<String> file,
     RestoreChoice.Source source,
     boolean isFirst,
-    SuggestedCommand next,
+    UnfinishedCommand next,
     Instant now) {
   boolean runs() {
     return RestoreChoice.runs(survey.hosts());
@@ -58,8 +60,10 @@ record RestorePrompt(
         ? Optional.of(
             Refusal.stands(
                 "a quorum of members has its data, so nothing is lost",
-                "start the cluster with its data: " + next,
-                "or name the snapshot that should replace it: " + next.of(RestoreJob.of("FILE"))))
+                Remedy.of("start the cluster with its data: %s", Remedies.UP),
+                Remedy.of(
+                    "or name the snapshot that should replace it: %s",
+                    RestoreJob.of("FILE").asRemedy())))
         : Optional.empty();
   }
 
@@ -164,15 +168,15 @@ record RestorePrompt(
     } else if (!mayRunElsewhere() && !mayMissNewerData()) {
       return Refusal.stands(reason, "run the same command on a terminal, or add --yes");
     }
-    List<String> remedies =
+    List<Remedy> remedies =
         new ArrayList<>(
             silent.expected().isEmpty()
                 ? List.of(
-                    "start etcd there, so that it tells its revision: " + next,
-                    "or decide on a terminal")
-                : List.of(silent.switchOn(), silent.declareGone(file, next)));
+                    Remedy.of("start etcd there, so that it tells its revision: %s", Remedies.UP),
+                    Remedy.of("or decide on a terminal"))
+                : List.of(Remedy.of(silent.switchOn()), silent.declareGone(file, next)));
     if (!mayRunElsewhere()) {
-      remedies.add("or name the snapshot: " + next.withoutQuestion(RestoreJob.of("FILE")));
+      remedies.add(next.withoutQuestion(RestoreJob.of("FILE")).after("or name the snapshot: "));
     }
     return Refusal.stands(
         "%s; --yes is not enough while %s may have newer data".formatted(reason, missing()),

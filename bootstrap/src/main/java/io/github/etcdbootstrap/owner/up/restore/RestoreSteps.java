@@ -5,6 +5,8 @@ import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.Layout;
+import io.github.etcdbootstrap.core.port.Remedies;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.owner.files.ImportedDatabase;
 import io.github.etcdbootstrap.owner.up.gate.K3sGate;
 import io.github.etcdbootstrap.owner.up.gate.MemberGate;
@@ -90,7 +92,7 @@ record RestoreSteps(SeedSnapshots here, ClusterSpec spec, Progress view, Instant
           .run(OutputListener.NONE, "snapshot", "check", DATABASE.value())
           .requireSuccess(
               "etcd cannot read the snapshot, so nothing was changed",
-              "choose another file: etcd-bootstrap cluster restore FILE");
+              Remedy.owners("cluster restore FILE").after("choose another file: "));
     }
     view.idle(host.destination(), "has the data to restore");
   }
@@ -144,7 +146,7 @@ record RestoreSteps(SeedSnapshots here, ClusterSpec spec, Progress view, Instant
     if (host.again().report().runsEtcd()) {
       throw new HostFailure(
           host.label() + ": etcd was stopped, but is still running",
-          "check `etcd-bootstrap status` for the cause, then run it again");
+          Remedy.of("check `%s` for the cause, then run it again", Remedies.STATUS));
     }
     view.idle(host.destination(), "etcd is stopped");
   }
@@ -166,7 +168,7 @@ record RestoreSteps(SeedSnapshots here, ClusterSpec spec, Progress view, Instant
     if (ended.failure().isPresent()) {
       throw new HostFailure(
           ended.failure().get().cause(),
-          ended.failure().get().fix().then(". The same command then continues from here"));
+          ended.failure().get().remedy().then(". The same command then continues from here"));
     } else if (ended.succeeded()) {
       view.finish(host.destination(), "runs with the restored data; the others can join");
       view.summary().done("restored the cluster", host);

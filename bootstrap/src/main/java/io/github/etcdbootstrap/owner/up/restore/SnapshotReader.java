@@ -7,7 +7,6 @@ import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.owner.files.ImportedDatabase;
 import io.github.etcdbootstrap.owner.seed.TemporaryFolder;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
-import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import io.github.etcdbootstrap.owner.up.seed.SeedSnapshots;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -21,7 +20,7 @@ import java.util.function.Function;
  * Reads a snapshot as a restore would, and keeps no copy. A snapshot that is damaged or missing is
  * a {@link HostFailure}, since that is the result of a check and no wrong input.
  */
-public record SnapshotReader(SeedSnapshots here, SuggestedCommand next, Instant now) {
+public record SnapshotReader(SeedSnapshots here, Instant now) {
   /**
    * A snapshot that can be read.
    *
@@ -55,7 +54,7 @@ public record SnapshotReader(SeedSnapshots here, SuggestedCommand next, Instant 
   private Optional<Read> read(Function<RestoreChoice, Optional<RestoreChoice.Source>> reading) {
     try (TemporaryFolder work = new TemporaryFolder()) {
       return reading
-          .apply(new RestoreChoice(here, work.folder(), next, now))
+          .apply(new RestoreChoice(here, work.folder(), now))
           .map(source -> withTokens(source, work.folder().asSeed()));
     } catch (BadInput e) {
       throw new HostFailure(e.problems().get(0));

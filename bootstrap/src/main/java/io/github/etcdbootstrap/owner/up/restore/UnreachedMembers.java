@@ -8,11 +8,12 @@ import io.github.etcdbootstrap.core.port.Voter;
 import io.github.etcdbootstrap.core.seed.MemberIdentity;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.Job.RestoreJob;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
-import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
+import io.github.etcdbootstrap.owner.up.host.UnfinishedCommand;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -97,18 +98,20 @@ record UnreachedMembers(
   }
 
   /** Returns a line for each silent member. */
-  List<String> lines() {
+  List<Remedy> lines() {
     return all.stream().map(this::line).toList();
   }
 
-  private String line(Voter member) {
+  private Remedy line(Voter member) {
     if (gone.contains(member)) {
-      return "%s is gone, so its data is not used.".formatted(member.name());
+      return Remedy.of("%s is gone, so its data is not used.", member.name());
     } else if (locked.containsKey(member)) {
-      return "%s is on, but cannot be used yet, and may have newer data%s\n%s"
-          .formatted(member.name(), reason(member), MessageText.toDo(locked.get(member).remedy()));
+      return Remedy.of(
+          "%s is on, but cannot be used yet, and may have newer data%s\n%s",
+          member.name(), reason(member), MessageText.toDo(locked.get(member).remedy()));
     }
-    return "%s does not answer, and may have newer data%s".formatted(member.name(), reason(member));
+    return Remedy.of(
+        "%s does not answer, and may have newer data%s", member.name(), reason(member));
   }
 
   private String reason(Voter member) {
@@ -116,12 +119,12 @@ record UnreachedMembers(
   }
 
   /** Refuses a restore for which only the silent members can have any data. */
-  Refusal withoutOtherData(String snapshots, SuggestedCommand next) {
+  Refusal withoutOtherData(String snapshots, UnfinishedCommand next) {
     return Refusal.stands(
         "only %s can have the data: the other cards are new, and there is no snapshot in %s"
             .formatted(expectedNames(), snapshots),
-        switchOn(),
-        "or name a snapshot: " + next.withoutQuestion(RestoreJob.of("FILE")));
+        Remedy.of(switchOn()),
+        next.withoutQuestion(RestoreJob.of("FILE")).after("or name a snapshot: "));
   }
 
   /** Returns the advice that loses no data. */
@@ -138,10 +141,12 @@ record UnreachedMembers(
    *
    * @param file the backup; none for the newest data
    */
-  String declareGone(Optional<String> file, SuggestedCommand next) {
+  Remedy declareGone(Optional<String> file, UnfinishedCommand next) {
     RestoreJob job = new RestoreJob(file, Voter.names(all));
-    return "or, only if %s %s gone for good: %s"
-        .formatted(
-            expectedNames(), expected().size() == 1 ? "is" : "are", next.withoutQuestion(job));
+    return Remedy.when(
+        "or, only if %s %s gone for good: "
+            .formatted(expectedNames(), expected().size() == 1 ? "is" : "are"),
+        "%s",
+        next.withoutQuestion(job));
   }
 }

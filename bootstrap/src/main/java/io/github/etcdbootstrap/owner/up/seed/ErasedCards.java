@@ -4,6 +4,7 @@ import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.port.Folder;
 import io.github.etcdbootstrap.core.port.SeedFile;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import java.util.List;
@@ -63,8 +64,10 @@ public record ErasedCards(Folder seed) {
             missing.destination(),
             new Problem(
                 missing.problem().cause() + "; Alpine was being installed on its card",
-                "if it is on, wait and run the same command again; if it lost power, erase its card, and"
-                    + " prepare it again with `etcd-bootstrap card`"))
+                Remedy.when(
+                    "if it is on, ",
+                    "wait and run the same command again; if it lost power, erase its card, and prepare it again with `%s`",
+                    Remedy.owners("card"))))
         : missing;
   }
 }

@@ -6,6 +6,7 @@ import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.EtcdVersion;
 import io.github.etcdbootstrap.core.release.PinnedReleases;
 import io.github.etcdbootstrap.core.seed.ClusterFile;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.owner.seed.VersionChoice;
 import io.github.etcdbootstrap.owner.up.host.EtcdDownloads;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
@@ -102,11 +103,14 @@ public record EtcdVersionChoice(UpSeed seed, Optional<EtcdVersion> typed) {
   }
 
   /** Says which etcd a new cluster gets; empty if the owner has chosen it. */
-  public Optional<String> note(ClusterSpec made, SeedChanges changes) {
+  public Optional<Remedy> note(ClusterSpec made, SeedChanges changes) {
     boolean recommended = made.version().equals(PinnedReleases.load().recommended());
     return Optional.of(
-            "etcd: %s%s.\n  To use another one: etcd-bootstrap up --etcd VERSION"
-                .formatted(made.version(), recommended ? ", the recommended release" : ""))
+            Remedy.of(
+                "etcd: %s%s.\n  To use another one: %s",
+                made.version(),
+                recommended ? ", the recommended release" : "",
+                Remedy.owners("up --etcd VERSION")))
         .filter(any -> typed.isEmpty() && changes.version().isEmpty());
   }
 }

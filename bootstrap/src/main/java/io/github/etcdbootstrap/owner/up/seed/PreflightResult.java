@@ -12,6 +12,7 @@ import io.github.etcdbootstrap.core.seed.SeedKeys;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.InputProblems;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.owner.up.host.HostProblems;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
@@ -63,17 +64,20 @@ public record PreflightResult(
   }
 
   /** Returns what is wrong with the seed or the members, but does not stop a run. */
-  public List<String> warnings(UpSeed seed) {
-    List<String> warnings = new ArrayList<>(SeedKeys.warnings(seed.folder()));
-    seed.spec().ifPresent(spec -> warnings.addAll(new SshLogins(seed.folder()).warnings(spec)));
+  public List<Remedy> warnings(UpSeed seed) {
+    List<Remedy> warnings = new ArrayList<>();
+    SeedKeys.warnings(seed.folder()).stream().map(Remedy::of).forEach(warnings::add);
+    seed.spec().stream()
+        .flatMap(spec -> new SshLogins(seed.folder()).warnings(spec).stream())
+        .map(Remedy::of)
+        .forEach(warnings::add);
     if (seed.hasRun(survey.hosts())) {
       try {
         MemberAddresses.of(survey.hosts(), seed)
             .problems(survey.hosts())
-            .forEach(
-                found -> warnings.add(found.cause() + "\n" + MessageText.toDo(found.remedy())));
+            .forEach(found -> warnings.add(MessageText.withRemedy(found.cause(), found.remedy())));
       } catch (HostFailure e) {
-        warnings.add("the members' addresses were not checked: " + e.problem().cause());
+        warnings.add(Remedy.of("the members' addresses were not checked: " + e.problem().cause()));
       }
     }
     return warnings;
@@ -128,8 +132,9 @@ public record PreflightResult(
                     ? "no card was erased, and no cluster was started"
                     : "no cluster was started")
                 + ": its first members have to start together",
-            "run the same command again once all of them answer"
-                + (mayLack ? "; or " + start + line.with(others) : "")));
+            Remedy.of(
+                "run the same command again once all of them answer%s",
+                mayLack ? Remedy.of("; or %s%s", start, line.with(others)) : Remedy.NONE)));
   }
 
   private static PreflightResult ofNew(HostSurvey survey, UpSeed seed, InputProblems wrongs) {

@@ -2,12 +2,12 @@ package io.github.etcdbootstrap.owner.up.seed;
 
 import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.model.Member;
+import io.github.etcdbootstrap.core.port.Remedies;
 import io.github.etcdbootstrap.core.seed.PreparedCards;
-import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import java.util.List;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /** The hosts whose cards `card` has prepared, and which no `up` has reached yet. */
 public record PreparedHosts(UpSeed seed) {
@@ -32,16 +32,16 @@ public record PreparedHosts(UpSeed seed) {
    *
    * @param isAgent recognizes agents
    */
-  public String toAdd(ClusterSpec spec, Predicate<Destination> isAgent, SuggestedCommand next) {
+  public List<Remedy> toAdd(ClusterSpec spec, Predicate<Destination> isAgent) {
     return all(host -> spec.members().stream().noneMatch(host::clashesWith)).stream()
         .filter(isAgent.negate())
         .map(
             host ->
-                "To add the prepared card of %s: %s\nOr to run only pods there: %s"
-                    .formatted(
-                        host.label(),
-                        next.with(host.login()),
-                        next.with("--agent " + host.login())))
-        .collect(Collectors.joining("\n"));
+                Remedy.of(
+                    "To add the prepared card of %s: %s\nOr to run only pods there: %s",
+                    host.label(),
+                    Remedies.UP.with(host.login()),
+                    Remedies.UP.with("--agent " + host.login())))
+        .toList();
   }
 }

@@ -9,10 +9,10 @@ import io.github.etcdbootstrap.core.seed.ClusterFile;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.status.PiProbe;
 import io.github.etcdbootstrap.core.status.PiReading;
-import io.github.etcdbootstrap.core.status.PiShell;
 import io.github.etcdbootstrap.core.status.Vitals;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.InputProblems;
+import io.github.etcdbootstrap.core.text.Place;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.owner.up.ssh.CallLog;
@@ -131,15 +131,15 @@ public final class SshProbe implements PiProbe {
   }
 
   private void runScript(RemoteHost host, String name, String mode, Consumer<PiReading> receiver) {
-    PiShell shell = PiShell.over(host.rootCommand());
+    Place place = Place.over(host.rootCommand());
     receiver.accept(PiReading.PENDING);
     Consumer<String> onLine =
-        Vitals.listener(name, shell, found -> receiver.accept(PiReading.of(withoutOwnLock(found))));
+        Vitals.listener(name, place, found -> receiver.accept(PiReading.of(withoutOwnLock(found))));
     HostCall call =
         HostScript.STATUS.call(name, mode).within(LONGEST).withInput(Program.script(Vitals.SCRIPT));
     Commands.Outcome ended = host.run(call.withListener(new OutputListener(onLine, line -> {})));
     if (!ended.succeeded()) {
-      receiver.accept(PiReading.failed(shell, SafeText.text(ended.reason())));
+      receiver.accept(PiReading.failed(place, SafeText.text(ended.reason())));
     }
   }
 

@@ -7,6 +7,7 @@ import io.github.etcdbootstrap.core.model.IpAddress;
 import io.github.etcdbootstrap.core.text.Json;
 import io.github.etcdbootstrap.core.text.KeyLines;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import java.util.List;
@@ -75,7 +76,7 @@ public record TrustUpdate(ReachedHost host, KeyLines<Key> report, boolean isUpTo
         : Optional.of(
             host.problem(
                 "its etcd does not use these certificates yet",
-                "see what is wrong there: " + host.commandNames().command() + " verify"));
+                host.relayed(Remedy.program("verify")).after("see what is wrong there: ")));
   }
 
   /**

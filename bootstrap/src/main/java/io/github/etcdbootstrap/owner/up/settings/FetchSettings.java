@@ -5,11 +5,11 @@ import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.model.NodeFile;
 import io.github.etcdbootstrap.core.model.Ownership;
 import io.github.etcdbootstrap.core.port.HostFailure;
-import io.github.etcdbootstrap.core.port.MessageText;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.core.text.RandomBytes;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.owner.seed.SettingsFolder;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.host.Summary;
@@ -150,9 +150,7 @@ public record FetchSettings(UpContext context) implements FleetStep {
   }
 
   private void warn(String what, Problem why) {
-    context
-        .view()
-        .say("warning: %s: %s\n%s".formatted(what, why.cause(), MessageText.toDo(why.remedy())));
+    context.view().warning("%s: %s".formatted(what, why.cause()), why.remedy());
   }
 
   private Optional<Found> read(ReachedHost host, ListedPaths paths) {
@@ -264,9 +262,8 @@ public record FetchSettings(UpContext context) implements FleetStep {
               + context.seed().folder().nameOf(ListedPaths.FILE));
     }
     if (lines.stream().anyMatch(LeftOut::isNotBooted)) {
-      shown.add(
-          "do: to keep the boot files: "
-              + context.next().of(SystemRequest.of(SystemRequest.Work.RESTART, host.name())));
+      Remedy restart = SystemRequest.of(SystemRequest.Work.RESTART, host.name()).asRemedy();
+      shown.add("do: to keep the boot files: " + context.view().printer().text(restart));
     }
     shown.add("The whole list is in %s/%s".formatted(folder(host).place(), SettingsCopy.NOT_KEPT));
     Summary.list("warning: %s: a new card would lack these changes:".formatted(host.label()), shown)

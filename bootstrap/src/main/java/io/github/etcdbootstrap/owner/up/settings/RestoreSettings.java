@@ -4,8 +4,10 @@ import io.github.etcdbootstrap.core.port.Deadline;
 import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.MessageText;
+import io.github.etcdbootstrap.core.port.Remedies;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.owner.seed.SettingsFolder;
 import io.github.etcdbootstrap.owner.up.gate.MemberGate;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
@@ -143,7 +145,9 @@ public record RestoreSettings(UpContext context, HostRole role) implements Fleet
         "%s: the Pi of this name was stolen. Its settings, with their old passwords, are in %s"
             .formatted(host.label(), folder.place()));
     if (!context.terminal()) {
-      view.say("They were not brought back. To decide, run this on a terminal: " + context.next());
+      view.say(
+          Remedy.of(
+              "They were not brought back. To decide, run this on a terminal: %s", Remedies.UP));
       return false;
     } else if (view.confirm("Put them on this card?")) {
       return true;
@@ -184,7 +188,7 @@ public record RestoreSettings(UpContext context, HostRole role) implements Fleet
 
     if (!card.pending().isEmpty()) {
       view.sayLast(
-          () -> "%s still lacks some of your settings: %s".formatted(host.name(), tryAgain(host)));
+          () -> Remedy.of("%s still lacks some of your settings: %s", host.name(), tryAgain(host)));
     }
     if (!card.unused().isEmpty() && (card.bootFiles().isEmpty() || isRunning(host))) {
       adviseRestart(host, card.unused());
@@ -239,13 +243,14 @@ public record RestoreSettings(UpContext context, HostRole role) implements Fleet
   }
 
   private void adviseRestart(ReachedHost host, List<String> names) {
-    String command = context.next().of(SystemRequest.of(SystemRequest.Work.RESTART, host.name()));
+    Remedy command = SystemRequest.of(SystemRequest.Work.RESTART, host.name()).asRemedy();
     context
         .view()
         .sayLast(
             () ->
-                "%s uses %s after a restart: %s"
-                    .formatted(host.name(), SettingsText.joined(names), command));
+                Remedy.of(
+                    "%s uses %s after a restart: %s",
+                    host.name(), SettingsText.joined(names), command));
   }
 
   /** Restarts a Pi on which nothing runs yet. Any other one is left to `host reboot`. */

@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.owner.up.spare;
 import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.seed.SpareCards;
 import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.K3sNodes;
@@ -38,9 +39,10 @@ public record AdoptSpareCards(UpContext context, Optional<String> named, Optiona
    */
   private static final Duration LONGEST_SILENCE = Duration.ofDays(1);
 
-  private static final String NO_CARDS =
-      "copy the file spare-cards from the seed of the machine that prepared it, since this seed lists"
-          + " none; or prepare it again: etcd-bootstrap card --spare";
+  private static final Remedy NO_CARDS =
+      Remedy.of(
+          "copy the file spare-cards from the seed of the machine that prepared it, since this seed lists none; or prepare it again: %s",
+          Remedy.owners("card --spare"));
 
   /**
    * The Pis with spare cards.
@@ -77,10 +79,9 @@ public record AdoptSpareCards(UpContext context, Optional<String> named, Optiona
     if (found.silent.stream().anyMatch(this::mayHaveUnknownCard)
         && context.seed().hasRun(fleet.hosts())
         && hasNoCards()) {
-      context.view().say("If you have put in a spare card, " + NO_CARDS);
+      context.view().say(Remedy.when("If you have put in a spare card, ", NO_CARDS));
     }
-    SparePrompt question =
-        new SparePrompt(macAddresses(), fleet.hosts(), context.next(), context.clock().now());
+    SparePrompt question = new SparePrompt(macAddresses(), fleet.hosts(), context.clock().now());
     for (SparePi pi : found.others) {
       if (found.silent.isEmpty()) {
         context.view().say(pi + " stays a spare card: no other host is silent.");
@@ -181,7 +182,8 @@ public record AdoptSpareCards(UpContext context, Optional<String> named, Optiona
             "no Pi with a spare card answers that could replace " + wanted.get().name(),
             hasNoCards()
                 ? NO_CARDS
-                : "put one in, switch the Pi on, and run the same command a minute later");
+                : Remedy.of(
+                    "put one in, switch the Pi on, and run the same command a minute later"));
       }
       found.adopt(found.others.remove(0), wanted.get());
     }

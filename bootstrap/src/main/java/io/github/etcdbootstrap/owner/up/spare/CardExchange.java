@@ -8,6 +8,7 @@ import io.github.etcdbootstrap.core.port.Folder;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.seed.CardSettings;
 import io.github.etcdbootstrap.core.seed.SpareCards;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.owner.card.CardNetwork;
 import io.github.etcdbootstrap.owner.card.LoginKeys;
 import io.github.etcdbootstrap.owner.card.NewCard;
@@ -65,7 +66,7 @@ record CardExchange(Folder seed, Map<String, String> environment) {
       throw new HostFailure(
           host.problem(
               "this spare card accepts only ssh keys that were stolen",
-              "prepare it again: etcd-bootstrap card --spare"));
+              Remedy.owners("card --spare").after("prepare it again: ")));
     }
     return NewCard.of(
         member,

@@ -1,11 +1,11 @@
 package io.github.etcdbootstrap.owner.up.spare;
 
 import io.github.etcdbootstrap.core.model.Member;
+import io.github.etcdbootstrap.core.port.Remedies;
 import io.github.etcdbootstrap.core.text.Age;
 import io.github.etcdbootstrap.owner.up.host.K3sNodes;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
-import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import io.github.etcdbootstrap.owner.up.seed.MacAddresses;
 import java.time.Duration;
 import java.time.Instant;
@@ -19,8 +19,7 @@ import java.util.stream.Collectors;
  *
  * @param reached the hosts that answer, which may know since when a member has been silent
  */
-record SparePrompt(
-    MacAddresses known, List<ReachedHost> reached, SuggestedCommand next, Instant now) {
+record SparePrompt(MacAddresses known, List<ReachedHost> reached, Instant now) {
   /**
    * Returns the member that the owner has named, if any.
    *
@@ -39,7 +38,7 @@ record SparePrompt(
     String which = silent.size() == 1 ? "it" : "one of them";
     if (!terminal) {
       view.say("To replace %s with this Pi, run:".formatted(which));
-      silent.forEach(member -> view.say("  " + next.with("--spare " + member.name())));
+      silent.forEach(member -> view.say(Remedies.UP.with("--spare " + member.name()).after("  ")));
       return Optional.empty();
     }
     String typed = view.ask("To replace %s with this Pi, type %s:".formatted(which, names));

@@ -1,6 +1,7 @@
 package io.github.etcdbootstrap.owner.up.ssh;
 
 import io.github.etcdbootstrap.core.host.Commands;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.SafeText;
 import java.util.Optional;
 import java.util.function.Function;
@@ -10,11 +11,11 @@ import java.util.function.Function;
  *
  * @param failure the message if there is no answer; the reason is added
  */
-public record HostQuery(RemoteHost host, HostCall call, String failure, String remedy) {
+public record HostQuery(RemoteHost host, HostCall call, String failure, Remedy remedy) {
   private static final int LONGEST_REASON = 500;
 
   public HostQuery withRemedy(String other) {
-    return new HostQuery(host, call, failure, other);
+    return new HostQuery(host, call, failure, Remedy.of(other));
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.github.etcdbootstrap.owner.up.ssh;
 
 import io.github.etcdbootstrap.core.port.HostFailure;
+import io.github.etcdbootstrap.core.text.Remedy;
 
 /**
  * Thrown when a host that is still connected gives no usable answer to a {@link HostQuery}: the
@@ -11,6 +12,10 @@ public final class NoAnswer extends HostFailure {
   private static final long serialVersionUID = 1L;
 
   public NoAnswer(String cause, String remedy) {
+    super(cause, remedy);
+  }
+
+  public NoAnswer(String cause, Remedy remedy) {
     super(cause, remedy);
   }
 }

@@ -1,5 +1,6 @@
 package io.github.etcdbootstrap.owner.up.step;
 
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.owner.up.host.Job;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import java.util.List;
@@ -25,7 +26,7 @@ public record Changes(
     List<String> words,
     List<HostChange> onHosts,
     boolean isTogether,
-    Function<ReachedHost, String> advice,
+    Function<ReachedHost, Remedy> advice,
     List<FleetStep> rest,
     UnaryOperator<Fleet> found,
     UnaryOperator<Fleet> expected,
@@ -62,7 +63,7 @@ public record Changes(
         words,
         changes,
         isTogether,
-        host -> "",
+        host -> Remedy.NONE,
         List.of(),
         fleet -> fleet,
         fleet -> fleet,
@@ -96,7 +97,7 @@ public record Changes(
     return new Changes(lines, onHosts, isTogether, advice, rest, found, expected, reach);
   }
 
-  public Changes ifFailed(Function<ReachedHost, String> text) {
+  public Changes ifFailed(Function<ReachedHost, Remedy> text) {
     return new Changes(words, onHosts, isTogether, text, rest, found, expected, reach);
   }
 

@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.owner.up.step;
 import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.port.Clock;
+import io.github.etcdbootstrap.core.port.Remedies;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.Progress;
@@ -202,6 +203,6 @@ public record HostSearch(
     return new Problem(
         "%s: this is %s, which is not a member in %s"
             .formatted(host.login(), host.name(), seed.inventoryFile()),
-        "to add it: " + line.next().with(host.login()));
+        Remedies.UP.with(host.login()).after("to add it: "));
   }
 }

@@ -5,6 +5,7 @@ import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.MessageText;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.owner.up.host.Job;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
@@ -26,7 +27,7 @@ import java.util.Set;
 public final class StepExecutor {
   private final Progress view;
   private final Optional<PrintedPlan> plan;
-  private final Set<String> advised = new HashSet<>();
+  private final Set<Remedy> advised = new HashSet<>();
   private Fleet fleet;
   private Subject subject;
 
@@ -90,9 +91,10 @@ public final class StepExecutor {
     } catch (HostFailure e) {
       Problem why = e.problem();
       // The remedy for a host that has gone in the middle of a job only tells how to reach it.
-      CharSequence remedy =
+      Remedy remedy =
           e instanceof SshException
-              ? why.remedy() + "\n" + MessageText.toDo("then run the same command again")
+              ? Remedy.of(
+                  "%s\n%s", why.remedy(), MessageText.toDo("then run the same command again"))
               : why.remedy();
       String work = stage.work().orElseThrow(() -> new HostFailure(why.cause(), remedy, e));
       String state = plan.isPresent() ? "cannot be planned" : "has failed";

@@ -18,7 +18,7 @@ import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.host.StepFailure;
-import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
+import io.github.etcdbootstrap.owner.up.host.UnfinishedCommand;
 import io.github.etcdbootstrap.owner.up.host.UpOutcome;
 import io.github.etcdbootstrap.owner.up.seed.ErasedCards;
 import io.github.etcdbootstrap.owner.up.seed.Inventory;
@@ -63,15 +63,15 @@ public record UpContext(
   }
 
   /** Returns the command that messages suggest. */
-  public SuggestedCommand next() {
-    return line.next();
+  public UnfinishedCommand unfinished() {
+    return line.unfinished();
   }
 
   /** Throws the messages of this program on some hosts, unless it has succeeded on all. */
   public void requireSuccess(List<HostResult> results) {
     UpOutcome outcome = outcome(HostSurvey.NONE, results);
     if (!outcome.succeeded()) {
-      throw new StepFailure(outcome.exit(), String.join("\n", outcome.problems()));
+      throw new StepFailure(outcome.exit(), String.join("\n", outcome.problems(view.printer())));
     }
   }
 
@@ -92,7 +92,7 @@ public record UpContext(
   }
 
   public SeedComparison comparison() {
-    return new SeedComparison(seed.spec().orElseThrow(), seed.place(), next().remedies());
+    return new SeedComparison(seed.spec().orElseThrow(), seed.place());
   }
 
   public HostSearch search() {
@@ -127,7 +127,7 @@ public record UpContext(
 
   /** Says how hosts with dead cards get new ones. */
   public CardAdvice cardAdvice() {
-    return new CardAdvice(new SpareCards(seed.folder()).names(), line.next().seed());
+    return new CardAdvice(new SpareCards(seed.folder()).names());
   }
 
   /** Returns the missing hosts that this command is about: all, unless some were named. */

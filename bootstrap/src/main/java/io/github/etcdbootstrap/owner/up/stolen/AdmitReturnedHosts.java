@@ -2,6 +2,8 @@ package io.github.etcdbootstrap.owner.up.stolen;
 
 import io.github.etcdbootstrap.core.model.CertificateFiles;
 import io.github.etcdbootstrap.core.port.Layout;
+import io.github.etcdbootstrap.core.port.Remedies;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.owner.up.host.ListedMembers;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
@@ -68,8 +70,9 @@ public record AdmitReturnedHosts(UpContext context) implements FleetStep {
             .formatted(host.label()));
     if (host.report().k3s().runsServer()) {
       view.say(
-          "%s: K3s was removed with its old keys. To install it there again: %s"
-              .formatted(host.label(), context.next().with("--k3s")));
+          Remedy.of(
+              "%s: K3s was removed with its old keys. To install it there again: %s",
+              host.label(), Remedies.UP.with("--k3s")));
     }
   }
 }

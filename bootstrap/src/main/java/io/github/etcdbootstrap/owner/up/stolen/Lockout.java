@@ -5,8 +5,10 @@ import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.pki.PemFile;
+import io.github.etcdbootstrap.core.port.Remedies;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.seed.AgentList;
@@ -112,7 +114,7 @@ public final class Lockout {
                 new PemFile(seed.folder().nameOf(CertificateFiles.CA), seed.trustedAuthorities()));
   }
 
-  static String notDone(UpContext context) {
-    return "The old keys can still be used. Once the above is fixed: " + context.next();
+  static Remedy notDone(UpContext context) {
+    return Remedy.of("The old keys can still be used. Once the above is fixed: %s", Remedies.UP);
   }
 }

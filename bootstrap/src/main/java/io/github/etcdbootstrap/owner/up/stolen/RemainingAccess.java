@@ -3,11 +3,13 @@ package io.github.etcdbootstrap.owner.up.stolen;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.Layout;
+import io.github.etcdbootstrap.core.port.Remedies;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.port.SmallFiles;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.seed.SpareCards;
 import io.github.etcdbootstrap.core.text.Enumeration;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.owner.up.host.Job.LockoutJob;
 import io.github.etcdbootstrap.owner.up.host.K3sNodes;
@@ -43,7 +45,7 @@ record RemainingAccess(UpContext context, Theft theft, List<ReachedHost> members
         "Locked out: all %d members refuse the old keys, on ports 2379 and 2380%s."
             .formatted(members.size(), theft.isK3sHere() ? ", and K3s has new ones" : ""));
     saveSnapshot();
-    view.sayLast(() -> rest);
+    view.sayLast(() -> Remedy.of(rest));
   }
 
   /** Saves a snapshot, so that the old ones can be deleted at once. */
@@ -64,9 +66,9 @@ record RemainingAccess(UpContext context, Theft theft, List<ReachedHost> members
     return theft.isSshDone()
         ? Optional.empty()
         : Optional.of(
-            "no ssh key was removed. If one was stolen, the new keys may be stolen too. Run this"
-                + " again on a terminal, without --yes: "
-                + context.next().of(LockoutJob.KEYS_ONLY));
+            spelled(
+                "no ssh key was removed. If one was stolen, the new keys may be stolen too. Run this again on a terminal, without --yes: %s",
+                LockoutJob.KEYS_ONLY.asRemedy()));
   }
 
   Optional<String> spareCards() {
@@ -74,8 +76,9 @@ record RemainingAccess(UpContext context, Theft theft, List<ReachedHost> members
     return names.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            "prepare %s again, since spare cards from before the theft are no longer trusted: etcd-bootstrap card --spare"
-                .formatted(Enumeration.and(names)));
+            spelled(
+                "prepare %s again, since spare cards from before the theft are no longer trusted: %s",
+                Enumeration.and(names), Remedy.owners("card --spare")));
   }
 
   Optional<String> k3sTokens() {
@@ -120,7 +123,7 @@ record RemainingAccess(UpContext context, Theft theft, List<ReachedHost> members
   Optional<String> alertAddress() {
     return versionsOf(Seed.ALERT)
         .findAny()
-        .map(any -> "choose a new address for messages: " + context.next().with("--alert"));
+        .map(any -> spelled("choose a new address for messages: %s", Remedies.UP.with("--alert")));
   }
 
   Optional<String> volumeStore() {
@@ -169,5 +172,9 @@ record RemainingAccess(UpContext context, Theft theft, List<ReachedHost> members
         : Optional.of(
             "change the passwords and keys that are stored in K3s' Secrets, which were in the old"
                 + " snapshots");
+  }
+
+  private String spelled(String format, Object... arguments) {
+    return context.view().printer().text(Remedy.of(format, arguments));
   }
 }

@@ -144,8 +144,8 @@ public record ReplaceK3sKeys(UpContext context) implements FleetStep {
                 hasOldAuthority
                     ? "K3s did not load its new CA when it restarted, so the stolen keys still work"
                     : "K3s kept the stolen token in server/cred/passwd when it restarted",
-                "see why in its log, then run `up` again: %s tail -n 50 /var/log/k3s.log"
-                    .formatted(host.remote().rootCommand())));
+                host.shell("tail -n 50 /var/log/k3s.log")
+                    .after("see why in its log, then run `up` again: ")));
       }
     }
   }

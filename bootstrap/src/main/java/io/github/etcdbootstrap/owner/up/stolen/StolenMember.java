@@ -9,6 +9,7 @@ import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.seed.SeedCertificates;
 import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.owner.seed.EditedClusterFile;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.Job.LockoutJob;
@@ -42,9 +43,9 @@ record StolenMember(UpContext context, Member member) {
     if (spec.members().size() == 1) {
       throw new BadInput(
           member.name() + " is the only member, so the cluster was stolen with it",
-          "restore a snapshot on another Pi: %s; then lock out anybody who has the old keys: %s"
-              .formatted(
-                  context.next().of(RestoreJob.NEWEST), context.next().of(LockoutJob.KEYS_ONLY)));
+          Remedy.of(
+              "restore a snapshot on another Pi: %s; then lock out anybody who has the old keys: %s",
+              RestoreJob.NEWEST.asRemedy(), LockoutJob.KEYS_ONLY.asRemedy()));
     }
     return new StolenMember(context, member);
   }
@@ -58,17 +59,19 @@ record StolenMember(UpContext context, Member member) {
                 spec.members().stream()
                     .map(member -> member.name().value())
                     .collect(Collectors.joining(", "))),
-        "name one of them; or none, if it was a laptop, a stick or a replaced card: "
-            + context.next().of(LockoutJob.KEYS_ONLY));
+        Remedy.of(
+            "name one of them; or none, if it was a laptop, a stick or a replaced card: %s",
+            LockoutJob.KEYS_ONLY.asRemedy()));
   }
 
   /** Refuses to lock out a Pi that answers. */
   static Refusal answers(UpContext context, String name, String address) {
     return Refusal.stands(
         "%s answers at %s, so it is not stolen".formatted(name, address),
-        "if another Pi has its address, or somebody else uses it, take it off your network,"
-            + " then run this again",
-        "if only its old card is gone: " + context.next().of(LockoutJob.KEYS_ONLY));
+        Remedy.when(
+            "if another Pi has its address, or somebody else uses it, ",
+            " take it off your network, then run this again"),
+        Remedy.when("if only its old card is gone: ", LockoutJob.KEYS_ONLY.asRemedy()));
   }
 
   /** Returns why the member cannot be removed; empty if the others can do without it. */
@@ -87,9 +90,11 @@ record StolenMember(UpContext context, Member member) {
             Refusal.stands(
                 "without %s only %d of %d members are healthy, which is not a quorum"
                     .formatted(member.name(), healthy, quorum.size()),
-                "switch on the others, then run this again",
-                "if they are gone too, first start the cluster again without them: "
-                    + context.next().of(RestoreJob.NEWEST)));
+                Remedy.of("switch on the others, then run this again"),
+                Remedy.when(
+                    "if they are gone too, ",
+                    "first start the cluster again without them: %s",
+                    RestoreJob.NEWEST.asRemedy())));
   }
 
   /** Returns whether the cluster does not list it any more, as after a restore without it. */

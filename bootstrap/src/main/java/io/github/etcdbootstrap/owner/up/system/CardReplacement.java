@@ -2,13 +2,14 @@ package io.github.etcdbootstrap.owner.up.system;
 
 import io.github.etcdbootstrap.core.k3s.LocalVolume;
 import io.github.etcdbootstrap.core.model.DiskWarning;
+import io.github.etcdbootstrap.core.port.Remedies;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.owner.up.gate.MemberGate;
 import io.github.etcdbootstrap.owner.up.host.EtcdContents;
 import io.github.etcdbootstrap.owner.up.host.MaintenanceRecords;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
-import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
 import io.github.etcdbootstrap.owner.up.volumes.LastCopy;
 import java.util.ArrayList;
@@ -20,7 +21,7 @@ import java.util.List;
  *
  * @param member another member if there is one
  */
-record CardReplacement(Machine machine, ReachedHost member, SuggestedCommand next) {
+record CardReplacement(Machine machine, ReachedHost member) {
   /** Returns why its card cannot be taken out now. */
   List<Problem> problems(MaintenanceRecords notes) {
     List<Problem> problems = new ArrayList<>();
@@ -29,16 +30,18 @@ record CardReplacement(Machine machine, ReachedHost member, SuggestedCommand nex
           new Problem(
               "the others have no quorum without %s, and its new card could not join"
                   .formatted(machine.name()),
-              "add Pis until there are three members: " + next.with("root@ADDRESS-OF-A-NEW-PI")));
+              Remedy.of(
+                  "add Pis until there are three members: %s",
+                  Remedies.UP.with("root@ADDRESS-OF-A-NEW-PI"))));
     }
     notes.all().values().stream()
         .filter(note -> note.isUnfinished() && !note.machine().equals(machine.name()))
         .filter(any -> !machine.isDown())
         .findFirst()
         .map(other -> "an update or restart of %s is not finished".formatted(other.machine()))
-        .ifPresent(cause -> problems.add(new Problem(cause, "finish it: " + next)));
+        .ifPresent(cause -> problems.add(new Problem(cause, Remedies.UP.after("finish it: "))));
     List<LocalVolume> volumes = volumes().stream().filter(volume -> !volume.isByHand()).toList();
-    new LastCopy(machine.host()).problem(volumes, next).ifPresent(problems::add);
+    new LastCopy(machine.host()).problem(volumes).ifPresent(problems::add);
     return problems;
   }
 
@@ -57,14 +60,15 @@ record CardReplacement(Machine machine, ReachedHost member, SuggestedCommand nex
   }
 
   /** Says what the owner does next. */
-  static String farewell(String name, UpContext context) {
-    return """
-    %1$s is off. Once its green light stays dark, take out the card, and keep it until all is back.
-    An SSD can replace it too: prepare that like a blank card, with `card %1$s`.
-    The old card has to stay out, since a Pi boots its card first.
-    To replace it, %2$s, and run:
-      %3$s\
-    """
-        .formatted(name, context.cardAdvice().untilOn(List.of(name)), context.next());
+  static Remedy farewell(String name, UpContext context) {
+    return Remedy.of(
+        """
+        %s is off. Once its green light stays dark, take out the card, and keep it until all is back.
+        An SSD can replace it too: prepare that like a blank card, with `card %s`.
+        The old card has to stay out, since a Pi boots its card first.
+        To replace it, %s, and run:
+          %s\
+        """,
+        name, name, context.cardAdvice().untilOn(List.of(name)), Remedies.UP);
   }
 }

@@ -1,6 +1,7 @@
 package io.github.etcdbootstrap.owner.up.system;
 
 import io.github.etcdbootstrap.core.port.HostFailure;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.owner.up.gate.K3sState;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
@@ -45,6 +46,10 @@ record Machine(ReachedHost host, boolean isMember, Optional<String> node, boolea
   }
 
   HostFailure failure(String cause, String remedy) {
+    return failure(cause, Remedy.of(remedy));
+  }
+
+  HostFailure failure(String cause, Remedy remedy) {
     return new HostFailure(host.problem(cause, remedy));
   }
 

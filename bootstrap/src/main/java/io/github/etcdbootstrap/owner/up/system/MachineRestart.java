@@ -3,6 +3,8 @@ package io.github.etcdbootstrap.owner.up.system;
 import io.github.etcdbootstrap.core.message.SilentMembers;
 import io.github.etcdbootstrap.core.port.Deadline;
 import io.github.etcdbootstrap.core.port.HostFailure;
+import io.github.etcdbootstrap.core.port.Remedies;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.core.text.WaitTime;
 import io.github.etcdbootstrap.owner.up.gate.MemberGate;
@@ -77,7 +79,7 @@ record MachineRestart(
     }
     if (last.isPresent()) {
       throw machine.failure(
-          "it has not restarted", "switch it off and on, then run: " + context.next());
+          "it has not restarted", Remedy.of("switch it off and on, then run: %s", Remedies.UP));
     }
     throw notBack();
   }
@@ -87,18 +89,20 @@ record MachineRestart(
     List<Destination> others =
         machines.without(machine).all().stream().map(Machine::destination).toList();
     List<ReachedHost> answering = HostSurvey.poll(context.ssh(), others, false).hosts();
-    String repair = "If its card is dead, put in a new one; then run: " + context.next();
+    Remedy repair =
+        Remedy.when("If its card is dead, ", "put in a new one; then run: %s", Remedies.UP);
     if (answering.isEmpty()) {
       return machine.failure(
           "no Pi answers from this machine after the restart",
-          "%s, then run: %s\nonly if its network works, switch %s off and on. %s"
-              .formatted(SilentMembers.checkThisMachine(), context.next(), machine.name(), repair));
+          Remedy.of(
+              "%s, then run: %s\nonly if its network works, switch %s off and on. %s",
+              SilentMembers.checkThisMachine(), Remedies.UP, machine.name(), repair));
     }
     String cause = "it has not come back after the restart";
     boolean doOthersWork = answering.stream().anyMatch(host -> host.report().isHealthy());
     return machine.failure(
         doOthersWork ? cause + ". The others keep working" : cause,
-        "switch it off and on. " + repair);
+        repair.after("switch it off and on. "));
   }
 
   private ReachedHost awaitEtcd(Deadline end) {
@@ -120,7 +124,8 @@ record MachineRestart(
       }
     } while (!end.isOver());
     throw machine.failure(
-        "it has restarted, but its etcd is not healthy: " + shown, "repair it: " + context.next());
+        "it has restarted, but its etcd is not healthy: " + shown,
+        Remedies.UP.after("repair it: "));
   }
 
   /** Returns why the etcd of a host is not healthy, as far as the host tells. */

@@ -191,7 +191,7 @@ final class MachineSteps {
   }
 
   private CardReplacement card() {
-    return new CardReplacement(machine, member, context.next());
+    return new CardReplacement(machine, member);
   }
 
   private void save(SystemNote note) {

@@ -6,6 +6,7 @@ import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.owner.up.host.KnownReasons;
 import io.github.etcdbootstrap.owner.up.host.Progress;
@@ -121,9 +122,10 @@ record PackageUpdate(ReachedHost host, Optional<String> release, UpdatePlan repo
         what + ": " + SafeText.text(reason.strip(), LONGEST_REASON),
         missingRelease
             .or(() -> KnownReasons.remedy(reason))
+            .map(Remedy::of)
             .orElse(
-                "solve that there, then run the same command again: %s apk upgrade --simulate"
-                    .formatted(host.remote().rootCommand())));
+                host.shell("apk upgrade --simulate")
+                    .after("solve that there, then run the same command again: ")));
   }
 
   private static String unreadable(String reason) {

@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.owner.up.system;
 import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.owner.up.gate.MemberGate;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
@@ -18,7 +19,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Works on one machine after the other, and stops at the first trouble. */
 final class RollingUpdate {
@@ -105,7 +105,8 @@ final class RollingUpdate {
       view.end();
       view.say(failure.text());
       if (!failure.cancels() && !isDone()) {
-        view.say("Nothing else was touched. To continue: " + context.next().again(Stream.of()));
+        view.say(
+            Remedy.of("Nothing else was touched. To continue: %s", context.unfinished().again()));
       }
       exit = failure.cancels() ? failure.exit() : ExitCode.FAILED;
     }

@@ -6,6 +6,7 @@ import io.github.etcdbootstrap.core.port.Cluster.ListedMember;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.MessageText;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.K3sNodes;
@@ -71,7 +72,7 @@ record ShutdownTargets(List<Machine> machines, List<Problem> leftOut) {
           HostTasks.within(LIST_TIMEOUT, () -> MisplacedMember.find(context, reached))
               .orElse(List.of());
       MisplacedMember.difference(members, context, reached)
-          .ifPresent(found -> context.view().warning(MessageText.body(found).stripTrailing()));
+          .ifPresent(found -> context.view().warning(MessageText.body(found)));
       members.forEach(
           member ->
               byName.put(
@@ -118,7 +119,7 @@ record ShutdownTargets(List<Machine> machines, List<Problem> leftOut) {
   private static Problem unreached(Listed pi, Problem why) {
     return new Problem(
         "%s is left as it is: %s".formatted(pi.name(), why.cause()),
-        "nothing if it is off already; otherwise " + why.remedy());
+        Remedy.of("nothing if it is off already; otherwise %s", why.remedy()));
   }
 
   /** Returns why a machine that has answered stays on. */

@@ -2,8 +2,10 @@ package io.github.etcdbootstrap.owner.up.system;
 
 import io.github.etcdbootstrap.core.model.SystemNote;
 import io.github.etcdbootstrap.core.port.ExitCode;
+import io.github.etcdbootstrap.core.port.Remedies;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.K3sNodes;
 import io.github.etcdbootstrap.owner.up.host.MaintenanceRecords;
@@ -20,7 +22,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Updates or restarts the system of one machine after the other, as far as the gates permit.
@@ -158,8 +159,9 @@ public record UpdateSystems(
     if (request.isWanted()) {
       throw new StepFailure(
           ExitCode.FAILED,
-          "No machine was touched, since not all are healthy. Once they are:\n  "
-              + context.next().again(Stream.of()));
+          Remedy.of(
+              "No machine was touched, since not all are healthy. Once they are:\n  %s",
+              context.unfinished().again()));
     }
     return Changes.NONE;
   }
@@ -211,7 +213,7 @@ public record UpdateSystems(
     context.view().end();
     context
         .view()
-        .say("%s is healthy again. Check the rest: %s".formatted(down.name(), context.next()));
+        .say(Remedy.of("%s is healthy again. Check the rest: %s", down.name(), Remedies.UP));
     return Changes.found(
             with(machines.with(after), fleet.withCured(down.host(), Set.of(Subject.ETCD))))
         .finishing(SystemRequest.class);
@@ -264,9 +266,7 @@ public record UpdateSystems(
     PendingWork.requireCurrentRelease(meant, request);
     if (request.work() == SystemRequest.Work.REPLACE) {
       return meant.stream()
-          .map(
-              machine ->
-                  new CardReplacement(machine, machines.memberBeside(machine), context.next()))
+          .map(machine -> new CardReplacement(machine, machines.memberBeside(machine)))
           .map(card -> PendingWork.of(card, notes))
           .toList();
     }

@@ -5,6 +5,7 @@ import io.github.etcdbootstrap.core.k3s.LocalVolume;
 import io.github.etcdbootstrap.core.k3s.StrandedVolume;
 import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.HostFailure;
+import io.github.etcdbootstrap.core.port.Remedies;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.core.text.SafeText;
@@ -33,7 +34,7 @@ public record BackUpVolumes(UpContext context, Optional<String> claim) implement
     if (fleet.healthy().isEmpty()) {
       throw new HostFailure(
           "no member of etcd is healthy, so K3s' volumes are unknown",
-          "repair the cluster: " + context.next());
+          Remedies.UP.after("repair the cluster: "));
     }
     List<LocalVolume> volumes = volumes(fleet);
     return Changes.of(
@@ -60,7 +61,7 @@ public record BackUpVolumes(UpContext context, Optional<String> claim) implement
     for (LocalVolume volume : volumes) {
       Optional<StrandedVolume> stranded = StrandedVolume.of(volume, nodes.all());
       if (stranded.isPresent()) {
-        view.say(stranded.get().problem(context.members(), context.next().remedies()));
+        view.say(stranded.get().problem(context.members()));
       } else if (failed.containsKey(volume)) {
         view.say(
             new Problem(

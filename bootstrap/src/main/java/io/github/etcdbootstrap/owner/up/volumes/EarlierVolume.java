@@ -10,6 +10,7 @@ import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.MessageText;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
@@ -163,8 +164,10 @@ record EarlierVolume(
         ? new BadInput(
             "there is no " + what,
             all.isEmpty()
-                ? "nothing can be restored; to make a first copy now: etcd-bootstrap volume copy"
-                : choose)
+                ? Remedy.of(
+                    "nothing can be restored; to make a first copy now: %s",
+                    Remedy.owners("volume copy"))
+                : Remedy.of(choose))
         : new HostFailure(
             "the stores that answer have no " + what,
             "switch on the others, then run the same command again"

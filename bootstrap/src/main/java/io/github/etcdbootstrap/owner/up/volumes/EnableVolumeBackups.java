@@ -6,8 +6,9 @@ import io.github.etcdbootstrap.core.k3s.VolumeReport;
 import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.model.NodeFile;
 import io.github.etcdbootstrap.core.pki.StoreCertificate;
-import io.github.etcdbootstrap.core.port.MessageText;
+import io.github.etcdbootstrap.core.port.Remedies;
 import io.github.etcdbootstrap.core.seed.MemberIdentity;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.owner.up.host.HostFiles;
 import io.github.etcdbootstrap.owner.up.host.Job;
 import io.github.etcdbootstrap.owner.up.host.K3sNodes;
@@ -151,17 +152,13 @@ public record EnableVolumeBackups(UpContext context, boolean isForStores) implem
     }
     List<String> awaited = LostVolumes.awaited(host, node, fleet.stored().volumes());
     for (String claim : awaited) {
-      String restore = context.next().of(new Job.VolumeRestoreJob(claim, Optional.empty()));
+      Remedy restore = new Job.VolumeRestoreJob(claim, Optional.empty()).asRemedy();
       context
           .view()
           .warning(
-              "%s: the password of its copies may be stolen, and is only replaced once %s is back\n%s"
-                  .formatted(
-                      host.label(),
-                      claim,
-                      MessageText.toDo(
-                          "delete that claim, or restore it: %s && %s"
-                              .formatted(restore, context.next()))));
+              "%s: the password of its copies may be stolen, and is only replaced once %s is back"
+                  .formatted(host.label(), claim),
+              Remedy.of("delete that claim, or restore it: %s && %s", restore, Remedies.UP));
     }
     return awaited.isEmpty();
   }
@@ -219,12 +216,11 @@ public record EnableVolumeBackups(UpContext context, boolean isForStores) implem
           isForStores
               ? "it cannot store copies of K3s' volumes"
               : "K3s' volumes there are not copied";
-      String remedy =
-          "fix that there and run `%s`, or turn copies off: %s"
-              .formatted(context.next(), context.next().with("--volume-copies off"));
-      view.warning(
-          "%s: %s: %s\n%s"
-              .formatted(host.label(), what, installed.reason(), MessageText.toDo(remedy)));
+      Remedy remedy =
+          Remedy.of(
+              "fix that there and run `%s`, or turn copies off: %s",
+              Remedies.UP, Remedies.UP.with("--volume-copies off"));
+      view.warning("%s: %s: %s".formatted(host.label(), what, installed.reason()), remedy);
     }
     return installed.succeeded();
   }

@@ -1,9 +1,10 @@
 package io.github.etcdbootstrap.owner.up.volumes;
 
 import io.github.etcdbootstrap.core.pki.StoreCertificate;
-import io.github.etcdbootstrap.core.port.MessageText;
+import io.github.etcdbootstrap.core.port.Remedies;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.owner.up.step.Changes;
 import io.github.etcdbootstrap.owner.up.step.Fleet;
 import io.github.etcdbootstrap.owner.up.step.FleetStep;
@@ -41,13 +42,15 @@ public record IssueStoreCertificate(UpContext context) implements FleetStep {
   }
 
   private void warn(String reason) {
-    String remedy =
-        "with the CA's key, run `etcd-bootstrap certs renew`, and then `%s`"
-            .formatted(context.next());
+    Remedy remedy =
+        Remedy.of(
+            "with the CA's key, run `%s`, and then `%s`",
+            Remedy.owners("certs renew"), Remedies.UP);
     context
         .view()
         .warning(
-            "the stores of volumes use a key that etcd accepts, since they cannot get their own: %s\n%s"
-                .formatted(reason, MessageText.toDo(remedy)));
+            "the stores of volumes use a key that etcd accepts, since they cannot get their own: %s"
+                .formatted(reason),
+            remedy);
   }
 }

@@ -3,11 +3,12 @@ package io.github.etcdbootstrap.owner.up.volumes;
 import io.github.etcdbootstrap.core.k3s.LocalVolume;
 import io.github.etcdbootstrap.core.k3s.VolumeChoices;
 import io.github.etcdbootstrap.core.port.HostFailure;
+import io.github.etcdbootstrap.core.port.Remedies;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
-import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,14 +25,14 @@ public record LastCopy(ReachedHost host) {
    *
    * @param volumes the volumes on this card
    */
-  public Optional<Problem> problem(List<LocalVolume> volumes, SuggestedCommand next) {
+  public Optional<Problem> problem(List<LocalVolume> volumes) {
     return volumes.isEmpty() || VolumeScript.K3S_VOLUMES.isSetUpOn(host)
         ? Optional.empty()
         : Optional.of(
             host.problem(
                 "these volumes of K3s are only on its card: "
                     + volumes.stream().map(LastCopy::name).collect(Collectors.joining(", ")),
-                "let other Pis copy them: " + next.with("--volume-copies on")));
+                Remedy.of("let other Pis copy them: %s", Remedies.UP.with("--volume-copies on"))));
   }
 
   /**

@@ -7,6 +7,7 @@ import io.github.etcdbootstrap.core.model.NodeFile;
 import io.github.etcdbootstrap.core.port.Clock;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
@@ -194,14 +195,17 @@ public record LostVolumes(
     if (away.isEmpty()) {
       return;
     }
-    String remedy =
-        "mount it there, and add it to /etc/fstab. Then run the same command again. On a terminal"
-            + " it asks whether the volumes may go on the card";
+    Remedy remedy =
+        Remedy.of(
+            "mount it there, and add it to /etc/fstab. Then run the same command again. On a terminal"
+                + " it asks whether the volumes may go on the card");
     if (!unknown.isEmpty()) {
-      String create = Shell.quote("mkdir -p -m 777 " + String.join(" ", unknown));
-      remedy +=
-          ". If those whose disk was never noted were on the card, create their folders first: %s %s"
-              .formatted(host.remote().rootCommand(), create);
+      Remedy create = host.shell("mkdir -p -m 777 " + String.join(" ", unknown));
+      remedy =
+          remedy.then(
+              Remedy.of(
+                  ". If those whose disk was never noted were on the card, create their folders first: %s",
+                  create));
     }
     requireAnswer(
         "%s: these volumes may be on another disk, which is not mounted:\n%s"
@@ -278,7 +282,10 @@ public record LostVolumes(
 
   private void offer(LocalVolume volume, VolumeCopy copy, String what) {
     view.say(
-        "%1$s %2$s. To restore that: etcd-bootstrap volume restore %1$s --from %3$s"
-            .formatted(volume.claim(), what, copy.day()));
+        Remedy.of(
+            "%s %s. To restore that: %s",
+            volume.claim(),
+            what,
+            Remedy.owners("volume restore " + volume.claim() + " --from " + copy.day())));
   }
 }

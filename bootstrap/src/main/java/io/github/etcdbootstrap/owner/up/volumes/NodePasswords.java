@@ -4,8 +4,8 @@ import io.github.etcdbootstrap.core.k3s.VolumePassword;
 import io.github.etcdbootstrap.core.model.Majority;
 import io.github.etcdbootstrap.core.model.NodeFile;
 import io.github.etcdbootstrap.core.model.Sha256;
-import io.github.etcdbootstrap.core.port.MessageText;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.seed.SeedIntake;
@@ -192,12 +192,16 @@ public final class NodePasswords {
   }
 
   private void warnOfDoubt(ReachedHost host, String node) {
-    String remedy =
-        "if another machine has changed the passwords, copy its file to %s. Otherwise delete the card's, and run `up` again: %s rm %s"
-            .formatted(keys.nameOf(node), host.remote().rootCommand(), VolumeKeys.ON_HOST);
+    Remedy remedy =
+        Remedy.when(
+            "if another machine has changed the passwords, ",
+            "copy its file to %s. Otherwise delete the card's, and run `up` again: %s",
+            keys.nameOf(node),
+            host.shell("rm " + VolumeKeys.ON_HOST));
     progress.warning(
-        "%s: it is unknown which password its copies of volumes have, so its card stays as it is, and this machine keeps both\n%s"
-            .formatted(host.label(), MessageText.toDo(remedy)));
+        "%s: it is unknown which password its copies of volumes have, so its card stays as it is, and this machine keeps both"
+            .formatted(host.label()),
+        remedy);
   }
 
   /**

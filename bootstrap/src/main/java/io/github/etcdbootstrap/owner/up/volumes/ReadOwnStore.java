@@ -1,7 +1,6 @@
 package io.github.etcdbootstrap.owner.up.volumes;
 
 import io.github.etcdbootstrap.core.port.Folder;
-import io.github.etcdbootstrap.core.port.MessageText;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.owner.up.host.Progress;
 import io.github.etcdbootstrap.owner.up.seed.SeedIntake;
@@ -30,9 +29,9 @@ public record ReadOwnStore(SeedIntake intake, Progress view) implements FleetSte
     Folder seed = intake.seed();
     List<Problem> problems = OwnStore.problemsIn(seed);
     for (Problem problem : problems) {
-      view.say(
-          "warning: %s. The place is refused, and gets no copies\n%s"
-              .formatted(problem.cause(), MessageText.toDo(problem.remedy())));
+      view.warning(
+          "%s. The place is refused, and gets no copies".formatted(problem.cause()),
+          problem.remedy());
     }
     if (problems.isEmpty() && !OwnStore.isKnownTo(fleet.hosts(), seed)) {
       OwnStore.warningsIn(seed).forEach(view::say);

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.owner.up.volumes;
 
 import io.github.etcdbootstrap.core.k3s.K3sNode;
 import io.github.etcdbootstrap.core.k3s.LocalVolume;
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.owner.up.host.EtcdContents;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.Job.VolumeRestoreJob;
@@ -95,8 +96,9 @@ public record RestoreMissingVolumes(UpContext context) implements UnplannedStep 
       } else {
         VolumeRestoreJob restore = new VolumeRestoreJob("NAMESPACE/CLAIM", Optional.empty());
         view.say(
-            "warning: %s does not answer, so its volumes were not checked: %s. If one was deleted since the snapshot: %s"
-                .formatted(host, String.join(", ", claims), context.next().of(restore)));
+            Remedy.of(
+                "warning: %s does not answer, so its volumes were not checked: %s. If one was deleted since the snapshot: %s",
+                host, String.join(", ", claims), restore.asRemedy()));
       }
     }
     return survey.hosts();

@@ -50,7 +50,7 @@ public record RestoreVolume(UpContext context, Optional<VolumeRestoreJob> wanted
     LocalVolume volume = find(fleet.stored().volumes(), wanted.get().claim());
     Optional<StrandedVolume> stranded = StrandedVolume.of(volume, nodes.all());
     if (stranded.isPresent()) {
-      throw new HostFailure(stranded.get().problem(context.members(), context.next().remedies()));
+      throw new HostFailure(stranded.get().problem(context.members()));
     }
     K3sNode node = nodeOf(volume, nodes);
     EarlierVolume earlier =

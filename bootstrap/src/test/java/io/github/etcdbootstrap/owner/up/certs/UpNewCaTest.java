@@ -10,6 +10,7 @@ import io.github.etcdbootstrap.core.message.Message;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
+import io.github.etcdbootstrap.core.text.RemedyPrinter;
 import io.github.etcdbootstrap.owner.seed.CaRotation.State;
 import io.github.etcdbootstrap.owner.seed.SeedMaker;
 import io.github.etcdbootstrap.owner.up.model.ModelFleet;
@@ -114,7 +115,9 @@ class UpNewCaTest {
         "program verify.* | {changes:[1],refusal:null,healthy:true,certificates:{served:true}}"
       })
   void stopsWhileAMemberHasNotTakenTheLastStep(String call, String answer) {
-    String json = new Message(Message.Kind.RESULT, answer.replaceAll("(\\w+):", "\"$1\":")).json();
+    String json =
+        new Message(Message.Kind.RESULT, answer.replaceAll("(\\w+):", "\"$1\":"))
+            .json(RemedyPrinter.PLAIN);
     fleet.pi(3).answer(call, 0, call.equals(TRUST) ? answer : json);
 
     assertStopsAt(State.WAITING, "x-k3s-m-3: its etcd does not use");

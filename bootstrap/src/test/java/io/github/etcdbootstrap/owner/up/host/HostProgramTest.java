@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.etcdbootstrap.core.message.Message;
 import io.github.etcdbootstrap.core.text.Remedy;
+import io.github.etcdbootstrap.core.text.RemedyPrinter;
 import io.github.etcdbootstrap.owner.up.model.ModelFleets;
 import io.github.etcdbootstrap.owner.up.model.ModelPi;
 import org.junit.jupiter.api.Test;
@@ -16,9 +17,10 @@ class HostProgramTest {
     host.answer(
         "program plan",
         0,
-        new Message(Message.Kind.PROBLEM, remedy.text(), remedy.command()).json()
+        new Message(Message.Kind.PROBLEM, remedy).json(RemedyPrinter.PLAIN)
             + "\n"
-            + new Message(Message.Kind.PROBLEM, "  do: rm /only/words\n").json());
+            + new Message(Message.Kind.PROBLEM, "  do: rm /only/words\n")
+                .json(RemedyPrinter.PLAIN));
 
     assertThat(host.reached().program().ask("plan").problem())
         .isEqualTo(

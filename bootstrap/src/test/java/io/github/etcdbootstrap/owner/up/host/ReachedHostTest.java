@@ -9,6 +9,7 @@ import io.github.etcdbootstrap.core.model.IpAddress;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Spelled;
 import io.github.etcdbootstrap.owner.up.model.ModelFleets;
 import io.github.etcdbootstrap.owner.up.model.ModelPi;
 import io.github.etcdbootstrap.owner.up.seed.Inventory;
@@ -41,7 +42,7 @@ class ReachedHostTest {
     host.report("root ext4", "cut yes");
     assertThat(host.reached().problems())
         .singleElement()
-        .extracting(Problem::remedy)
+        .extracting(Spelled::remedy)
         .asString()
         .isEqualTo(
             "erase its card with Raspberry Pi Imager, and run `card` for it on this machine");

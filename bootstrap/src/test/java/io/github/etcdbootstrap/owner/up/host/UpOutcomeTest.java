@@ -9,8 +9,12 @@ import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
+import io.github.etcdbootstrap.core.text.Place;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Reader;
 import io.github.etcdbootstrap.core.text.Remedy;
+import io.github.etcdbootstrap.core.text.RemedyPrinter;
+import io.github.etcdbootstrap.core.text.Spelled;
 import io.github.etcdbootstrap.member.plan.ExampleCluster;
 import io.github.etcdbootstrap.owner.up.ReachedHosts;
 import io.github.etcdbootstrap.owner.up.RecordedProgress;
@@ -20,6 +24,7 @@ import io.github.etcdbootstrap.owner.up.model.ModelPi;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -69,7 +74,7 @@ class UpOutcomeTest {
             List.of(QUIET, ended("three", ExitCode.REFUSED, refused)),
             "seed");
     assertThat(outcome.plans()).isEmpty();
-    assertThat(outcome.problems())
+    assertThat(outcome.problems(RemedyPrinter.PLAIN))
         .containsExactly(
             "three: refused: no\n  do: mv seed/birth.yml x",
             "error: it is off\n  do: switch it on");
@@ -80,14 +85,13 @@ class UpOutcomeTest {
     ReachedHost one = ReachedHosts.host("one", List.of());
     List<Member> members = ExampleCluster.spec().members();
     Remedy remedy =
-        Remedy.on(members.get(1).name().value(), "over there: ", "etcd-bootstrap restore");
-    Message said =
-        new Message(Message.Kind.PROBLEM, one.commandNames().rewrite(remedy), remedy.command());
+        Remedy.program("restore").at(Place.of(members.get(1).name().value())).after("over there: ");
+    Message said = new Message(Message.Kind.PROBLEM, remedy);
 
     assertThat(
             new UpOutcome(
                     List.of(), members, List.of(HostResult.of(one, ExitCode.REFUSED, said)), "seed")
-                .problems())
+                .problems(RemedyPrinter.PLAIN))
         .containsExactly(
             "one: over there: ssh root@192.168.7.12 /usr/local/bin/etcd-bootstrap restore");
   }
@@ -109,7 +113,9 @@ class UpOutcomeTest {
             ExitCode.FAILED,
             new Message(Message.Kind.OTHER, "java: out of memory\n"),
             advice);
-    assertThat(new UpOutcome(List.of(), List.of(), List.of(one, two), "seed").problems())
+    assertThat(
+            new UpOutcome(List.of(), List.of(), List.of(one, two), "seed")
+                .problems(RemedyPrinter.PLAIN))
         .containsExactly(
             "one: refused: no\n  do: y", "  To start over: x", "two: java: out of memory");
   }
@@ -117,14 +123,16 @@ class UpOutcomeTest {
   /** The command also names hosts that are not in the inventory yet. */
   @Test
   void suggestsWholeCommands() {
-    SuggestedCommand next = new SuggestedCommand(" --seed other", "--defrag");
+    UnfinishedCommand next = new UnfinishedCommand(Optional.empty(), List.of("--defrag"));
     ClusterSpec spec = ExampleCluster.spec(1);
 
     assertThat(
-            new UpOutcome(List.of(OFF), spec.members(), List.of(QUIET), "seed")
-                .advice(next, new CardAdvice(List.of(), "")))
+            Spelled.printer(Reader.LAPTOP, " --seed other")
+                .text(
+                    new UpOutcome(List.of(OFF), spec.members(), List.of(QUIET), "seed")
+                        .advice(next, new CardAdvice(List.of()))))
         .isEqualTo(
-            "Some hosts need attention, see above. Once that is fixed:\n  etcd-bootstrap up --seed other --defrag root@off");
+            "Some hosts need attention, see above. Once that is fixed:\n  etcd-bootstrap up --defrag root@off --seed other");
   }
 
   /** The address was saved by an earlier `up` that failed. */
@@ -138,7 +146,7 @@ class UpOutcomeTest {
         HostResult.of(pi.reached(), ExitCode.OK, new Message(Message.Kind.RESULT, ""));
     for (HostResult end : List.of(ended("one", ExitCode.FAILED, ""), healthy, healthy)) {
       UpOutcome outcome = new UpOutcome(List.of(), List.of(), List.of(end), "seed");
-      assertThat(message.send(outcome, view, new SuggestedCommand(""))).isZero();
+      assertThat(message.send(outcome, view)).isZero();
     }
     assertThat(view.said)
         .containsExactly(Phrases.FIRST_MESSAGE_WAS_SENT + ": check that it has arrived");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Spelled;
 import io.github.etcdbootstrap.owner.up.host.K3sNodes;
 import io.github.etcdbootstrap.owner.up.model.ModelFleets;
 import io.github.etcdbootstrap.owner.up.model.ModelPi;
@@ -29,9 +30,10 @@ class NetworkCheckTest {
                 + " 10.42.0.11 (eth0), "
                 + Phrases.WHICH_BELONGS_TO_K3S_PODS
                 + " (10.42.0.0/16)");
-    assertThat(problem.remedy())
+    assertThat(Spelled.text(problem.remedy()))
         .contains("--k3s-extra-args '--disable=traefik --cluster-cidr=10.52.0.0/16");
-    assertThat(problems("10.42.0.11 eth0 24", "--agent-token=swordfish").get(0).remedy())
+    assertThat(
+            Spelled.text(problems("10.42.0.11 eth0 24", "--agent-token=swordfish").get(0).remedy()))
         .contains("--agent-token=<hidden>", " --cluster-cidr=10.52.0.0/16")
         .doesNotContain("swordfish");
     assertThat(problems("10.43.7.1 eth0 8")).as("an address in a larger network").hasSize(1);

@@ -11,6 +11,7 @@ import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.k3s.InstallLine;
 import io.github.etcdbootstrap.core.message.Message;
 import io.github.etcdbootstrap.core.port.ExitCode;
+import io.github.etcdbootstrap.core.text.RemedyPrinter;
 import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.owner.up.model.ModelFleet;
 import io.github.etcdbootstrap.owner.up.model.ModelFleets;
@@ -163,7 +164,10 @@ class UpK3sInstallTest {
   private void prepares(int pi, int exit, Message.Kind kind, String text) {
     fleet
         .pi(pi)
-        .answer("program k3s(?! --begin-empty).*", exit, new Message(kind, text + "\n").json());
+        .answer(
+            "program k3s(?! --begin-empty).*",
+            exit,
+            new Message(kind, text + "\n").json(RemedyPrinter.PLAIN));
   }
 
   @Test

@@ -5,6 +5,7 @@ import io.github.etcdbootstrap.core.message.Message;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.LoginKey;
 import io.github.etcdbootstrap.core.port.ExitCode;
+import io.github.etcdbootstrap.core.text.RemedyPrinter;
 import io.github.etcdbootstrap.core.text.Unchecked;
 import io.github.etcdbootstrap.owner.bake.TestMedium;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
@@ -105,7 +106,9 @@ final class ModelConnection implements RemoteHost {
     if (!plan.succeeded() && plan.exit() != ExitCode.CHANGES_PENDING) {
       return plan;
     }
-    call.listener().out().accept(new Message(Message.Kind.COMMAND, "apply").json());
+    call.listener()
+        .out()
+        .accept(new Message(Message.Kind.COMMAND, "apply").json(RemedyPrinter.PLAIN));
     return awaitLine(call, "") ? step(call, () -> answer(call)) : plan;
   }
 

@@ -16,6 +16,7 @@ import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.seed.ClusterFile;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Json;
+import io.github.etcdbootstrap.core.text.RemedyPrinter;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,12 +42,12 @@ record ModelProgram(ModelPi pi) {
         "etcd-bootstrap: not found");
     try {
       if (words.get(0).equals("k3s")) {
-        return pi.k3s().scripts().prepare(words).json();
+        return pi.k3s().scripts().prepare(words).json(RemedyPrinter.PLAIN);
       }
       if (words.get(0).matches("plan|apply")) {
         requireOwnCluster(words.contains("--rejoin"));
       }
-      return new Message(Message.Kind.RESULT, command(words) + "\n").json();
+      return new Message(Message.Kind.RESULT, command(words) + "\n").json(RemedyPrinter.PLAIN);
     } catch (ScriptExit e) {
       Message said =
           e.code == ExitCode.CHANGES_PENDING || words.get(0).matches("verify|status")
@@ -54,10 +55,10 @@ record ModelProgram(ModelPi pi) {
               : new Message(
                   Message.Kind.PROBLEM,
                   (e.code == ExitCode.REFUSED ? "refused: " : "error: ") + e.getMessage());
-      throw new ScriptExit(e.code, said.json());
+      throw new ScriptExit(e.code, said.json(RemedyPrinter.PLAIN));
     } catch (BadInput e) {
       Message said = new Message(Message.Kind.PROBLEM, "error: " + e.getMessage());
-      throw new ScriptExit(ExitCode.WRONG_INPUT, said.json());
+      throw new ScriptExit(ExitCode.WRONG_INPUT, said.json(RemedyPrinter.PLAIN));
     }
   }
 

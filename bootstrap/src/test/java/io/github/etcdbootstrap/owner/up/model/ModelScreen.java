@@ -1,5 +1,6 @@
 package io.github.etcdbootstrap.owner.up.model;
 
+import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.owner.up.RecordedProgress;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import java.util.HashMap;
@@ -54,7 +55,7 @@ final class ModelScreen extends RecordedProgress {
   }
 
   @Override
-  public void sayLast(Supplier<String> text) {
-    summary().add(text);
+  public void sayLast(Supplier<Remedy> text) {
+    summary().add(() -> printer().text(text.get()));
   }
 }

@@ -101,8 +101,7 @@ class PendingRestoreTest extends RestoreDecisionFixture {
     for (Stage stage : Stage.values()) {
       savePending(stage);
       decided(NEWEST, survey(0), true);
-      new RestoreFinisher(upSeed(), spec, progress, NEXT)
-          .tell(List.of(), survey(0).missing(), true, NOW);
+      new RestoreFinisher(upSeed(), spec, progress).tell(List.of(), survey(0).missing(), true, NOW);
       assertThat(pending()).isPresent();
     }
   }

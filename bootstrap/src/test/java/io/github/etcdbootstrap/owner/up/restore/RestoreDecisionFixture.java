@@ -13,7 +13,7 @@ import io.github.etcdbootstrap.owner.up.ReachedHosts;
 import io.github.etcdbootstrap.owner.up.RecordedProgress;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.Job.RestoreJob;
-import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
+import io.github.etcdbootstrap.owner.up.host.UnfinishedCommand;
 import io.github.etcdbootstrap.owner.up.model.ModelFleets;
 import io.github.etcdbootstrap.owner.up.model.ModelPi;
 import io.github.etcdbootstrap.owner.up.restore.PendingRestore.Stage;
@@ -39,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 abstract class RestoreDecisionFixture {
   static final Instant NOW = Instant.parse("2026-12-22T01:00:00Z");
-  static final SuggestedCommand NEXT = new SuggestedCommand("");
+  static final UnfinishedCommand NEXT = UnfinishedCommand.NONE;
   static final Optional<String> NEWEST = Optional.of("");
   static final Optional<String> PLAIN = Optional.empty();
   static final String DATA = "data /var/lib/etcd/member/wal/0.wal";

@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.owner.up.restore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.etcdbootstrap.core.port.MessageText;
+import io.github.etcdbootstrap.core.text.Spelled;
 import io.github.etcdbootstrap.owner.up.ReachedHosts;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import java.time.Instant;
@@ -65,7 +66,7 @@ class RestorePromptTest extends RestoreDecisionFixture {
     hosts.forEach(host -> host.report(DATA));
     RestoreChoice.Source own =
         new RestoreChoice.Source("x-k3s-m-1", true, Optional.empty(), Optional.empty());
-    assertThat(MessageText.of(prompt(survey(3), own).refusal().orElseThrow()))
+    assertThat(Spelled.text(MessageText.of(prompt(survey(3), own).refusal().orElseThrow())))
         .contains("a quorum of members has its data", "etcd-bootstrap up");
   }
 }

@@ -11,6 +11,7 @@ import io.github.etcdbootstrap.core.model.NodeConfig;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Spelled;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.model.ModelPi;
 import io.github.etcdbootstrap.owner.up.seed.PreflightResult;
@@ -144,12 +145,12 @@ class RestoreTest extends RestoreDecisionFixture {
         .contains("  do: start an empty cluster: mv " + folder + "/birth.yml ")
         .contains(" && etcd-bootstrap up\n");
     assertThat(pending()).isEmpty();
-    LostClusterAdvice out = new LostClusterAdvice(upSeed(), NEXT, NOW);
+    LostClusterAdvice out = new LostClusterAdvice(upSeed(), NOW);
     assertThat(out.forNewCards(survey(3))).isEqualTo(out.withoutSnapshot(survey(3))).isPresent();
     assertThat(out.forNewCards(survey(2))).as("the third host may still have its data").isEmpty();
 
     saveSnapshot("saved-20261221T160000Z.db");
-    assertThat(out.forNewCards(survey(3)).orElseThrow().commands())
+    assertThat(Spelled.texts(out.forNewCards(survey(3)).orElseThrow().remedies()))
         .singleElement()
         .asString()
         .matches("restore the state of 2026-12-2\\d .*, 9 h ago: etcd-bootstrap cluster restore");
@@ -165,7 +166,7 @@ class RestoreTest extends RestoreDecisionFixture {
     saveSnapshot(stem + ".db");
     here.save(stem + SeedSnapshots.BIRTH, birth.toContent().text());
     here.save(stem + SeedSnapshots.REVISION, "700");
-    RestoreChoice choice = new RestoreChoice(here, snapshots(), NEXT, NOW);
+    RestoreChoice choice = new RestoreChoice(here, snapshots(), NOW);
     ModelPi left = hosts.get(2);
     for (String revision : List.of("700", "1.2e+07", "")) {
       left.reported = List.of(DATA, "etcd_debugging_mvcc_current_revision " + revision);

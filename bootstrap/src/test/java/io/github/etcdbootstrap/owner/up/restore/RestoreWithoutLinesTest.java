@@ -11,6 +11,7 @@ import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.Folder;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.text.Json;
+import io.github.etcdbootstrap.core.text.RemedyPrinter;
 import io.github.etcdbootstrap.owner.up.model.ModelFleet;
 import io.github.etcdbootstrap.owner.up.model.ModelFleets;
 import io.github.etcdbootstrap.owner.up.model.ModelHome;
@@ -159,7 +160,7 @@ class RestoreWithoutLinesTest {
         .answer(
             "program status --json",
             0,
-            new Message(Message.Kind.RESULT, Json.write(status)).json());
+            new Message(Message.Kind.RESULT, Json.write(status)).json(RemedyPrinter.PLAIN));
   }
 
   private EtcdId clusterId() {

@@ -8,11 +8,12 @@ import io.github.etcdbootstrap.core.release.PinnedReleases;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Spelled;
 import io.github.etcdbootstrap.core.text.TimeFormat;
 import io.github.etcdbootstrap.owner.up.ReachedHosts;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
-import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
+import io.github.etcdbootstrap.owner.up.host.UnfinishedCommand;
 import io.github.etcdbootstrap.owner.up.model.ModelFleet;
 import io.github.etcdbootstrap.owner.up.model.ModelFleets;
 import io.github.etcdbootstrap.owner.up.model.ModelPi;
@@ -38,7 +39,7 @@ class PreflightResultTest {
           List.of("up", "--etcd", "3.5.36", "--cluster", "my k3s"),
           List.of(),
           Duration.ZERO,
-          new SuggestedCommand(""));
+          UnfinishedCommand.NONE);
 
   @TempDir private Path folder;
 
@@ -98,7 +99,7 @@ class PreflightResultTest {
 
     inventory("192.168.7.11", "192.168.7.12", "192.168.7.13");
     hosts.forEach(ReachedHosts::reportHealthy);
-    assertThat(PreflightResult.of(survey(), seed(), LINE, NOW).warnings(seed()))
+    assertThat(Spelled.texts(PreflightResult.of(survey(), seed(), LINE, NOW).warnings(seed())))
         .singleElement()
         .asString()
         .startsWith(cause);

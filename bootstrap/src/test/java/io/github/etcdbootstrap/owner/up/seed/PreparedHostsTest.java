@@ -7,9 +7,9 @@ import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.model.MemberName;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.seed.PreparedCards;
+import io.github.etcdbootstrap.core.text.Spelled;
 import io.github.etcdbootstrap.member.plan.ExampleCluster;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
-import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import io.github.etcdbootstrap.owner.up.model.ModelFleets;
 import io.github.etcdbootstrap.owner.up.model.ModelPi;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
@@ -27,12 +27,11 @@ class PreparedHostsTest {
     new PreparedCards(seed)
         .issue(new PreparedCards.Card(host, "0".repeat(32), List.of()), "ssh-ed25519 AAAA");
     PreparedHosts prepared = new PreparedHosts(new UpSeed(seed, null, "k3s", Optional.empty()));
-    SuggestedCommand next = new SuggestedCommand("");
 
     assertThat(prepared.firstMembers()).containsExactly(Destination.of("root@192.168.9.14"));
-    assertThat(prepared.toAdd(ExampleCluster.spec(3), agent -> false, next))
+    assertThat(Spelled.text(prepared.toAdd(ExampleCluster.spec(3), agent -> false).get(0)))
         .contains("up root@192.168.9.14", "up --agent root@192.168.9.14");
-    assertThat(prepared.toAdd(ExampleCluster.spec(3), agent -> true, next)).isEmpty();
+    assertThat(prepared.toAdd(ExampleCluster.spec(3), agent -> true)).isEmpty();
   }
 
   @Test
@@ -46,7 +45,7 @@ class PreparedHostsTest {
         .satisfies(
             problem -> {
               assertThat(problem.cause()).contains("runs Debian GNU/Linux 12 (bookworm)");
-              assertThat(problem.remedy()).contains("card NAME=192.168.7.11");
+              assertThat(Spelled.text(problem.remedy())).contains("card NAME=192.168.7.11");
             });
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.Spelled;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SshExceptionTest {
   private static String remedy(String to, String said) {
     Commands.Outcome ended = new Commands.Outcome("ssh", 255, "", said);
-    return SshException.of(Destination.of(to), ended).problem().remedy();
+    return Spelled.text(SshException.of(Destination.of(to), ended).problem().remedy());
   }
 
   @Test
@@ -36,7 +37,9 @@ class SshExceptionTest {
   void suspectsThisMachineFirstIfTheConnectionHadWorked() {
     Commands.Outcome ended = new Commands.Outcome("ssh", 255, "", "");
 
-    assertThat(SshException.ofLostConnection(Destination.of("pi1"), ended).problem().remedy())
+    assertThat(
+            Spelled.text(
+                SshException.ofLostConnection(Destination.of("pi1"), ended).problem().remedy()))
         .startsWith("check the network of this machine");
     assertThat(remedy("pi1", "")).startsWith("check that it is on");
   }
@@ -82,7 +85,7 @@ class SshExceptionTest {
     Problem problem = SshException.of(Destination.of("pi1"), ended).problem();
 
     assertThat(problem.cause()).endsWith("was rejected (ssh also said: " + said + ")");
-    assertThat(problem.remedy()).contains(remedy).doesNotContain("ssh-copy-id");
+    assertThat(Spelled.text(problem.remedy())).contains(remedy).doesNotContain("ssh-copy-id");
   }
 
   @Test

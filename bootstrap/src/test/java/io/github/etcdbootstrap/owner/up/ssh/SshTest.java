@@ -10,6 +10,7 @@ import io.github.etcdbootstrap.core.host.OutputListener;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.core.text.Spelled;
 import io.github.etcdbootstrap.owner.up.RecordedProgress;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import java.io.IOException;
@@ -273,7 +274,7 @@ class SshTest {
       HostSurvey survey = HostSurvey.of(ssh, all, false, progress);
       assertThat(survey.hosts()).isEmpty();
       assertThat(survey.missing())
-          .extracting(missing -> missing.problem().remedy())
+          .extracting(missing -> Spelled.text(missing.problem().remedy()))
           .containsExactly(
               "if the card is new, remove the old key: ssh-keygen -R changed",
               "log in once and say yes: ssh root@new",

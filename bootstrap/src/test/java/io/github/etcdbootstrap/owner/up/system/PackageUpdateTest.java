@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.etcdbootstrap.core.model.SystemNote;
+import io.github.etcdbootstrap.core.text.Spelled;
 import io.github.etcdbootstrap.owner.up.model.ModelFleets;
 import io.github.etcdbootstrap.owner.up.model.ModelPi;
 import io.github.etcdbootstrap.owner.up.system.SystemRequest.Work;
@@ -41,7 +42,8 @@ class PackageUpdateTest {
             PackageUpdate.of(host.reached(), Optional.of(typed).filter(t -> !t.isEmpty()))
                 .problems())
         .hasSize(problem.isEmpty() ? 0 : 1)
-        .allMatch(found -> (found.cause() + found.remedy()).matches(".*" + problem + ".*"));
+        .allMatch(
+            found -> (found.cause() + Spelled.text(found.remedy())).matches(".*" + problem + ".*"));
   }
 
   private Machine machine() {

@@ -7,7 +7,6 @@ import io.github.etcdbootstrap.core.k3s.LocalVolume;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.owner.up.ReachedHosts;
 import io.github.etcdbootstrap.owner.up.RecordedProgress;
-import io.github.etcdbootstrap.owner.up.host.SuggestedCommand;
 import io.github.etcdbootstrap.owner.up.model.ModelFleet;
 import io.github.etcdbootstrap.owner.up.model.ModelFleets;
 import io.github.etcdbootstrap.owner.up.model.ModelPi;
@@ -105,10 +104,10 @@ class LastCopyTest {
 
   @Test
   void namesVolumesThatNothingCopies() {
-    SuggestedCommand next = new SuggestedCommand("");
-    assertThat(new LastCopy(host.reached()).problem(PHOTOS, next)).isEmpty();
+
+    assertThat(new LastCopy(host.reached()).problem(PHOTOS)).isEmpty();
     host.delete("/etc/periodic/hourly/k3s-volumes");
-    assertThat(new LastCopy(host.reached()).problem(PHOTOS, next).orElseThrow().toString())
+    assertThat(new LastCopy(host.reached()).problem(PHOTOS).orElseThrow().toString())
         .contains("home/photos", "etcd-bootstrap up --volume-copies on");
   }
 }

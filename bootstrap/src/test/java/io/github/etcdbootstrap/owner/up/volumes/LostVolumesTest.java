@@ -9,6 +9,7 @@ import io.github.etcdbootstrap.core.k3s.LocalVolume;
 import io.github.etcdbootstrap.core.k3s.VolumeReport;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
+import io.github.etcdbootstrap.core.text.Spelled;
 import io.github.etcdbootstrap.member.plan.ExampleCluster;
 import io.github.etcdbootstrap.member.plan.FakeClock;
 import io.github.etcdbootstrap.owner.up.ReachedHosts;
@@ -269,7 +270,8 @@ class LostVolumesTest extends VolumesFixture {
         .isInstanceOfSatisfying(
             HostFailure.class,
             failure ->
-                assertThat(failure.problem().remedy()).endsWith("'mkdir -p -m 777 /srv/byhand'"));
+                assertThat(Spelled.text(failure.problem().remedy()))
+                    .endsWith("ssh root@192.168.7.13 mkdir -p -m 777 /srv/byhand"));
     assertThat(said()).contains("its disk was never noted");
 
     host.connect().run(HostScript.VOLUME_FOLDERS.call("create", BY_HAND.folder()));

@@ -1,6 +1,4 @@
-package io.github.etcdbootstrap.core.port;
-
-import io.github.etcdbootstrap.core.model.ClusterSpec;
+package io.github.etcdbootstrap.core.text;
 
 /** The place at which a message is read, which decides what can be typed there. */
 public enum Reader {
@@ -13,12 +11,12 @@ public enum Reader {
   /** A Pi from `bake`. Its owner may have no ssh, and it prefers its own seed to a stick. */
   BAKED_CARD;
 
-  public static Reader onPi(Host host, Seed seed) {
-    if (seed.read(Seed.REVISION).isPresent()) {
-      return MANAGED_PI;
-    }
-    boolean hasOwnSeed =
-        host.look(Layout.PRIVATE_SEED.child(ClusterSpec.FILE)).is(FileState.Kind.FILE);
-    return hasOwnSeed ? BAKED_CARD : STICK;
+  public boolean isOnPi() {
+    return this != LAPTOP;
+  }
+
+  /** Returns false if the owner runs the program on each Pi, and may have no ssh. */
+  public boolean usesUp() {
+    return this == LAPTOP || this == MANAGED_PI;
   }
 }
