@@ -217,8 +217,17 @@ public final class ApplyCommand extends MemberCommand implements Callable<Intege
       return exit;
     }
 
+    /** A healthy member has not asked its peers, but knows whether all of them are connected. */
+    private List<Member> missingPeers() {
+      boolean isReadHere = !unattended && !console.isForUp();
+      if (isReadHere && !session.world().cluster().ownMetrics().reachesAll()) {
+        return config.others();
+      }
+      return session.facts().silentPeers();
+    }
+
     private int nothingToChange(List<Remedy> warnings) {
-      console.unreachable(session.faults(session.facts().silentPeers()));
+      console.unreachable(session.faults(missingPeers()));
       if (console.verbose) {
         warnings.forEach(this::warnOnce);
       }
