@@ -254,33 +254,40 @@ record EtcdFindings(
     String check = "check power, cable and whether the address has changed";
     boolean needsRestore = !members.quorum().isReachedBy(members.quorum().size() - off);
     if (needsRestore && !reader.isOnPi()) {
-      return Remedy.of(
-          "%s; then: %s\nonly if too many cards are dead for a quorum, put in %s; then: %s",
-          check, repair, cards, Remedies.needingUp("cluster restore"));
+      return Remedy.of("%s; then: %s\n", check, repair)
+          .then(
+              Remedy.when(
+                  "only if too many cards are dead for a quorum, ",
+                  "put in %s; then: %s",
+                  cards,
+                  Remedies.needingUp("cluster restore")));
     }
     return Remedy.of("%s, or put in %s; then: %s", check, cards, repair);
   }
 
   /** Returns the advice for silent members whose Pis have only shown that they are on. */
   private static Remedy waitThenRepair(List<KnownPi> switchedOn, Remedy repair) {
+    Remedy orFirewall =
+        Remedy.when(
+            "unless a firewall blocks TCP port 2379 or 2380, ", "this repairs etcd: %s", repair);
+    // An etcd that is slow or starting accepts connections.
+    if (switchedOn.stream().allMatch(EtcdFindings::refuses)) {
+      return orFirewall;
+    }
     String subject = switchedOn.size() == 1 ? "its Pi is" : "their Pis are";
-    return switchedOn
-        .get(0)
-        .waitThenVerify()
-        .after(subject + " on, and may be slow or starting: ")
-        .then(
-            Remedy.of(
-                "\nunless a firewall blocks TCP port 2379 or 2380, this repairs etcd: %s", repair));
+    return Remedy.of(
+        "%s on, and may be slow or starting: %s\n%s",
+        subject, switchedOn.get(0).waitThenVerify(), orFirewall);
   }
 
   /** Returns true if the Pi of a silent member has shown on the network that it is on. */
   private static boolean answers(KnownPi pi) {
-    return pi.status()
-        .filter(
-            status ->
-                status.contact() == MemberStatus.Contact.HOST_ONLY
-                    || PeerFault.isRefusal(errors(status)))
-        .isPresent();
+    return refuses(pi)
+        || pi.status().filter(own -> own.contact() == MemberStatus.Contact.HOST_ONLY).isPresent();
+  }
+
+  private static boolean refuses(KnownPi pi) {
+    return pi.status().filter(own -> PeerFault.isRefusal(errors(own))).isPresent();
   }
 
   /** A repair leaves a process alone that runs with the right settings. */
