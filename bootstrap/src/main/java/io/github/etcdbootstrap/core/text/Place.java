@@ -11,6 +11,9 @@ import java.util.Optional;
 public record Place(Optional<String> member, Optional<String> ssh) {
   public static final Place HERE = new Place(Optional.empty(), Optional.empty());
 
+  /** Each Pi, or those that the words beside the command name. */
+  public static final Place EACH = of("*");
+
   public static Place of(String member) {
     return new Place(Optional.of(member), Optional.empty());
   }

@@ -237,10 +237,10 @@ public final class FoundersMeeting {
               "the seed is not shared, so no member starts before all are there: run %s on all of them within the same %s minutes",
               Remedy.PROGRAM, LONGEST.toMinutes()));
       remedies.add(
-          Remedy.of(
-              "or, only if none of them has ever run: use one seed for all hosts"
-                  + mountedReadOnly()
-                  + "; then they can start one after another"));
+          Remedy.when(
+              "or, only if none of them has ever run: ",
+              "use one seed for all hosts%s; then they can start one after another",
+              mountedReadOnly()));
     }
     return Refusal.mayPass(
         "the first start needs all members at the same time, but within %s not all were there: %s"

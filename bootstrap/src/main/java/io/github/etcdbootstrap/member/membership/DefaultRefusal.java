@@ -66,12 +66,14 @@ record DefaultRefusal(Facts facts, NodeConfig config) implements Evidence {
     Data.Kind kind = data().kind();
     if (kind == Data.Kind.COPY) {
       return Refusal.mayPass(
-          "the data here was copied from another disk (%s), and no quorum is reachable to replace it"
-              .formatted(data().otherDisk().orElse("")),
-          describeMarksAndPeers(),
-          NOT_MOUNTED,
-          Remedy.of("start the other members, then run again: this one gets its data from them"),
-          ALL_COPIED);
+              "the data here was copied from another disk (%s), and no quorum is reachable to replace it"
+                  .formatted(data().otherDisk().orElse("")),
+              describeMarksAndPeers(),
+              NOT_MOUNTED,
+              Remedy.of(
+                  "start the other members, then run again: this one gets its data from them"),
+              ALL_COPIED)
+          .with(running().isEmpty() ? List.of() : DisasterRecovery.ofSurvivor(facts, config));
     } else if (kind == Data.Kind.UNKNOWN) {
       return Refusal.mayPass(
           "the data of the etcd that runs here is damaged: it does not say which member it belongs"

@@ -30,7 +30,7 @@ record FoundingRules(Facts facts, NodeConfig config) implements Evidence {
   static final String MOUNT_SHARE = "mount -t nfs -o nolock,soft SERVER:/etcd-seed /media/seed";
 
   static final String INTO_EVERY_COPY =
-      "or save the lines below, up to `# end`, as birth.yml in every copy of the seed:";
+      "or save the lines below, up to `# end`, as birth.yml in every copy of the seed; then run again:";
 
   /** Row 7: a quorum lists the member of this data, and no record here is of another cluster. */
   boolean isOfTheOnlyCluster() {
