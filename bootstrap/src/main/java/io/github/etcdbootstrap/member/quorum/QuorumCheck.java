@@ -141,10 +141,11 @@ public record QuorumCheck(
         remedies(Remedy.of("put %s back into cluster.yml, then run again", names)));
   }
 
+  /** The warning about a member that cluster.yml lacks has the command that removes it. */
   private List<Remedy> remedies(Remedy first) {
     return Stream.of(
             Stream.of(first),
-            dead().stream().map(QuorumCheck::ifGone),
+            dead().stream().filter(this::wasAsked).map(QuorumCheck::ifGone),
             Stream.of(Refusal.SEE_STATUS))
         .flatMap(lines -> lines)
         .toList();
