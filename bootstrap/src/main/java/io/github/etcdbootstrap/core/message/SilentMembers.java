@@ -1,6 +1,7 @@
 package io.github.etcdbootstrap.core.message;
 
 import io.github.etcdbootstrap.core.model.Quorum;
+import io.github.etcdbootstrap.core.port.Remedies;
 import io.github.etcdbootstrap.core.text.Enumeration;
 import io.github.etcdbootstrap.core.text.Remedy;
 import java.util.List;
@@ -11,6 +12,14 @@ import java.util.List;
  * @param names the members that do not answer; at least one
  */
 public record SilentMembers(List<String> names, Quorum quorum) {
+  /** The last way out if no Pi answers. */
+  public static final Remedy IF_ALL_CARDS_ARE_DEAD =
+      Remedy.when(
+          "if all cards are dead, ",
+          "put in new cards (%s); then: %s",
+          Remedy.owners("card NAME"),
+          Remedies.UP);
+
   /** The last sentence of the advice if no Pi answers. */
   public static final String AFTER_NEW_ROUTER =
       ". If a new router has changed their addresses, write those into cluster.yml, and `up` prints the way back; for fixed addresses, see docs/change.md";
@@ -48,13 +57,9 @@ public record SilentMembers(List<String> names, Quorum quorum) {
    * Returns the two ways to bring them back, as commands for the owner's machine.
    *
    * @param up the command that repairs the cluster
-   * @param onNewCards the command that sets up new cards
    * @param restore the command that restores the newest data
    */
-  public Remedy remedies(Remedy up, Remedy onNewCards, Remedy restore, CardAdvice cards) {
-    if (hasMajority()) {
-      return remedies(names, up, onNewCards, cards);
-    }
+  public Remedy remediesWithoutQuorum(Remedy up, Remedy restore, CardAdvice cards) {
     return afterSwitchingOn(up)
         .then(
             Remedy.when(

@@ -204,7 +204,10 @@ final class Verdict {
 
   private Finding cutOff() {
     String first = SilentMembers.checkThisMachine() + ". If so, ";
-    String power = "check their power and their switch" + SilentMembers.AFTER_NEW_ROUTER;
+    Remedy power =
+        Remedy.of(
+            "check their power and their switch%s\n%s",
+            SilentMembers.AFTER_NEW_ROUTER, SilentMembers.IF_ALL_CARDS_ARE_DEAD);
     for (KnownPi pi : pis) {
       if (pi.reading().problem().isPresent()) {
         Problem ssh = pi.reading().problem().get();
@@ -213,7 +216,7 @@ final class Verdict {
             FindingKind.FROM_OUTSIDE,
             Severity.UNKNOWN,
             "no Pi answers from this machine%s. %s".formatted(reason, ssh.cause()),
-            (pi.reading().isOn() ? ssh.remedy() : Remedy.of(power)).after(first));
+            (pi.reading().isOn() ? ssh.remedy() : power).after(first));
       }
     }
     String reason =
@@ -224,7 +227,7 @@ final class Verdict {
         FindingKind.FROM_OUTSIDE,
         Severity.UNKNOWN,
         "no Pi answers from this machine (%s)".formatted(reason),
-        first + power);
+        power.after(first));
   }
 
   private String summary() {

@@ -32,9 +32,7 @@ class SilentMembersTest {
 
   @Test
   void givesBothWaysAsCommands() {
-    assertThat(
-            PRINTER.text(
-                new SilentMembers(List.of("a"), voters(3)).remedies(UP, UP, RESTORE, NONE)))
+    assertThat(PRINTER.text(SilentMembers.remedies(List.of("a"), UP, UP, NONE)))
         .isEqualTo(
             """
             If only power or network failed, or an address has changed, fix that, then run:
@@ -46,7 +44,8 @@ class SilentMembersTest {
             """);
     assertThat(
             PRINTER.text(
-                new SilentMembers(List.of("a", "b"), voters(3)).remedies(UP, UP, RESTORE, NONE)))
+                new SilentMembers(List.of("a", "b"), voters(3))
+                    .remediesWithoutQuorum(UP, RESTORE, NONE)))
         .contains("  etcd-bootstrap card a --seed s\n  etcd-bootstrap card b --seed s\n")
         .endsWith("  etcd-bootstrap cluster restore --seed s");
   }
@@ -54,9 +53,7 @@ class SilentMembersTest {
   @Test
   void namesTheSpareCardsInTheDrawer() {
     CardAdvice cards = new CardAdvice(List.of("spare-1", "spare-2"));
-    assertThat(
-            PRINTER.text(
-                new SilentMembers(List.of("a"), voters(3)).remedies(UP, UP, RESTORE, cards)))
+    assertThat(PRINTER.text(SilentMembers.remedies(List.of("a"), UP, UP, cards)))
         .endsWith(
             """
             If the card is dead, put in spare-1, switch the Pi on, wait a minute, and run:
@@ -64,12 +61,10 @@ class SilentMembersTest {
             """);
     assertThat(
             PRINTER.text(
-                new SilentMembers(List.of("a", "b"), voters(3)).remedies(UP, UP, RESTORE, cards)))
+                new SilentMembers(List.of("a", "b"), voters(3))
+                    .remediesWithoutQuorum(UP, RESTORE, cards)))
         .contains("put in spare-1 and spare-2, switch the Pis on, wait a minute, and restore");
-    assertThat(
-            PRINTER.text(
-                new SilentMembers(List.of("a", "b", "c"), voters(7))
-                    .remedies(UP, UP, RESTORE, cards)))
+    assertThat(PRINTER.text(SilentMembers.remedies(List.of("a", "b", "c"), UP, UP, cards)))
         .contains("put in spare-1 and spare-2, or plug blank cards into this machine and run:")
         .contains(
             "  etcd-bootstrap card c --seed s\nThen put them in, switch the Pis on, and run:");

@@ -6,6 +6,7 @@ import io.github.etcdbootstrap.core.message.SilentMembers;
 import io.github.etcdbootstrap.core.port.Clock;
 import io.github.etcdbootstrap.core.port.Deadline;
 import io.github.etcdbootstrap.core.port.HostFailure;
+import io.github.etcdbootstrap.core.port.MessageText;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.core.text.WaitTime;
@@ -172,10 +173,12 @@ public record HostSurvey(List<ReachedHost> hosts, List<Missing> missing) {
       Missing first = missing.get(0);
       throw new HostFailure(
           "no Pi answers from this machine: " + first.problem().cause(),
-          SilentMembers.checkThisMachine()
-              + ". If so, check their power and their switch, and that this works: ssh "
-              + first.destination().login()
-              + SilentMembers.AFTER_NEW_ROUTER);
+          MessageText.withRemedy(
+              SilentMembers.checkThisMachine()
+                  + ". If so, check their power and their switch, and that this works: ssh "
+                  + first.destination().login()
+                  + SilentMembers.AFTER_NEW_ROUTER,
+              SilentMembers.IF_ALL_CARDS_ARE_DEAD));
     }
   }
 

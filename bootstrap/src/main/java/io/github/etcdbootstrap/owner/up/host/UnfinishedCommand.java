@@ -46,15 +46,21 @@ public record UnfinishedCommand(Optional<Job> job, List<String> options) {
 
   /** Returns the way out for a host that the seed lists, but that has not joined. */
   public static Remedy giveUp(String name) {
-    return Remedy.of(
-        "%s has not joined the cluster. To do without it:\n  %s",
-        name, new Job.RemovalJob(name).asRemedy());
+    return Remedy.when("To do without it:", "\n  %s", new Job.RemovalJob(name).asRemedy())
+        .after(name + " has not joined the cluster. ");
   }
 
   /** Returns the ways to bring silent members back. */
   public Remedy remedies(SilentMembers silent, CardAdvice cards) {
-    Remedy onNewCards = job.isPresent() ? Remedies.UP : again();
-    return silent.remedies(again(), onNewCards, first(Job.RestoreJob.NEWEST, ""), cards);
+    if (silent.hasMajority()) {
+      return remedies(silent.names(), cards);
+    }
+    return silent.remediesWithoutQuorum(again(), first(Job.RestoreJob.NEWEST, ""), cards);
+  }
+
+  /** Does the same for members that the others can do without. */
+  public Remedy remedies(List<String> names, CardAdvice cards) {
+    return SilentMembers.remedies(names, again(), job.isPresent() ? Remedies.UP : again(), cards);
   }
 
   /** Returns a restore with the options of this run. Those that it lacks get a second command. */

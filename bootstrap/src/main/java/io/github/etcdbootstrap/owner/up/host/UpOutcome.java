@@ -22,8 +22,12 @@ import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -142,18 +146,14 @@ public record UpOutcome(
         missing.stream()
             .map(HostSurvey.Missing::destination)
             .filter(host -> members.stream().noneMatch(host::leadsTo));
-    return silent()
-        .filter(SilentMembers::hasMajority)
-        .map(
-            off ->
-                Remedy.of(
-                    "%s\n%s",
-                    haveAllJoined ? off.state() : off.silence() + ".", next.remedies(off, cards)))
-        .orElseGet(
-            () ->
-                Remedy.of(
-                    "Some hosts need attention, see above. Once that is fixed:\n  %s",
-                    next.again(unknown)));
+    Optional<SilentMembers> off = silent();
+    if (off.isPresent() && !haveAllJoined) {
+      return next.remedies(off.get().names(), cards).after(off.get().silence() + ".\n");
+    } else if (off.isPresent() && off.get().hasMajority()) {
+      return next.remedies(off.get(), cards).after(off.get().state() + "\n");
+    }
+    return next.again(unknown)
+        .after("Some hosts need attention, see above. Once that is fixed:\n  ");
   }
 
   /** The commands name the hosts, since this machine does not reach their old addresses. */
@@ -225,22 +225,42 @@ public record UpOutcome(
     return sent.succeeded() ? ExitCode.OK : ExitCode.FAILED;
   }
 
-  /** Returns each host's problem. The long advice below it is the same for all, and added once. */
+  /**
+   * Returns each host's problem. What several hosts say alike is there once, as is the long advice.
+   */
   private List<String> explained(RemedyPrinter printer) {
-    List<String> lines = new ArrayList<>();
-    boolean hasAdvice = false;
+    Map<String, List<ReachedHost>> problems = new LinkedHashMap<>();
+    String advice = "";
     for (HostResult end : results) {
       boolean hasFailed = !end.succeeded() && end.exit() != ExitCode.CHANGES_PENDING;
       if (hasFailed && !end.problem().isEmpty()) {
-        lines.add(end.host().label() + ": " + forOwner(end.host(), end.saidProblem(), printer));
-        String advice = forOwner(end.host(), end.said(Message.Kind.ADVICE), printer);
-        if (!hasAdvice && !advice.isEmpty()) {
-          lines.add(advice.lines().dropWhile(String::isBlank).collect(Collectors.joining("\n")));
-          hasAdvice = true;
+        String problem = forOwner(end.host(), end.saidProblem(), printer);
+        problems.computeIfAbsent(problem, any -> new ArrayList<>()).add(end.host());
+        if (advice.isEmpty()) {
+          advice = forOwner(end.host(), end.said(Message.Kind.ADVICE), printer);
         }
       }
     }
-    return lines;
+    List<String> texts = new ArrayList<>();
+    Set<String> remedies = new HashSet<>();
+    problems.forEach(
+        (problem, hosts) ->
+            texts.add(ReachedHost.names(hosts) + ": " + withNewRemedies(problem, remedies)));
+    if (!advice.isEmpty()) {
+      texts.add(advice.lines().dropWhile(String::isBlank).collect(Collectors.joining("\n")));
+    }
+    return texts;
+  }
+
+  /** Leaves out the remedies that are among those of other hosts, and adds the rest to them. */
+  private static String withNewRemedies(String problem, Set<String> printed) {
+    List<String> lines = new ArrayList<>();
+    for (String line : problem.lines().toList()) {
+      if (!line.startsWith(MessageText.TO_DO) || printed.add(line)) {
+        lines.add(line);
+      }
+    }
+    return String.join("\n", lines);
   }
 
   /**

@@ -108,14 +108,13 @@ public record LostClusterAdvice(UpSeed seed, Instant now) {
                 Shell.quote(seed.folder().nameOf("birth-%s.yml".formatted(birth.token()))));
     return Optional.of(
         Refusal.stands(
-                "nothing is left of %s: all cards are new, and there is no snapshot in %s"
-                    .formatted(cluster(), seed.snapshots().folder().place()),
-                Remedy.of("start an empty cluster: %s && %s", Remedy.shell(aside), Remedies.UP))
-            .with(
-                List.of(
-                    Remedy.when(
-                        "If you have a snapshot somewhere else, such as on a NAS: ",
-                        RestoreJob.of("FILE").asRemedy()))));
+            "nothing is left of %s: all cards are new, and there is no snapshot in %s"
+                .formatted(cluster(), seed.snapshots().folder().place()),
+            Remedy.when(
+                "if you have a snapshot somewhere else, such as on a NAS: ",
+                RestoreJob.of("FILE").asRemedy()),
+            Remedy.of(
+                "otherwise start an empty cluster: %s && %s", Remedy.shell(aside), Remedies.UP)));
   }
 
   private boolean isAllLost(HostSurvey survey) {

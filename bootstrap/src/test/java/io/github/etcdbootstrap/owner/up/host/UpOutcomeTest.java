@@ -117,7 +117,19 @@ class UpOutcomeTest {
             new UpOutcome(List.of(), List.of(), List.of(one, two), "seed")
                 .problems(RemedyPrinter.PLAIN))
         .containsExactly(
-            "one: refused: no\n  do: y", "  To start over: x", "two: java: out of memory");
+            "one: refused: no\n  do: y", "two: java: out of memory", "  To start over: x");
+  }
+
+  @Test
+  void printsOnceWhatSeveralHostsSayAlike() {
+    List<HostResult> results =
+        List.of(
+            ended("one", ExitCode.REFUSED, "refused: a\n  do: x\n"),
+            ended("two", ExitCode.REFUSED, "refused: a\n  do: x\n"),
+            ended("three", ExitCode.REFUSED, "refused: b\n  do: x\n  do: y\n"));
+
+    assertThat(new UpOutcome(List.of(), List.of(), results, "seed").problems(RemedyPrinter.PLAIN))
+        .containsExactly("one, two: refused: a\n  do: x", "three: refused: b\n  do: y");
   }
 
   /** The command also names hosts that are not in the inventory yet. */

@@ -142,8 +142,8 @@ class RestoreTest extends RestoreDecisionFixture {
             "refused: "
                 + Phrases.NOTHING_IS_LEFT_OF
                 + " k3s-edge: all cards are new, and there is no ")
-        .contains("  do: start an empty cluster: mv " + folder + "/birth.yml ")
-        .contains(" && etcd-bootstrap up\n");
+        .contains("  do: otherwise start an empty cluster: mv " + folder + "/birth.yml ")
+        .contains(" && etcd-bootstrap up");
     assertThat(pending()).isEmpty();
     LostClusterAdvice out = new LostClusterAdvice(upSeed(), NOW);
     assertThat(out.forNewCards(survey(3))).isEqualTo(out.withoutSnapshot(survey(3))).isPresent();
