@@ -77,7 +77,7 @@ final class SimCluster extends FakeCluster {
     } else if (peer.etcd == null) {
       return peer.meeting != null && peer != pi
           ? new PeerPage(member, Answer.UNREADABLE, Optional.empty(), "answers 404")
-          : silent(member);
+          : new PeerPage(member, Answer.SILENT, Optional.empty(), silenceOf(peer));
     }
     Members list = peer.etcd.members();
     return new PeerPage(
@@ -85,6 +85,12 @@ final class SimCluster extends FakeCluster {
         list.isFormed() ? Answer.FORMED : Answer.EMPTY,
         Optional.of(list.shown(peer.etcd.log.cluster)),
         "answers");
+  }
+
+  private String silenceOf(Pi peer) {
+    boolean refuses =
+        world.refusesConnections && peer != null && peer.etcd == null && world.reaches(pi, peer);
+    return refuses ? "Connection refused" : "no answer in time";
   }
 
   private Pi pi(Member member) {
@@ -269,7 +275,7 @@ final class SimCluster extends FakeCluster {
 
   private MemberStatus down(ListedMember m, long cluster) {
     boolean lie = isTakenForWell();
-    List<String> errors = lie ? List.of() : List.of("connection refused");
+    List<String> errors = lie ? List.of() : List.of(silenceOf(world.at(m.peerUrls().get(0))));
     Contact contact = lie ? Contact.FOLLOWER : Contact.NO_ANSWER;
     return new MemberStatus(
         m, new EtcdId(cluster), "", lie ? "3.5.2" : "", 0, 0, contact, 0, 0, 0, lie, errors);

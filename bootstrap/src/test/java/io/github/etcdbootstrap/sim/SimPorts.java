@@ -1,6 +1,8 @@
 package io.github.etcdbootstrap.sim;
 
+import io.github.etcdbootstrap.core.model.NodeConfig;
 import io.github.etcdbootstrap.core.port.Certificates;
+import io.github.etcdbootstrap.core.port.Report;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.port.Step;
 import io.github.etcdbootstrap.core.port.World;
@@ -13,7 +15,9 @@ import io.github.etcdbootstrap.member.plan.FakeReport;
 import io.github.etcdbootstrap.member.plan.FakeWorld;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** The simulated world as one run of the program sees it. */
@@ -45,6 +49,10 @@ final class SimPorts extends FakeClock {
   }
 
   World world(Seed seed) {
+    return world(seed, new Teller());
+  }
+
+  World world(Seed seed, Report report) {
     SimCluster cluster = new SimCluster(world, pi, run);
     return new World(
         new SimHost(pi, run),
@@ -52,8 +60,8 @@ final class SimPorts extends FakeClock {
         cluster.display(),
         seed,
         (FakeReleases) FakeWorld::unpack,
-        (config, depth) -> new Certificates.Verdict(List.of(), List.of()),
-        new Teller(),
+        new ValidCertificates(),
+        report,
         this);
   }
 
@@ -79,6 +87,18 @@ final class SimPorts extends FakeClock {
         world.tell(() -> pi + ": " + change.describe());
       }
       run.change(change);
+    }
+  }
+
+  private static final class ValidCertificates implements Certificates {
+    @Override
+    public Verdict check(NodeConfig config, Depth depth) {
+      return new Verdict(List.of(), List.of());
+    }
+
+    @Override
+    public Optional<End> firstToEnd(Collection<String> files) {
+      return Optional.of(new End("client.pem", START.plus(Duration.ofDays(3650))));
     }
   }
 }

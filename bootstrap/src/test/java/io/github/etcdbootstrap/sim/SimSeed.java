@@ -62,7 +62,7 @@ final class SimSeed extends FakeSeed {
     if (name.equals(ClusterSpec.FILE)) {
       return Optional.of(INVENTORY);
     }
-    return file.isEmpty() && name.endsWith(".pem")
+    return file.isEmpty() && name.endsWith(".pem") && !name.startsWith(NEXT + "/")
         ? Optional.of(PEMS.computeIfAbsent(name, Content::of))
         : file;
   }

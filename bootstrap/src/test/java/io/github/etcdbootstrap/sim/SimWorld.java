@@ -42,6 +42,12 @@ final class SimWorld {
   /** The current number of members in the inventory. */
   int members;
 
+  /**
+   * True if a host without etcd refuses connections, as a real one does. The random histories only
+   * have silence, which tells a run less.
+   */
+  boolean refusesConnections;
+
   /** The percentage of messages that are lost. */
   int loss;
 

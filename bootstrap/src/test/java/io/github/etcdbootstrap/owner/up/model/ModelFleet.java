@@ -8,6 +8,7 @@ import io.github.etcdbootstrap.core.port.Clock;
 import io.github.etcdbootstrap.core.port.Folder;
 import io.github.etcdbootstrap.core.program.Program;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
+import io.github.etcdbootstrap.core.text.RemedyPrinter;
 import io.github.etcdbootstrap.core.text.Unchecked;
 import io.github.etcdbootstrap.owner.seed.SeedMaker;
 import io.github.etcdbootstrap.owner.up.ssh.CallLog;
@@ -74,6 +75,9 @@ public final class ModelFleet implements Clock {
 
   /** The build of this program that the owner runs. */
   public BootFiles program = PROGRAM;
+
+  /** Spells the remedies of all runs. */
+  public RemedyPrinter printer = RemedyPrinter.PLAIN;
 
   /** Gets the calls of all runs. */
   public CallLog log = CallLog.NONE;

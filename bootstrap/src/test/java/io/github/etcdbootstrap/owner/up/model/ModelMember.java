@@ -49,6 +49,11 @@ public record ModelMember(ModelPi pi) {
     return cluster().filter(ModelEtcd::hasQuorum).orElseGet(this::quorum);
   }
 
+  /** Returns whether its data has a key, also if its etcd does not run. */
+  public boolean hasKey(String key) {
+    return pi.data.filter(own -> own.keys.containsKey(key)).isPresent();
+  }
+
   public String version() {
     return pi.etcd.map(Running::version).orElse("");
   }
@@ -136,7 +141,7 @@ public record ModelMember(ModelPi pi) {
                 BYTES_IN_USE);
   }
 
-  String vitals() {
+  public String vitals() {
     return pi.etcd.isEmpty()
         ? ""
         : metrics() + "etcd_server_is_learner 0\netcd_server_has_leader " + (isHealthy() ? 1 : 0);

@@ -172,6 +172,9 @@ record ModelProgram(ModelPi pi) {
   private String apply(boolean isTogether) {
     List<String> changes = changes();
     if (!changes.isEmpty()) {
+      ScriptExit.unless(
+          !pi.disk().isReadOnly(),
+          "Read-only file system\n  do: mount it writable; a card that turned read-only by itself is failing: see dmesg");
       pi.disk().requireWritable();
     }
     install();

@@ -1,6 +1,7 @@
 package io.github.etcdbootstrap.owner.up.model;
 
 import io.github.etcdbootstrap.core.text.Remedy;
+import io.github.etcdbootstrap.core.text.RemedyPrinter;
 import io.github.etcdbootstrap.owner.up.RecordedProgress;
 import io.github.etcdbootstrap.owner.up.ssh.Destination;
 import java.util.HashMap;
@@ -11,15 +12,22 @@ import java.util.function.Supplier;
 /** The screen of a whole command, with the lines that a log would get. */
 final class ModelScreen extends RecordedProgress {
   private final Map<String, Boolean> confirmed = new HashMap<>();
+  private final RemedyPrinter printer;
 
   /**
    * @param given the answers; the last one is given to all further questions, but Enter to one that
    *     rejects it. None stands for no terminal
    */
-  ModelScreen(List<String> given) {
+  ModelScreen(List<String> given, RemedyPrinter printer) {
+    this.printer = printer;
     terminal = !given.isEmpty();
     answers.addAll(given);
     typed = terminal ? answers.getLast() : "";
+  }
+
+  @Override
+  public RemedyPrinter printer() {
+    return printer;
   }
 
   @Override

@@ -37,7 +37,7 @@ final class ModelWorkstation implements Workstation, RemoteHosts, ModelFleet.Obs
 
   ModelWorkstation(ModelFleet fleet, List<String> answers) {
     this.fleet = fleet;
-    this.view = new ModelScreen(answers);
+    this.view = new ModelScreen(answers, fleet.printer);
   }
 
   ModelRun run(String line) {
