@@ -11,8 +11,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.api.Test;
 
 /**
  * Checks that the output shown in the documentation is what the program prints. Such output is an
@@ -22,12 +21,12 @@ class ReadmeTest {
   private static final Path PRINTED = Path.of("src/test/resources/cli");
   private static final Pattern BLOCK = Pattern.compile("(?m)(^ {4}.*\n)+");
 
-  @ParameterizedTest
-  @ValueSource(strings = "docs/each-pi.md")
-  void showsTheRealOutput(String page) throws IOException {
+  @Test
+  void showsTheRealOutputOfARunFromTheStick() throws IOException {
+    String page = Files.readString(Path.of("..", "docs", "install.md"));
     List<String> printed = printed();
 
-    assertThat(examples(Files.readString(Path.of("..", page))))
+    assertThat(examples(page.substring(page.indexOf("## With a stick"))))
         .isNotEmpty()
         .allSatisfy(
             shown -> assertThat(printed).as(shown).anyMatch(withGaps(shown).asMatchPredicate()));

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Follows docs/each-pi.md on three hosts, and gives one of them Wi-Fi beside its cable. */
+/** Follows docs/install.md on three hosts, and gives one of them Wi-Fi beside its cable. */
 @Tag("variants")
 @Covers({
   "core/program/",

@@ -24,13 +24,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Types the commands of docs/each-pi.md. The stick is a folder, Java is on the hosts already, and
+ * Types the commands of docs/install.md. The stick is a folder, Java is on the hosts already, and
  * etcd comes from a server in their network.
  */
 @Tag("clusters")
-@Covers({"conf/etcd-checksums.csv", "core/release/", "docs/each-pi.md"})
+@Covers({"conf/etcd-checksums.csv", "core/release/", "docs/install.md"})
 class EachPiPageHostsTest {
-  private static final String PAGE = "docs/each-pi.md";
+  private static final String PAGE = "docs/install.md";
   private static final String VERSION = " --etcd \\S+";
   private static final String STICK = "/media/stick";
   private static final List<Integer> ALL = List.of(1, 2, 3);
@@ -102,7 +102,8 @@ class EachPiPageHostsTest {
   }
 
   private void makeStick(UnaryOperator<String> withVersion) throws IOException {
-    for (List<String> block : ManualPage.blocks(PAGE, "## The seed", "## On each Pi")) {
+    for (List<String> block :
+        ManualPage.blocks(PAGE, "### On your own machine", "### On each Pi")) {
       for (String line : block) {
         owner.type(withVersion.apply(line).replace("/media/usb", "" + stick)).expect(0);
       }
@@ -118,7 +119,7 @@ class EachPiPageHostsTest {
   }
 
   private static List<List<String>> onEachPi() throws IOException {
-    return ManualPage.blocks(PAGE, "## On each Pi", "## What a run writes");
+    return ManualPage.blocks(PAGE, "### On each Pi", "To add K3s");
   }
 
   private void assertRefused(Result run, String sumOfFile) {

@@ -24,7 +24,7 @@ import java.util.Map;
 
 /** The remedies that several rules give, most of them with other steps for each {@link Reader}. */
 public final class Remedies {
-  /** The place of the seed in docs/each-pi.md. */
+  /** The place of the seed in docs/install.md. */
   public static final String USUAL_SEED = "/media/usb/seed";
 
   private static final String ELSEWHERE = "on your own machine: ";
@@ -174,10 +174,10 @@ public final class Remedies {
   public static Remedy recoverSeed(String place, IpAddress member) {
     String fetch = "up root@" + member;
     String aside = "mv %s %s".formatted(Shell.quote(place), Shell.quote(place + "-unused"));
-    Remedy fromCards = of("copy it from the Pis: see \"The stick is lost\" in docs/stick.md");
+    Remedy fromCards = of("copy it from the Pis: see \"The stick is lost\" in docs/each-pi.md");
     Remedy onLaptop =
         of(
-            "and `up` has never run, see \"The stick is lost\" in docs/stick.md; otherwise fetch it from the Pis: %s && %s",
+            "and `up` has never run, see \"The stick is lost\" in docs/each-pi.md; otherwise fetch it from the Pis: %s && %s",
             aside, owners(fetch));
     Remedy onPi = elsewhere(fetch).after("fetch it into an empty folder ");
     return when("if that seed is lost, ", byReader(onLaptop, onPi, fromCards, fromCards));

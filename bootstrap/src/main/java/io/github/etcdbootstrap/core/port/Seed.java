@@ -138,7 +138,7 @@ public interface Seed extends SmallFiles {
    */
   Remedy FETCH_CERTIFICATES =
       Remedy.of(
-          "copy the certificates from your cluster's seed. If `up` has set up the Pis, it can fetch them; run it on your own machine: %s. Otherwise see \"The stick is lost\" in docs/stick.md, or docs/each-pi.md for a new cluster",
+          "copy the certificates from your cluster's seed. If `up` has set up the Pis, it can fetch them; run it on your own machine: %s. Otherwise see \"The stick is lost\" in docs/each-pi.md, or docs/install.md for a new cluster",
           Remedies.UP);
 
   /**

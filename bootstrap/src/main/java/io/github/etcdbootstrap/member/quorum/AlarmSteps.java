@@ -15,7 +15,7 @@ import java.util.function.UnaryOperator;
 
 /**
  * The steps that clear etcd's alarms, for a run, `verify` and `status` alike. They are safe for the
- * versions that the members run. docs/etcd.md has the same steps.
+ * versions that the members run. docs/repair.md has the same steps.
  *
  * @param newest returns the newest known release of the same minor version
  */

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The command in docs/stick.md that starts a cluster over. A host may be off while this happens
+ * The command in docs/each-pi.md that starts a cluster over. A host may be off while this happens
  * several times.
  */
 class StartingOverTest {
@@ -51,7 +51,7 @@ class StartingOverTest {
 
   private void startOver() throws IOException, InterruptedException {
     String line =
-        Files.readAllLines(Path.of("..", "docs", "stick.md")).stream()
+        Files.readAllLines(Path.of("..", "docs", "each-pi.md")).stream()
             .map(String::strip)
             .filter(l -> l.startsWith("mv ") && l.contains(Birth.FILE))
             .findFirst()

@@ -55,7 +55,7 @@ public final class UpsMachine {
   public Result batteryRunsLow() {
     Matcher line =
         Pattern.compile("SHUTDOWNCMD \"(su [^;\"]*');")
-            .matcher(Laptop.text(Path.of("../docs/updates.md")));
+            .matcher(Laptop.text(Path.of("../docs/restarts.md")));
     assertThat(line.find()).as("the manual has a line for upsmon.conf").isTrue();
     return asRoot(line.group(1));
   }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class FoundingRulesTest {
   @Test
   void theReadmeAndTheMessageMountAShareInTheSameWay() throws IOException {
-    assertThat(Files.readAllLines(Path.of("..", "docs", "stick.md")))
+    assertThat(Files.readAllLines(Path.of("..", "docs", "each-pi.md")))
         .contains("    " + FoundingRules.MOUNT_SHARE);
   }
 }

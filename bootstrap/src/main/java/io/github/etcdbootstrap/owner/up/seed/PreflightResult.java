@@ -101,7 +101,7 @@ public record PreflightResult(
       return host.problem(
           "was set up from a stick or a baked card, so `up` cannot fetch the seed of its cluster (%s)"
               .formatted(token),
-          "name the folder of that seed: --seed FOLDER. If it is lost, see \"The stick is lost\" in docs/stick.md");
+          "name the folder of that seed: --seed FOLDER. If it is lost, see \"The stick is lost\" in docs/each-pi.md");
     }
     return host.problem(
         "belongs to another cluster (%s) than the seed in %s".formatted(token, seed.place()),
