@@ -18,11 +18,11 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** The findings about etcd's version and the size of its databases. */
-record DatabaseNotes(Session session, List<KnownPi> pis) {
+record DatabaseNotes(Session session, List<KnownPi> pis, boolean hasQuorum) {
   List<Finding> all() {
     List<MemberStatus> members = pis.stream().flatMap(pi -> pi.status().stream()).toList();
-    if (!Alarm.of(members).isEmpty()) {
-      // Its finding has the only steps that are possible now.
+    if (!hasQuorum || !Alarm.of(members).isEmpty()) {
+      // The finding about the quorum or the alarm has the only steps that are possible now.
       return List.of();
     }
     List<Finding> notes = new ArrayList<>();

@@ -93,7 +93,7 @@ final class Verdict {
                 new PiFindings(pis, files, now, reader).all(),
                 backups.findings(),
                 others.findings(),
-                new DatabaseNotes(session, pis).all())
+                new DatabaseNotes(session, pis, answers.members().hasMajority()).all())
             .flatMap(List::stream)
             .map(this::withoutSecondUp)
             .toList();

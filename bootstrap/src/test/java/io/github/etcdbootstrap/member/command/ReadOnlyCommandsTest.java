@@ -178,6 +178,17 @@ class ReadOnlyCommandsTest extends ReadOnlyCommandFixture {
   }
 
   @Test
+  void statusAdvisesANewerEtcdWhileTheClusterHasAQuorum() {
+    sessions.world.cluster.statuses.add(MembersTableTest.status(1, true));
+    sessions.world.cluster.statuses.add(MembersTableTest.status(2, false));
+
+    assertThat(sessions.run("status").out())
+        .contains(
+            "note: etcd 3.5.2 has bugs that can lose data\n  do: set `version: "
+                + PinnedReleases.load().newestOf(EtcdVersion.DEFAULT));
+  }
+
+  @Test
   void statusPrintsTheTable() {
     sessions.world.cluster.statuses.add(MembersTableTest.status(1, true));
     sessions.world.cluster.statuses.add(MembersTableTest.silent(2));
@@ -189,9 +200,8 @@ class ReadOnlyCommandsTest extends ReadOnlyCommandFixture {
         .contains(
             "x-k3s-m-2 does not answer. The cluster cannot work now",
             "do: switch x-k3s-m-2 on again",
-            "note: etcd 3.5.2 has bugs that can lose data\n  do: set `version: "
-                + PinnedReleases.load().newestOf(EtcdVersion.DEFAULT),
             "snapshot     none yet, the first is taken within an hour\n")
+        .doesNotContain("has bugs that can lose data")
         .endsWith(MembersTable.of(sessions.world.cluster.statuses));
     assertThat(sessions.run("status", "--verbose").out())
         .endsWith(MembersTable.wide(sessions.world.cluster.statuses));
