@@ -149,7 +149,13 @@ public final class Remedies {
   }
 
   public static Remedy repair(List<String> names) {
-    return onLaptopOr(UP, of("run %s on %s", PROGRAM, String.join(", ", names)));
+    return onLaptopOr(UP, runOn(String.join(", ", names)));
+  }
+
+  /** Repairs other Pis. Only a stick brings this program to a new card that was not baked. */
+  public static Remedy runOn(String names) {
+    Remedy run = of("run %s on %s", PROGRAM, names);
+    return byReader(run, run, run.then(" (on a new card, the JAR from the stick)"), run);
   }
 
   /** Brings a changed seed to one Pi before the others. */
@@ -166,7 +172,7 @@ public final class Remedies {
         of(
             "Next, for %s, with new cards or old ones, on the machine that has the seed: %s\n",
             names, UP);
-    Remedy byHand = of("Next, with new cards or old ones: run %s on %s\n", PROGRAM, names);
+    Remedy byHand = of("Next, with new cards or old ones: %s\n", runOn(names));
     return byReader(withUp, withUp, byHand, byHand);
   }
 

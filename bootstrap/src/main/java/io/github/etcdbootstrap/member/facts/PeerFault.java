@@ -4,6 +4,7 @@ import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.port.Cluster.PeerPage;
 import io.github.etcdbootstrap.core.port.Host;
 import io.github.etcdbootstrap.core.port.Layout;
+import io.github.etcdbootstrap.core.port.Remedies;
 import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.TlsFault;
 import java.util.List;
@@ -99,7 +100,7 @@ public record PeerFault(Member peer, Kind kind, String seen) {
   }
 
   private static Remedy remedy(Kind kind, String names, boolean isForUp) {
-    Remedy run = Remedy.of("run %s on %s", Remedy.PROGRAM, names);
+    Remedy run = Remedies.runOn(names);
     return switch (kind) {
       case ABSENT ->
           Remedy.of(

@@ -31,6 +31,8 @@ class RemedyPrinterTest {
 
     assertThat(STICK.text(run)).isEqualTo("run " + JAR + " there");
     assertThat(LAPTOP.text(run)).isEqualTo("run etcd-bootstrap there");
+    assertThat(STICK.text(Remedies.runOn("x")))
+        .endsWith(" on x (on a new card, the JAR from the stick)");
     assertThat(STICK.text(Remedies.remove("x"))).isEqualTo(JAR + " leave x" + SEED);
     assertThat(STICK.text(Remedy.program("status"))).isEqualTo("etcd-bootstrap status");
   }
