@@ -321,7 +321,8 @@ public final class ApplyCommand extends MemberCommand implements Callable<Intege
      */
     private int cannotWrite(Outage outage) {
       console.outage(session, outage);
-      if (outage.mayBeLost()) {
+      // `up` has its own restore.
+      if (outage.mayBeLost() && !console.isForUp()) {
         List<Remedy> recovery = DisasterRecovery.ofSurvivor(session.facts(), config);
         console.tell(Message.Kind.ADVICE, Remedy.join("\n", MessageText.footer(recovery)));
       }

@@ -149,7 +149,7 @@ public record UpOutcome(
     Optional<SilentMembers> off = silent();
     if (off.isPresent() && !haveAllJoined) {
       return next.remedies(off.get().names(), cards).after(off.get().silence() + ".\n");
-    } else if (off.isPresent() && off.get().hasMajority()) {
+    } else if (off.isPresent()) {
       return next.remedies(off.get(), cards).after(off.get().state() + "\n");
     }
     return next.again(unknown)
@@ -180,19 +180,25 @@ public record UpOutcome(
             "\nOn the first way, this machine shows a member as down until it has moved. Go on unless `up` says that a host needs attention.");
   }
 
-  /** Returns the members that were not reached, if that is the only problem. */
+  /** Returns whether too many Pis are off for a quorum. The advice then has the restore. */
+  public boolean areTooManyOff() {
+    return silent().filter(off -> !off.hasMajority()).isPresent();
+  }
+
+  /** Returns the members that were not reached, if that explains all problems. */
   private Optional<SilentMembers> silent() {
     List<String> names =
         members.stream()
             .filter(member -> missing.stream().anyMatch(m -> m.destination().leadsTo(member)))
             .map(member -> member.name().value())
             .toList();
-    return results.stream().allMatch(HostResult::succeeded)
-            && missing.stream().noneMatch(HostSurvey.Missing::isAlive)
-            && !names.isEmpty()
-            && names.size() == missing.size()
-        ? Optional.of(count(names))
-        : Optional.empty();
+    boolean areOff = !names.isEmpty() && missing.stream().noneMatch(HostSurvey.Missing::isAlive);
+    if (!areOff || names.size() != missing.size()) {
+      return Optional.empty();
+    }
+    SilentMembers off = count(names);
+    boolean explainsAll = !off.hasMajority() || results.stream().allMatch(HostResult::succeeded);
+    return explainsAll ? Optional.of(off) : Optional.empty();
   }
 
   public int exit() {

@@ -77,11 +77,10 @@ public record RestoreFinisher(UpSeed seed, ClusterSpec spec, Progress view) {
     Optional<PendingRestore> pending = pending().filter(any -> !ended.isEmpty());
     boolean allSucceeded = succeeded.size() == ended.size();
     if (pending.isEmpty()) {
-      if (succeeded.isEmpty() && !ended.isEmpty()) {
+      UpOutcome outcome = new UpOutcome(missing, spec.members(), ended, seed.place());
+      if (succeeded.isEmpty() && !ended.isEmpty() && !outcome.areTooManyOff()) {
         List<ReachedHost> hosts = ended.stream().map(HostResult::host).distinct().toList();
-        List<UnlistedMember> unlisted =
-            new UpOutcome(missing, spec.members(), ended, seed.place()).unlisted();
-        Quorum quorum = UnlistedMember.quorumWithInventory(unlisted, spec.members());
+        Quorum quorum = UnlistedMember.quorumWithInventory(outcome.unlisted(), spec.members());
         new LostClusterAdvice(seed, now).tell(hosts, quorum, view);
       }
     } else if (!pending.get().hasStarted(seed.history())) {

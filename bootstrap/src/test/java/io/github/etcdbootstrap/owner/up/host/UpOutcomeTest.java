@@ -147,6 +147,26 @@ class UpOutcomeTest {
             "Some hosts need attention, see above. Once that is fixed:\n  etcd-bootstrap up --defrag root@off --seed other");
   }
 
+  /** The survivor has failed only for lack of a quorum. */
+  @Test
+  void endsWithTheRestoreIfTooManyPisAreOff() {
+    List<Member> members = ExampleCluster.spec().members();
+    List<HostSurvey.Missing> off =
+        members.subList(1, 3).stream()
+            .map(member -> Destination.of("root@" + member.address()))
+            .map(to -> new HostSurvey.Missing(to, OFF.problem()))
+            .toList();
+    UpOutcome outcome =
+        new UpOutcome(off, members, List.of(ended("one", ExitCode.FAILED, "")), "seed");
+
+    Remedy advice = outcome.advice(UnfinishedCommand.NONE, new CardAdvice(List.of()));
+
+    assertThat(outcome.areTooManyOff()).isTrue();
+    assertThat(RemedyPrinter.PLAIN.text(advice))
+        .contains("etcd-bootstrap card x-k3s-m-2")
+        .endsWith("etcd-bootstrap cluster restore");
+  }
+
   /** The address was saved by an earlier `up` that failed. */
   @Test
   void aHealthyHostSendsTheFirstMessageOnce(@TempDir Path folder) {
