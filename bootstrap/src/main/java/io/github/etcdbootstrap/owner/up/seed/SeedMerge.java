@@ -162,7 +162,7 @@ record SeedMerge(
   private Content inventory(SeedCopy base, boolean mayHaveNewLines) {
     Map<String, Member> more = new TreeMap<>();
     if (!here.isToBeFetched()) {
-      addLacking(base, here, isOlder(here, base) && !mayHaveNewLines, more);
+      addLacking(base, here, !mayHaveNewLines, more);
     }
     for (SeedCopy copy : usable) {
       // The owner may have deleted members from this revision on purpose.
