@@ -611,9 +611,7 @@
                 <id>seed</id>
                 <configuration>
                   <targetClasses>*.SeedIntake,*.SeedMerge,*.RecordedFiles,*.HostCopies,*.CertificateChoice,*.KeyOrder,*.TokenVote</targetClasses>
-                  <targetTests>*.SeedIntakeTest,*.ReplacedKeysTest,*.SeedFromGitTest,*.SeedFileRulesTest,*.SeedChoicesTest</targetTests>
-                  <!-- A survivor costs a minute here, so each condition is broken in only one way. -->
-                  <mutators>NEGATE_CONDITIONALS</mutators>
+                  <targetTests>*.SeedChoicesTest,*.SeedWritesTest</targetTests>
                 </configuration>
               </execution>
             </executions>

@@ -2,7 +2,12 @@ package io.github.etcdbootstrap.owner.up.seed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.core.model.ClusterSpec;
+import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.pki.CertificateWithKey;
+import io.github.etcdbootstrap.core.port.Folder;
+import io.github.etcdbootstrap.core.seed.OwnersFolder;
+import io.github.etcdbootstrap.owner.up.ReachedHosts;
 import io.github.etcdbootstrap.owner.up.host.SeedRevision;
 import io.github.etcdbootstrap.owner.up.model.ModelFleet;
 import io.github.etcdbootstrap.owner.up.model.ModelFleets;
@@ -128,5 +133,26 @@ class ReplacedKeysTest {
     fleet.onMachine(2).type("up").expect(1);
 
     assertThat(fleet.seed().read("x-k3s-m-3-key.pem")).isEmpty();
+  }
+
+  /** The passwords of volumes are distrusted then. */
+  @ParameterizedTest
+  @ValueSource(strings = {"alert", "cluster.yml"})
+  void anotherAuthorityIsNoticedAfterAChangeHere(String changed) {
+    fleet.copySeedToSecondMachine();
+    fleet.type("cluster lock-out --yes").expect(0);
+    OwnersFolder seed = fleet.onMachine(2).seed();
+    if (changed.equals(ClusterSpec.FILE)) {
+      seed.remove(changed);
+    } else {
+      seed.replace(changed, Content.of("https://example.org/\n"), Folder.Access.ALL);
+    }
+
+    NewerSeed newer = new SeedSync(seed).newer(ReachedHosts.of(members));
+
+    assertThat(newer.hasOtherAuthority()).isTrue();
+    assertThat(newer.merged.files().values())
+        .doesNotContain(
+            seed.read("client-key.pem").orElseThrow(), seed.read("ca.pem").orElseThrow());
   }
 }
