@@ -603,8 +603,8 @@
               <execution>
                 <id>restore</id>
                 <configuration>
-                  <targetClasses>*.OldVoters,*.SurvivorsList,*.RestoreCheck</targetClasses>
-                  <targetTests>*.RestoreWithoutLinesTest,*.RestorePromptTest,*.member.command.Restore*</targetTests>
+                  <targetClasses>*.OldVoters,*.SurvivorsList,*.OtherVoters,*.RestoreCheck</targetClasses>
+                  <targetTests>*.RestoreWithoutLinesTest,*.RestorePromptTest,*.RestoreCheckTest,*.member.command.Restore*</targetTests>
                 </configuration>
               </execution>
               <execution>

@@ -68,6 +68,16 @@ class RestoreUnlistedTest extends RestoreFixture {
     assertRestored();
   }
 
+  @Test
+  void itsPageOverrulesTheCopyOnTheCard() {
+    world.host.files.put(
+        Layout.KEPT_SEED.child(ClusterSpec.FILE),
+        file("cluster: k3s-edge\nmembers: {x-k3s-m-4: 192.168.7.14}\n"));
+
+    assertThat(restore("yes\n").out()).doesNotContain("x-k3s-m-4");
+    assertRestored();
+  }
+
   private void stopEtcdAndKeepTheLines() {
     world.host.stop("etcd");
     world.host.files.put(

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.owner.up.restore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import io.github.etcdbootstrap.core.message.Message;
 import io.github.etcdbootstrap.core.model.ClusterSpec;
@@ -152,7 +153,10 @@ class RestoreWithoutLinesTest {
   }
 
   private void answerWithFirstMembers(int pi, int count, EtcdId cluster) {
-    List<JsonObject> rows = fleet.etcd().orElseThrow().statusRows().subList(0, count);
+    answerWith(pi, fleet.etcd().orElseThrow().statusRows().subList(0, count), cluster);
+  }
+
+  private void answerWith(int pi, List<JsonObject> rows, EtcdId cluster) {
     JsonObject status =
         Json.object("cluster", Json.object("id", cluster.toString()), "members", rows);
     fleet
@@ -217,5 +221,36 @@ class RestoreWithoutLinesTest {
         .type(RESTORE + " --lost x-k3s-m-4")
         .expect(ExitCode.REFUSED)
         .says("is still running there");
+  }
+
+  /** A seed without a birth could not tell that from the list of its cluster. */
+  @Test
+  void aStatusWithoutAClusterHasNoList() {
+    String status = "{\"cluster\": {\"id\": \"%s\"}, \"members\": []}";
+
+    assertThat(SurvivorsList.read(status.formatted(clusterId()))).isPresent();
+    assertThat(SurvivorsList.read(status.formatted(EtcdId.NOBODY))).isEmpty();
+  }
+
+  @Test
+  void withoutAnySourceOnThePisOneOfThreeIsNoQuorum() {
+    switchOffTwo();
+    fleet.pi(1).member().stop();
+    fleet.pi(1).delete(COPY, Layout.KEPT_SEED.child(ClusterSpec.FILE).value());
+
+    fleet.type("cluster restore --plan" + BOTH_LOST).neverSays("nothing is lost").says("is gone");
+  }
+
+  @Test
+  void aVoterThatNeverStartedIsOnlyMentioned() {
+    List<JsonObject> rows = fleet.etcd().orElseThrow().statusRows();
+    rows.get(2).add("clientUrls", new JsonArray());
+    answerWith(1, rows, clusterId());
+    switchOffTwo();
+    fleet.deleteLines(3);
+
+    fleet
+        .type(RESTORE + " --plan --lost x-k3s-m-2")
+        .says("x-k3s-m-3 was added but never started", "This restores");
   }
 }
