@@ -1,19 +1,25 @@
 package io.github.etcdbootstrap.owner.up.gate;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.etcdbootstrap.owner.up.ReachedHosts;
 import io.github.etcdbootstrap.owner.up.RecordedProgress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
 import io.github.etcdbootstrap.owner.up.host.StepFailure;
 import io.github.etcdbootstrap.owner.up.model.ModelFleet;
 import io.github.etcdbootstrap.owner.up.model.ModelFleets;
 import io.github.etcdbootstrap.owner.up.seed.UpSeed;
+import io.github.etcdbootstrap.owner.up.step.HostChange;
 import io.github.etcdbootstrap.owner.up.step.UpContext;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -26,7 +32,7 @@ class K3sPermitTest {
 
   /**
    * @param states a letter for each of three servers and two agents, a capital if its etcd is down.
-   *     `?` fails, `-` is off, and `x` is off and has no line
+   *     `?` fails, `-` is off, `x` is off and has no line, and `u` is up and has no line
    */
   @ParameterizedTest
   @CsvSource({
@@ -44,13 +50,16 @@ class K3sPermitTest {
     "false, false, 1, rrs rr,",
     "false, false, 1, rr? rr,",
     "false, false, 1, rr- rr,",
+    "true, true, 1, rru rr,",
     "true, true, 1, rr- rr, EXPIRING_CERTIFICATES",
     "false, false, 1, rrd rr, EXPIRING_CERTIFICATES",
     "true, false, 1, rrd rr, LOCKOUT",
     "true, false, 1, rrr dr,",
     "true, true, 1, rrr -r,",
+    "true, true, 1, rrr xr,",
     "false, false, 1, rnn nn,",
     "true, true, 1, nnn nn,",
+    "true, true, 1, nrr rr,",
     "false, false, 1, nnd nn,",
     "true, false, 4, rrd rr,",
     "true, true, 4, rr- rr,",
@@ -74,6 +83,8 @@ class K3sPermitTest {
         fleet.deleteLines(pi);
         fleet.pi(pi).cutPower();
         fleet.rest();
+      } else if (state == 'u') {
+        fleet.deleteLines(pi);
       } else if (state != '-') {
         hosts.put(pi, fleet.pi(pi).reached());
       }
@@ -82,6 +93,73 @@ class K3sPermitTest {
 
     assertThat(isPermitted(() -> gate.permit(hosts.get(number)))).isEqualTo(mayRestart);
     assertThat(isPermitted(() -> gate.permitReboot(hosts.get(number)))).isEqualTo(mayReboot);
+  }
+
+  private static K3sGate gateOfServers(ModelFleet fleet) {
+    return gate(fleet, ReachedHosts.of(fleet.pis.subList(0, 3)), Optional.empty());
+  }
+
+  @Test
+  void theGateWaitsHalfAMinuteForAServerThatCanBeAsked() {
+    ModelFleet fleet = ModelFleets.withTwoAgents();
+    K3sGate gate = gateOfServers(fleet);
+    ReachedHost first = gate.members().get(0);
+    Instant start = fleet.now();
+    assertThat(gate.objection(first)).isEmpty();
+    fleet.pi(3).answer("k3s check.*", EXITS.get('d'), "");
+    List<ReachedHost> withoutSecond = List.of(first, gate.members().get(2));
+    assertThat(gate(fleet, withoutSecond, Optional.empty()).objection(first)).isPresent();
+    assertThat(fleet.now()).isBefore(start.plusSeconds(5));
+
+    assertThat(gate.objection(first)).isPresent();
+    assertThat(fleet.now()).isBetween(start.plusSeconds(30), start.plusSeconds(45));
+
+    fleet.pi(3).afterCall("k3s check.*", fleet.observers::clear);
+    assertThat(gate.objection(first)).isEmpty();
+  }
+
+  @Test
+  void aRestartAsksTheGateWhenItIsMade() {
+    ModelFleet fleet = ModelFleets.withTwoAgents();
+    K3sGate gate = gateOfServers(fleet);
+    HostChange restart = gate.restart(gate.members().get(0), "", host -> K3sAction.AWAIT);
+    fleet.pi(1).answer("k3s await.*", 1, "");
+    assertThatThrownBy(restart.action()::run).hasMessageContaining("exit code 1");
+
+    fleet.pi(3).answer("k3s check.*", EXITS.get('d'), "");
+
+    assertThatThrownBy(restart.action()::run).hasMessageContaining("keeps running");
+  }
+
+  @Test
+  void aHostWithoutK3sIsDownAndOnlyAMemberBecomesAServer() {
+    ModelFleet fleet = ModelFleets.bare();
+    fleet.pi(1).answer("k3s check.*", EXITS.get('r'), "");
+    K3sGate gate = gateOfServers(fleet);
+
+    assertThat(gate.state(gate.members().get(0))).isEqualTo(K3sState.DOWN);
+    assertThat(gate.service(gate.members().get(0))).isEqualTo("k3s");
+    assertThat(gate.service(fleet.pi(4).reached())).isEqualTo("k3s-agent");
+  }
+
+  /** No server may write during a restore. */
+  @Test
+  void aServerIsStoppedAndStarted() {
+    ModelFleet fleet = ModelFleets.withTwoAgents();
+    K3sGate gate = gateOfServers(fleet);
+    ReachedHost server = gate.members().get(0);
+    List<String> calls = new ArrayList<>();
+    for (String call :
+        List.of("k3s-service pause", "k3s-service stop", "k3s-service start", "k3s await")) {
+      fleet.pi(1).afterCall(call + ".*", () -> calls.add(call.split(" ")[1]));
+    }
+
+    K3sGate.stop(server, K3sGate.Exemption.RESTORE);
+    K3sGate.stop(server, K3sGate.Exemption.LOCKOUT);
+    K3sGate.start(server);
+    gate.await(server);
+
+    assertThat(calls).containsExactly("pause", "stop", "start", "await");
   }
 
   private static K3sGate gate(

@@ -86,4 +86,15 @@ class MemberGateTest {
     assertThat(MemberGate.toEraseCluster("k3s", "yes", List.of())).isEmpty();
     assertThat(MemberGate.toEraseCluster("k3s", "k3s", List.of())).isPresent();
   }
+
+  @Test
+  void nothingGoesDownWhileVolumesAreCopied() {
+    List<ReachedHost> hosts = ReachedHosts.of(fleet.pis.subList(0, 2));
+    MemberGate.requireNoCopying(hosts);
+
+    fleet.pi(2).answer("update copying", 0, "copying yes");
+
+    assertThatThrownBy(() -> MemberGate.requireNoCopying(hosts))
+        .hasMessageContaining("being copied");
+  }
 }
