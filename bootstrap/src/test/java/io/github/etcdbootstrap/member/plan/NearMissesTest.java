@@ -69,6 +69,94 @@ class NearMissesTest {
     assertThat(listens(anInstalledHost(), BIRTH)).isFalse();
     assertThat(listens(anInstalledHost(), EARLIER_BIRTH)).isTrue();
     assertThat(listens(anInstalledHost().mark(State.INTENDED), BIRTH)).isTrue();
+    assertThat(
+            listens(
+                anInstalledHost().seedMark(ExampleCluster.unreadableMark(2, State.INTENDED)),
+                BIRTH))
+        .isFalse();
+  }
+
+  @Test
+  void anUnattendedRunFoundsTheFirstClusterWhateverHostsWereFound() {
+    Mark found = new Mark("x-k3s-m-2", Optional.empty(), State.FOUND, Optional.empty());
+
+    assertThat(decision(aBareHost().seedMark(found).options(RunOptions.UNATTENDED)))
+        .isInstanceOf(Decision.StartFounder.class);
+  }
+
+  private static boolean hasRun(FactsBuilder host) {
+    return evidence(host).hasRun(host.facts().seed().birth().orElseThrow());
+  }
+
+  /** Otherwise a refusal offers to move the birth aside. */
+  @Test
+  void onlyItsOwnTracesShowThatAClusterHasRun() {
+    assertThat(hasRun(anInstalledHost().birth(observed(BIRTH)))).isTrue();
+    assertThat(hasRun(anInstalledHost().mark(State.STARTED))).isTrue();
+    assertThat(hasRun(anInstalledHost().mark(State.MET))).isFalse();
+    assertThat(hasRun(anInstalledHost().earlierMark(State.STARTED))).isFalse();
+    assertThat(hasRun(anInstalledHost().page(2, MemberLists.EARLIER))).isFalse();
+  }
+
+  private static FactsBuilder renamed(String listedName) {
+    return aHealthyMember()
+        .install("old")
+        .quorum(MemberLists.renamed(MemberLists.ALL, 1, listedName));
+  }
+
+  private static boolean offersRenaming(FactsBuilder host) {
+    return decision(host).toString().contains("to rename it");
+  }
+
+  /** That advice moves the member's data aside. */
+  @Test
+  void renamingIsOnlyOfferedIfTheOthersCanReplaceTheMember() {
+    MemberList elsewhere =
+        MemberLists.renamed(MemberLists.moved(MemberLists.ALL, 1, "192.168.7.21"), 1, "old");
+
+    assertThat(offersRenaming(renamed("old"))).isTrue();
+    assertThat(offersRenaming(renamed("old").dead(2))).isFalse();
+    assertThat(offersRenaming(renamed("old").withoutQuorum())).isFalse();
+    assertThat(offersRenaming(renamed("old").keptSeed())).isFalse();
+    assertThat(offersRenaming(renamed("old").quorum(elsewhere))).isFalse();
+    assertThat(offersRenaming(renamed("other"))).isFalse();
+  }
+
+  @Test
+  void dataWhoseMemberHasNoNameYetIsNotAnothers() {
+    MemberList list =
+        MemberLists.unstarted(MemberLists.moved(MemberLists.ALL, 1, "192.168.7.21"), 1);
+
+    assertThat(row(aHealthyMember().quorum(list))).isEqualTo(6);
+  }
+
+  @Test
+  void aClusterThatThisOneHasReplacedIsNotForeign() {
+    Lineage.GivenUp replaced = new Lineage.GivenUp(ExampleCluster.FOREIGN_CLUSTER, BIRTH, 1);
+    FactsBuilder host = aHealthyMember().page(2, MemberLists.ALL).page(3, MemberLists.FOREIGN);
+
+    assertThat(evidence(host).foreignPeer()).isPresent();
+    assertThat(evidence(host.lineage(2, BIRTH.clusterId(), 1, replaced)).foreignPeer()).isEmpty();
+  }
+
+  @Test
+  void anUnattendedReplacementThatRemovedNothingDoesNotCount() {
+    FactsBuilder host =
+        anInstalledHost().mark(State.STARTED).quorum(1, 2, 3).options(RunOptions.UNATTENDED);
+
+    assertThat(decision(host.replacedUnattended(ownId(BIRTH))))
+        .isInstanceOf(Decision.Replace.class);
+  }
+
+  @Test
+  void anInterruptedLeaveIsFinished() {
+    Facts removed = aHealthyMember().quorum(MemberLists.WITHOUT_FIRST).facts();
+    Facts marked = aHealthyMember().mark(State.LEFT).facts();
+    Facts done = aBareHost().birth().mark(State.LEFT).facts();
+
+    assertThat(LeaveCheck.decide(removed, CONFIG)).isInstanceOf(Decision.Leave.class);
+    assertThat(LeaveCheck.decide(marked, CONFIG)).isInstanceOf(Decision.Leave.class);
+    assertThat(LeaveCheck.decide(done, CONFIG)).isInstanceOf(Decision.Keep.class);
   }
 
   private static FactsBuilder lateFounder() {
@@ -94,7 +182,7 @@ class NearMissesTest {
   void onlyAnIntactCopyWithAnIntactBirthIsTrusted() {
     assertThat(row(trustedCopy())).isEqualTo(9);
     assertThat(row(trustedCopy().mark(State.STARTED).data(Data.Kind.NONE))).isEqualTo(17);
-    assertThat(row(trustedCopy().damage("its log is cut"))).isEqualTo(17);
+    assertThat(row(trustedCopy().damage("its log is cut").data(Data.Kind.COPY))).isEqualTo(17);
     assertThat(row(trustedCopy().withoutBirth().unreadableBirth())).isEqualTo(17);
   }
 
