@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.k3s.K3sNode;
+import io.github.etcdbootstrap.core.k3s.Token;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.model.IpAddress;
@@ -12,6 +13,7 @@ import io.github.etcdbootstrap.core.model.Ownership;
 import io.github.etcdbootstrap.core.port.FileState;
 import io.github.etcdbootstrap.core.port.Host;
 import io.github.etcdbootstrap.core.port.Refusal;
+import io.github.etcdbootstrap.core.port.SeedFile;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Spelled;
 import io.github.etcdbootstrap.member.plan.ExampleCluster;
@@ -25,6 +27,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The settings for a K3s server, and the problems that would prevent its start. */
 class ServerSetupTest {
@@ -341,5 +344,24 @@ class ServerSetupTest {
 
     assertThat(run()).isFalse();
     assertThat(new ServerSetup(world.world(), world.config, "server").sharedNode()).isPresent();
+  }
+
+  /** Its pods may not fit beside a reservation. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void anExistingClusterGetsNoReservation(boolean isInstalledHere) {
+    String memory = SeedFile.K3S_MEMORY.fileName();
+    run();
+    assertThat(world.seed.files.remove(memory)).isNotNull();
+    if (isInstalledHere) {
+      file("/etc/init.d/k3s", "#!/sbin/openrc-run\n");
+    } else {
+      Token token = Token.of(world.seed.files.get("k3s-token").text().strip()).orElseThrow();
+      world.cluster.keys.put(Token.ENCRYPTED + token.sum(), "…");
+    }
+
+    run();
+
+    assertThat(world.seed.files).doesNotContainKey(memory);
   }
 }
