@@ -153,6 +153,8 @@ class SeedChoicesTest {
           1 a1 +a1 | 2 a2 +a1 +a2 | a2 |
           1 a1 +a1 | 1 a1 +a1, 2 b1 +a1 +b1 | b1 |
           1 c1 +a1 | 2 b1 +a1 +b1 | c1 |
+          1 b1 +a1 | 2 a1 +a1 store1 | b1 store1 |
+          1 a1 +a1 > a1 store1 | 2 b1 +a1 +b1 | b1 store1 |
           2 a2 +a1 +a2 | 3 a4 +a1 +a3 +a4 | a2 |
           # A renewal of a key that another machine has replaced.
           1 a2 +a1 | 2 b1 +a1 +b1 | b1 | replaced the keys of client.pem

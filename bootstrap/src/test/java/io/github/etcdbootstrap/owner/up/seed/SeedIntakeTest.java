@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
+import io.github.etcdbootstrap.TestClasses;
 import io.github.etcdbootstrap.core.k3s.Token;
 import io.github.etcdbootstrap.core.model.Birth;
 import io.github.etcdbootstrap.core.model.ClusterSpec;
@@ -31,6 +32,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -225,6 +227,7 @@ class SeedIntakeTest {
   }
 
   @Test
+  @Tag(TestClasses.EXTENDED)
   void aLaterCopyThatDoesNotMatchItsRevisionReplacesNothing() {
     changeOnFirstMachine();
     fleet.pi(1).write(ON_PI + Seed.ALERT, "/bin/false");
@@ -267,6 +270,7 @@ class SeedIntakeTest {
   }
 
   @Test
+  @Tag(TestClasses.EXTENDED)
   void withoutASeedTheBestCopyIsTakenWithAWarning() {
     members.forEach(pi -> pi.write(ON_PI + Seed.AGENTS, "x-k3s-m-4: root@`reboot`"));
 
@@ -281,6 +285,7 @@ class SeedIntakeTest {
   }
 
   @Test
+  @Tag(TestClasses.EXTENDED)
   void withoutAReadableInventoryAnotherMemberHasToBeNamed() {
     fleet.pi(1).write(ON_PI + ClusterSpec.FILE, "");
 
@@ -293,6 +298,7 @@ class SeedIntakeTest {
   }
 
   @Test
+  @Tag(TestClasses.EXTENDED)
   void aCopyWithoutARevisionIsNotDamaged() {
     members.forEach(pi -> pi.delete(ON_PI + Seed.REVISION));
 
@@ -300,6 +306,7 @@ class SeedIntakeTest {
   }
 
   @Test
+  @Tag(TestClasses.EXTENDED)
   void withoutEtcdTheMajorityChoosesTheToken() {
     String token = inSeed(Seed.K3S_TOKEN);
     fleet.pi(1).write(ON_PI + Seed.K3S_TOKEN, "other");
@@ -409,6 +416,7 @@ class SeedIntakeTest {
   }
 
   @Test
+  @Tag(TestClasses.EXTENDED)
   void newKeysHereAndAChangeElsewhereAreMerged() {
     changeOnFirstMachine();
     fleet.onMachine(2).maker(fleet).renew(true);
@@ -421,6 +429,7 @@ class SeedIntakeTest {
   }
 
   @Test
+  @Tag(TestClasses.EXTENDED)
   void aChangeHereAndNewKeysElsewhereAreMerged() {
     fleet.copySeedToSecondMachine();
     fleet.maker(fleet).renew(true);
