@@ -23,6 +23,7 @@ import io.github.etcdbootstrap.core.port.RunOptions;
 import io.github.etcdbootstrap.member.facts.Facts;
 import io.github.etcdbootstrap.member.facts.Facts.Data;
 import io.github.etcdbootstrap.member.membership.Decision;
+import io.github.etcdbootstrap.member.membership.DisasterRecovery;
 import io.github.etcdbootstrap.member.membership.Evidence;
 import io.github.etcdbootstrap.member.membership.LeaveCheck;
 import io.github.etcdbootstrap.member.membership.MembershipTable;
@@ -123,6 +124,23 @@ class NearMissesTest {
   }
 
   @Test
+  void noAdviceGivesUpTheDataOfASurvivorOrOfAMajority() {
+    Facts survivor = aHealthyMember().withoutLeader().page(2, MemberLists.ALL).facts();
+    FactsBuilder foreign =
+        aHealthyMember()
+            .data(Data.Kind.FOREIGN)
+            .dataCluster(ExampleCluster.FOREIGN_CLUSTER)
+            .page(1, MemberLists.FOREIGN);
+
+    assertThat(DisasterRecovery.ofSurvivor(survivor, CONFIG).toString()).contains("On x-k3s-m-1");
+    assertThat(DisasterRecovery.ofSurvivor(aHealthyMember().facts(), CONFIG).toString())
+        .contains("On x-k3s-m-1");
+    assertThat(decision(foreign).toString()).contains("do not need this data");
+    assertThat(decision(foreign.page(2, MemberLists.FOREIGN)).toString())
+        .doesNotContain("do not need this data");
+  }
+
+  @Test
   void dataWhoseMemberHasNoNameYetIsNotAnothers() {
     MemberList list =
         MemberLists.unstarted(MemberLists.moved(MemberLists.ALL, 1, "192.168.7.21"), 1);
@@ -149,11 +167,13 @@ class NearMissesTest {
   }
 
   @Test
-  void anInterruptedLeaveIsFinished() {
+  void aLeaveIsFinishedFromANewCardOrAfterAnInterruption() {
     Facts removed = aHealthyMember().quorum(MemberLists.WITHOUT_FIRST).facts();
     Facts marked = aHealthyMember().mark(State.LEFT).facts();
     Facts done = aBareHost().birth().mark(State.LEFT).facts();
 
+    assertThat(LeaveCheck.decide(aBareHost().birth().quorum(1, 2, 3).facts(), CONFIG))
+        .isInstanceOf(Decision.Leave.class);
     assertThat(LeaveCheck.decide(removed, CONFIG)).isInstanceOf(Decision.Leave.class);
     assertThat(LeaveCheck.decide(marked, CONFIG)).isInstanceOf(Decision.Leave.class);
     assertThat(LeaveCheck.decide(done, CONFIG)).isInstanceOf(Decision.Keep.class);

@@ -142,6 +142,32 @@ class K3sPermitTest {
     assertThat(gate.service(fleet.pi(4).reached())).isEqualTo("k3s-agent");
   }
 
+  @Test
+  void aServerThatWasInstalledSinceItsReportIsAsked() {
+    ModelFleet fleet = ModelFleets.withTwoAgents();
+    fleet.pi(3).unreported = "k3s.*";
+    K3sGate gate = gateOfServers(fleet);
+    fleet.pi(3).unreported = "";
+
+    assertThat(gate.state(gate.members().get(2))).isEqualTo(K3sState.DOWN);
+    assertThat(gate.objection(gate.members().get(0))).isEmpty();
+  }
+
+  @Test
+  void anAgentOnAMemberWaitsForTheOtherAgents() {
+    ModelFleet fleet = ModelFleets.withTwoAgents();
+    fleet.pi(7).answer("k3s check.*", EXITS.get('d'), "");
+    List<ReachedHost> members = ReachedHosts.of(fleet.pis.subList(0, 4));
+    K3sGate gate =
+        new K3sGate(
+            gateOfServers(fleet).context(),
+            members,
+            List.of(fleet.pi(7).reached()),
+            Optional.empty());
+
+    assertThat(gate.objection(members.get(3))).isPresent();
+  }
+
   /** No server may write during a restore. */
   @Test
   void aServerIsStoppedAndStarted() {

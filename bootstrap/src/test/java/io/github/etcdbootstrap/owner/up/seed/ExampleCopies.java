@@ -91,10 +91,11 @@ final class ExampleCopies {
       if (word.startsWith("m")) {
         members.add(new ListedMember(new EtcdId(1), word, List.of(), List.of(), false));
       }
-      keys.add(
-          word.startsWith("token")
-              ? Token.ENCRYPTED + Token.of(word).orElseThrow().sum()
-              : K3sNode.KEYS + word);
+      if (word.matches("(token|bom).")) {
+        String token = files(word).get(Seed.K3S_TOKEN).text();
+        keys.add(Token.ENCRYPTED + Token.of(token).orElseThrow().sum());
+      }
+      keys.add(K3sNode.KEYS + word);
     }
     return new Answers(
         new ListedMembers(members), words.equals("?") ? Optional.empty() : Optional.of(keys));

@@ -210,6 +210,7 @@ class SeedChoicesTest {
           1 token1 | 1 !k3s-token, 1 !k3s-token | ? | token1 | pi1, pi2
           1 token1 | 1 garbled, 1 garbled | ? | token1 | pi1, pi2
           1 token1 | 1 bom2 | token2 | bom2 |
+          1 token1 | 1 bom2 | bom2 | bom2 |
           1 !k3s-token | 1 token2 | token2 | token2 |
           """)
   void theTokenThatK3sUsesWins(
