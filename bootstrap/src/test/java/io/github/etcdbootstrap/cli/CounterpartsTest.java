@@ -35,7 +35,7 @@ class CounterpartsTest {
     Problem problem = problemOf(typed, true);
 
     assertThat(problem.cause()).contains("runs on your own machine");
-    assertThat(Spelled.text(problem.remedy()).toString()).endsWith(": etcd-bootstrap " + own);
+    assertThat(Spelled.text(problem.remedy())).endsWith(": etcd-bootstrap " + own);
   }
 
   @ParameterizedTest

@@ -20,6 +20,7 @@ import io.github.etcdbootstrap.core.port.Cluster.MemberList;
 import io.github.etcdbootstrap.core.port.HostServices.ServiceState.Status;
 import io.github.etcdbootstrap.core.port.Lineage;
 import io.github.etcdbootstrap.core.port.RunOptions;
+import io.github.etcdbootstrap.core.text.Spelled;
 import io.github.etcdbootstrap.member.facts.Facts;
 import io.github.etcdbootstrap.member.facts.Facts.Data;
 import io.github.etcdbootstrap.member.membership.Decision;
@@ -132,9 +133,10 @@ class NearMissesTest {
             .dataCluster(ExampleCluster.FOREIGN_CLUSTER)
             .page(1, MemberLists.FOREIGN);
 
-    assertThat(DisasterRecovery.ofSurvivor(survivor, CONFIG).toString()).contains("On x-k3s-m-1");
-    assertThat(DisasterRecovery.ofSurvivor(aHealthyMember().facts(), CONFIG).toString())
-        .contains("On x-k3s-m-1");
+    for (Facts facts : List.of(survivor, aHealthyMember().facts())) {
+      assertThat(Spelled.texts(DisasterRecovery.ofSurvivor(facts, CONFIG)))
+          .contains("last. On x-k3s-m-1:");
+    }
     assertThat(decision(foreign).toString()).contains("do not need this data");
     assertThat(decision(foreign.page(2, MemberLists.FOREIGN)).toString())
         .doesNotContain("do not need this data");
