@@ -14,22 +14,34 @@ run_usual() {
 }
 
 run_steps() {
-  # It runs beside the compiler, which takes one processor.
+  # The lint runs beside the compiler, which takes one processor.
   step lint none 'test-fixtures/shellcheck && mvn -pl bootstrap spotless:check' check_sources >"$work/beside" &
-  step unit surefire './test --all unit' unit_tests -Dspotless.check.skip -DexcludedGroups=extended,fleet
+  step jar none 'mvn -pl bootstrap -Dall-tests package -DskipTests' build -Dspotless.check.skip -Dmaven.test.skip
   wait
   cat "$work/beside"
-  if [[ ! -e $work/built || ! -e $work/has-hosts ]]; then
-    printf 'skipped  %s\n' hosts bad-input release
-    echo 0 0 3 >>"$work/counts"
-    return
+  if [[ ! -e $work/built ]]; then
+    skip unit hosts bad-input release
+  elif [[ ! -e $work/has-hosts ]]; then
+    usual_unit_tests
+    skip hosts bad-input release
+  else
+    # The release gets what others leave idle: the test hosts measure times.
+    step release log './test --all release' packaging_usual >"$work/beside" &
+    usual_unit_tests
+    step hosts failsafe './test --all usual' maven -pl bootstrap failsafe:integration-test failsafe:verify
+    step bad-input log 'test-fixtures/bad-input ci' test-fixtures/bad-input ci
+    wait
+    cat "$work/beside"
   fi
-  # It gets what others leave idle: the test hosts measure times.
-  step release log './test --all release' packaging_usual >"$work/beside" &
-  step hosts failsafe './test --all usual' maven -pl bootstrap failsafe:integration-test failsafe:verify
-  step bad-input log 'test-fixtures/bad-input ci' test-fixtures/bad-input ci
-  wait
-  cat "$work/beside"
+}
+
+usual_unit_tests() {
+  step unit surefire './test --all unit' unit_tests -Dspotless.check.skip -DexcludedGroups=extended,fleet
+}
+
+skip() { # STEP...
+  printf 'skipped  %s\n' "$@"
+  echo 0 0 $# >>"$work/counts"
 }
 
 prepare_usual() {

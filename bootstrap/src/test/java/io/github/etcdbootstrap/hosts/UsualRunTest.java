@@ -28,7 +28,7 @@ class UsualRunTest {
           <skipped/>
         </testcase>
       XML
-      case $* in *skipTests*) ;; *) exit 1 ;; esac
+      exit 1
       """;
 
   private StubCheckout checkout;
@@ -42,15 +42,15 @@ class UsualRunTest {
   void printsALineForEachStepAndLogsTheRest() {
     Result result = checkout.shell("./test").expect(0);
 
-    assertThat(result.lines()).hasSize(8).endsWith("4 passed, 0 failed, 0 skipped");
+    assertThat(result.lines()).hasSize(9).endsWith("4 passed, 0 failed, 0 skipped");
     assertThat(result.err()).isEmpty();
-    assertThat(checkout.calls()).hasSize(4).allMatch(call -> call.contains(" -Dall-tests "));
+    assertThat(checkout.calls()).hasSize(5).allMatch(call -> call.contains(" -Dall-tests "));
     checkout.shell("grep 'Tests run' bootstrap/target/runner/usual/unit.log").expect(0);
   }
 
   @ParameterizedTest
   @CsvSource({
-    "-Dspotless.check.skip, surefire, mvn -pl bootstrap test -Dtest=PodTest",
+    "test, surefire, mvn -pl bootstrap test -Dtest=PodTest",
     "failsafe:verify, failsafe, ./test --all PodTest@usual"
   })
   void printsAFailureAndForgetsItInTheNextRun(String argument, String reports, String again) {
@@ -74,7 +74,7 @@ class UsualRunTest {
           """
           test-fixtures/prepare.sh | echo why; false; true                     | 0 passed, 1 failed, 0 skipped
           test-fixtures/shellcheck | echo why; exit 1                          | 4 passed, 1 failed, 0 skipped
-          ../answers/package       | printf why; exit 1                        | 1 passed, 1 failed, 3 skipped
+          ../answers/package       | printf why; exit 1                        | 0 passed, 1 failed, 4 skipped
           test-fixtures/bad-input  | echo why; echo 5 passed, 2 failed; exit 1 | 8 passed, 2 failed, 0 skipped
           packaging/selftest       | echo why; echo 0 passed, 0 failed         | 3 passed, 1 failed, 0 skipped
           packaging/selftest       | echo NOT RUN: why                         | 4 passed, 1 failed, 0 skipped

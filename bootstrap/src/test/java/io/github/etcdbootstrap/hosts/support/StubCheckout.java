@@ -48,8 +48,8 @@ public final class StubCheckout {
       echo "$*" >>../calls
       report() { mkdir -p bootstrap/target/$1-reports; cat >bootstrap/target/$1-reports/TEST-$2.xml; }
       case $* in
-        *skipTests*) ;;
-        *bootstrap*package) echo '<testcase name="a"/>' | report surefire good ;;
+        *skipTests* | *test.skip*) ;;
+        *bootstrap*package | *Groups=*test) echo '<testcase name="a"/>' | report surefire good ;;
         *failsafe:verify) echo '<testcase name="a"/>' | report failsafe good ;;
       esac
       for word; do
