@@ -13,18 +13,14 @@ import static io.github.etcdbootstrap.Packages.MEMBER_COMMAND;
 import static io.github.etcdbootstrap.Packages.OWNER_COMMAND;
 import static io.github.etcdbootstrap.Packages.PKI;
 import static io.github.etcdbootstrap.Packages.RELEASE;
-import static io.github.etcdbootstrap.Packages.ROOT;
 import static io.github.etcdbootstrap.Packages.TEXT;
 import static io.github.etcdbootstrap.Packages.UP;
 
-import com.tngtech.archunit.core.importer.ImportOption;
-import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 
 /** Checks that each library is used in one place only. */
-@AnalyzeClasses(packages = ROOT, importOptions = ImportOption.DoNotIncludeTests.class)
-class ArchitectureLibrariesTest {
+abstract class ArchitectureLibrariesRules {
   @ArchTest static final ArchRule commonsExec = only(HOST, "org.apache.commons.exec..");
 
   /** gRPC logs with java.util.logging, which is turned off where gRPC is used. */

@@ -5,8 +5,6 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.importer.ImportOption;
-import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import io.github.etcdbootstrap.core.port.Folder;
@@ -17,8 +15,7 @@ import io.github.etcdbootstrap.owner.up.seed.SeedIntake;
 import java.util.Set;
 
 /** Checks which classes of `up` write into the seed. */
-@AnalyzeClasses(packages = Packages.ROOT, importOptions = ImportOption.DoNotIncludeTests.class)
-class ArchitectureSeedTest {
+abstract class ArchitectureSeedRules {
   /**
    * These write what the owner has typed or this program has decided, or only delete a host's
    * entry.
@@ -55,10 +52,11 @@ class ArchitectureSeedTest {
           .that()
           .resideInAPackage(Packages.UP + "..")
           .and(
-              DescribedPredicate.describe("are not known writers", ArchitectureSeedTest::isUnknown))
+              DescribedPredicate.describe(
+                  "are not known writers", ArchitectureSeedRules::isUnknown))
           .should()
           .accessTargetWhere(
-              DescribedPredicate.describe("write a file", ArchitectureSeedTest::writes));
+              DescribedPredicate.describe("write a file", ArchitectureSeedRules::writes));
 
   @ArchTest
   static final ArchRule onlyTheIntakeAddsBirthsAndMarks =

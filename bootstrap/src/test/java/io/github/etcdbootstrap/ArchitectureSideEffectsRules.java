@@ -21,7 +21,6 @@ import static io.github.etcdbootstrap.Packages.OWNER_FILES;
 import static io.github.etcdbootstrap.Packages.OWNER_SEED;
 import static io.github.etcdbootstrap.Packages.PROGRAM;
 import static io.github.etcdbootstrap.Packages.PURE;
-import static io.github.etcdbootstrap.Packages.ROOT;
 import static io.github.etcdbootstrap.Packages.SEED;
 import static io.github.etcdbootstrap.Packages.STORAGE;
 import static io.github.etcdbootstrap.Packages.TEXT;
@@ -31,8 +30,6 @@ import static io.github.etcdbootstrap.Packages.WIRING;
 import com.google.errorprone.annotations.CheckReturnValue;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.properties.HasName;
-import com.tngtech.archunit.core.importer.ImportOption;
-import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import io.github.etcdbootstrap.core.host.Commands;
@@ -64,8 +61,7 @@ import javax.net.ssl.X509ExtendedKeyManager;
 import javax.net.ssl.X509TrustManager;
 
 /** Checks which classes may use files, processes, the clock, random values and the terminal. */
-@AnalyzeClasses(packages = ROOT, importOptions = ImportOption.DoNotIncludeTests.class)
-class ArchitectureSideEffectsTest {
+abstract class ArchitectureSideEffectsRules {
   /** The classes of bake that decide about a card. The others of the package write its files. */
   private static final DescribedPredicate<HasName> CARD_DECISIONS =
       nameMatching(BAKE + "\\.(Bake|ImageRefusals|ImageAddresses).*");

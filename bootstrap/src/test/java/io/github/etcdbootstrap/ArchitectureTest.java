@@ -49,6 +49,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
+import com.tngtech.archunit.junit.ArchTests;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
@@ -67,6 +68,11 @@ import java.util.stream.Stream;
 /** Checks which package may know which, as docs/architecture.md describes it. */
 @AnalyzeClasses(packages = ROOT, importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
+  // These rules are included, so that the program's classes are read only once.
+  @ArchTest static final ArchTests libraries = ArchTests.in(ArchitectureLibrariesRules.class);
+  @ArchTest static final ArchTests seed = ArchTests.in(ArchitectureSeedRules.class);
+  @ArchTest static final ArchTests sideEffects = ArchTests.in(ArchitectureSideEffectsRules.class);
+
   /** A Pi runs no code for the owner's machine. Code that both programs need is in core. */
   @ArchTest
   static final ArchRule coreKnowsNeitherProgram = knowsNothingOf(CORE, MEMBER, OWNER, CLI);
