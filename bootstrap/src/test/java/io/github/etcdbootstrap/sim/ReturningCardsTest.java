@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.TestClasses;
 import io.github.etcdbootstrap.core.model.Birth;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.port.Layout;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -40,7 +42,15 @@ class ReturningCardsTest {
   private SimWorld world;
   private Adversary adversary;
 
-  static Stream<Arguments> allOrders() {
+  static Stream<Arguments> firstOrders() {
+    return cases(ORDERS.subList(0, 1));
+  }
+
+  static Stream<Arguments> otherOrders() {
+    return cases(ORDERS.subList(1, ORDERS.size()));
+  }
+
+  private static Stream<Arguments> cases(List<List<Integer>> orders) {
     return Stream.of(Kind.RESTORING, Kind.PRIVATE)
         .flatMap(
             kind ->
@@ -50,8 +60,15 @@ class ReturningCardsTest {
                             Stream.of(true, false)
                                 .flatMap(
                                     atOnce ->
-                                        ORDERS.stream()
+                                        orders.stream()
                                             .map(o -> Arguments.of(kind, joined, atOnce, o)))));
+  }
+
+  @Tag(TestClasses.EXTENDED)
+  @ParameterizedTest(name = "{0}, {1} new cards, at once: {2}, runs on {3}")
+  @MethodSource("otherOrders")
+  void theOrderOfTheRunsDoesNotMatter(Kind kind, int joined, boolean atOnce, List<Integer> order) {
+    thePrintedCommandsSolveTheProblem(kind, joined, atOnce, order);
   }
 
   /**
@@ -59,7 +76,7 @@ class ReturningCardsTest {
    * @param joined the number of new cards in the restored cluster before the old ones came back
    */
   @ParameterizedTest(name = "{0}, {1} new cards, at once: {2}, runs on {3}")
-  @MethodSource("allOrders")
+  @MethodSource("firstOrders")
   void thePrintedCommandsSolveTheProblem(
       Kind kind, int joined, boolean atOnce, List<Integer> order) {
     restored(kind);

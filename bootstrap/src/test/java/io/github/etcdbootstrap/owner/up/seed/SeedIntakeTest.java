@@ -39,6 +39,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests what a second machine takes from the Pis, what it says, and what it keeps. */
+@Tag(TestClasses.EXTENDED)
 class SeedIntakeTest {
   private static final String ON_PI = "/etc/etcd-bootstrap/seed/";
   private static final String FETCH = "up root@192.168.7.11";
@@ -227,7 +228,6 @@ class SeedIntakeTest {
   }
 
   @Test
-  @Tag(TestClasses.EXTENDED)
   void aLaterCopyThatDoesNotMatchItsRevisionReplacesNothing() {
     changeOnFirstMachine();
     fleet.pi(1).write(ON_PI + Seed.ALERT, "/bin/false");
@@ -270,7 +270,6 @@ class SeedIntakeTest {
   }
 
   @Test
-  @Tag(TestClasses.EXTENDED)
   void withoutASeedTheBestCopyIsTakenWithAWarning() {
     members.forEach(pi -> pi.write(ON_PI + Seed.AGENTS, "x-k3s-m-4: root@`reboot`"));
 
@@ -285,7 +284,6 @@ class SeedIntakeTest {
   }
 
   @Test
-  @Tag(TestClasses.EXTENDED)
   void withoutAReadableInventoryAnotherMemberHasToBeNamed() {
     fleet.pi(1).write(ON_PI + ClusterSpec.FILE, "");
 
@@ -298,7 +296,6 @@ class SeedIntakeTest {
   }
 
   @Test
-  @Tag(TestClasses.EXTENDED)
   void aCopyWithoutARevisionIsNotDamaged() {
     members.forEach(pi -> pi.delete(ON_PI + Seed.REVISION));
 
@@ -306,7 +303,6 @@ class SeedIntakeTest {
   }
 
   @Test
-  @Tag(TestClasses.EXTENDED)
   void withoutEtcdTheMajorityChoosesTheToken() {
     String token = inSeed(Seed.K3S_TOKEN);
     fleet.pi(1).write(ON_PI + Seed.K3S_TOKEN, "other");
@@ -416,7 +412,6 @@ class SeedIntakeTest {
   }
 
   @Test
-  @Tag(TestClasses.EXTENDED)
   void newKeysHereAndAChangeElsewhereAreMerged() {
     changeOnFirstMachine();
     fleet.onMachine(2).maker(fleet).renew(true);
@@ -429,7 +424,6 @@ class SeedIntakeTest {
   }
 
   @Test
-  @Tag(TestClasses.EXTENDED)
   void aChangeHereAndNewKeysElsewhereAreMerged() {
     fleet.copySeedToSecondMachine();
     fleet.maker(fleet).renew(true);

@@ -27,6 +27,7 @@ class FleetHistoryTest {
   private static final Path TRANSCRIPTS = Path.of("target/fleet");
 
   @Test
+  @Tag(TestClasses.FLEET)
   void everyHistoryKeepsTheRulesAndEndsHealthy() {
     List<FleetHistory> all = histories();
     Map<FleetHistory, String> failed = new ConcurrentHashMap<>();

@@ -20,9 +20,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tries every job on every bad day in memory, and cuts it at every call to a host. It takes a
- * sample of the cuts, lasting faults, damaged files and second machines, which `-Dfleet.seed`
- * changes; `-Dfleet.stride=1` takes all. `-Dfleet.cells=PATTERN` selects cells by their names.
+ * Tries every job on every bad day in memory, and cuts it at every call to a host. Of the cuts,
+ * lasting faults, damaged files and second machines it takes some fixed cells. `-Dfleet.stride=N`
+ * adds one in N, which `-Dfleet.seed` draws. `-Dfleet.cells=PATTERN` selects cells by their names.
  */
 class FleetTableTest {
   private static final Path KNOWN_FAILURES = Path.of("src/test/resources/known-failures.txt");
@@ -30,8 +30,8 @@ class FleetTableTest {
   private static final Optional<String> SELECTED =
       Optional.ofNullable(System.getProperty("fleet.cells"));
 
-  /** The sample has one of this many cuts. */
-  private static final int SAMPLED = Integer.getInteger("fleet.stride", 100);
+  /** The sample has one of this many cells. With 0 it has only the fixed ones. */
+  private static final int STRIDE = Integer.getInteger("fleet.stride", 0);
 
   private static final Predicate<FleetCell> SAMPLE_OF_DAYS =
       cell -> cell.name().hashCode() % 20 == 0;
@@ -109,7 +109,7 @@ class FleetTableTest {
             cell ->
                 SELECTED.isPresent()
                     || ALWAYS.contains(cell.name())
-                    || random.nextInt(SAMPLED) == 0)
+                    || STRIDE > 0 && random.nextInt(STRIDE) == 0)
         .toList();
   }
 
