@@ -39,7 +39,7 @@ import org.junit.jupiter.api.TestMethodOrder;
  * healthy job sends nothing. `-Dfaults=PATTERN` selects faults by their names.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Tag("up")
+@Tag("variants")
 @Covers({
   "member/status/",
   "sh/cron/etcd-alert",
@@ -134,7 +134,6 @@ class AlertVerdictHostsTest extends K3sCardFixture {
 
   @TestFactory
   @Order(2)
-  @Tag("variants")
   Stream<DynamicTest> sendsWhatStatusFinds() {
     return Stream.concat(ofK3s(), ofMachines())
         .filter(fault -> SELECTED.matcher(fault.name).find())
@@ -270,14 +269,12 @@ class AlertVerdictHostsTest extends K3sCardFixture {
 
   @Test
   @Order(3)
-  @Tag("variants")
   void anUpgradeOfK3sSendsNothing() {
     sendsNothingDuring("up --k3s --yes --k3s-version v1.34.3+k3s1");
   }
 
   @Test
   @Order(5)
-  @Tag("variants")
   void anUpdateSendsNothing() {
     AlpineOnLaptop alpine = AlpineOnLaptop.of(laptop, getClass());
     onAll("/opt/ssh/apk/install").run();
@@ -302,7 +299,6 @@ class AlertVerdictHostsTest extends K3sCardFixture {
 
   @Test
   @Order(4)
-  @Tag("variants")
   void nothingIsSentAfterAShutdown() {
     laptop.run("cluster shutdown --yes --grace 5").expect(0);
     Wait.until(

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A server whose K3s is suspended comes back by what `up` prints, and by `host reboot`. */
-@Tag("k3s")
+@Tag("variants")
 @Covers({"owner/up/gate/", "owner/up/system/", "sh/bin/k3s-needs", "sh/ssh/k3s"})
 class HungK3sHostsTest {
   private static final int HUNG = 2;

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -151,6 +152,7 @@ class OwnersSeedHostsTest {
   /** The same stick is accepted below a folder that only root can enter. */
   @Test
   @Order(3)
+  @Tag("variants")
   void copiesNoSnapshotToAFolderThatOthersCanRead() {
     cronCopiesTo("/media/usb/backups");
     assertThat(cluster.run(1, "verify").expect(NOT_AS_IT_SHOULD_BE).out())
