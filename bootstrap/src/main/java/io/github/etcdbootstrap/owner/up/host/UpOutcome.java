@@ -149,7 +149,7 @@ public record UpOutcome(
     Optional<SilentMembers> off = silent();
     if (off.isPresent() && !haveAllJoined) {
       return next.remedies(off.get().names(), cards).after(off.get().silence() + ".\n");
-    } else if (off.isPresent()) {
+    } else if (off.isPresent() && (off.get().hasMajority() || areTooManyOff())) {
       return next.remedies(off.get(), cards).after(off.get().state() + "\n");
     }
     return next.again(unknown)
@@ -180,9 +180,13 @@ public record UpOutcome(
             "\nOn the first way, this machine shows a member as down until it has moved. Go on unless `up` says that a host needs attention.");
   }
 
-  /** Returns whether too many Pis are off for a quorum. The advice then has the restore. */
+  /**
+   * Returns whether too many Pis are off for a quorum. The advice then has the restore. A host that
+   * succeeds without a quorum only waits for a new cluster to form.
+   */
   public boolean areTooManyOff() {
-    return silent().filter(off -> !off.hasMajority()).isPresent();
+    boolean lacksQuorum = silent().filter(off -> !off.hasMajority()).isPresent();
+    return lacksQuorum && results.stream().noneMatch(HostResult::succeeded);
   }
 
   /** Returns the members that were not reached, if that explains all problems. */

@@ -165,6 +165,9 @@ class UpOutcomeTest {
     assertThat(RemedyPrinter.PLAIN.text(advice))
         .contains("etcd-bootstrap card x-k3s-m-2")
         .endsWith("etcd-bootstrap cluster restore");
+    assertThat(new UpOutcome(off, members, List.of(QUIET), "seed").areTooManyOff())
+        .as("a new cluster that waits for its members")
+        .isFalse();
   }
 
   /** The address was saved by an earlier `up` that failed. */
