@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 /** Tests what the next run does about settings whose mirror or disk was away. */
 @Tag(TestClasses.EXTENDED)
 class SecondTryTest extends OnFolderPi {
-  private static final String NOT_YET = "not back yet";
+  private static final String NOT_YET = "not restored yet";
 
   private static final String K3S_ON_SSD =
       SSD
