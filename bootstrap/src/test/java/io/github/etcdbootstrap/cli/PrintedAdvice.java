@@ -47,7 +47,7 @@ public final class PrintedAdvice {
       Pattern.compile("(apply|plan|verify|leave|k3s|defrag|restore)\\b.*");
   private static final Pattern NAMES_LAPTOP =
       Pattern.compile("your own machine|machine that has the seed");
-  private static final Pattern NAMES_PI = Pattern.compile("\\b[Oo]n (?!your)\\S+|\\bthere\\b");
+  private static final Pattern NAMES_PI = Pattern.compile("\\b[Oo]n\\s+(?!your)\\S+|\\bthere\\b");
   private static final Pattern ADMITS_SSH = Pattern.compile("needs `up`|(have|[Ww]ith|needs?) ssh");
   private static final Pattern EXCEPTION =
       Pattern.compile("\\b([A-Z][A-Za-z]+Exception|java\\.lang\\.\\w+Error)\\b");

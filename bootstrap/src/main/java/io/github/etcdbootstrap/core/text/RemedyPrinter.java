@@ -77,7 +77,8 @@ public record RemedyPrinter(Reader reader, String seed, Start start) {
       return command.place().ssh().get() + " " + LAUNCHER + " " + line;
     }
     boolean worksWithoutStick = line.equals("status") && start.isOnHost() && start.isInstalled();
-    return (worksWithoutStick ? NAME : start.command()) + " " + line;
+    boolean isForAnotherMachine = !start.isOnHost() && command.place().member().isPresent();
+    return (worksWithoutStick || isForAnotherMachine ? NAME : start.command()) + " " + line;
   }
 
   private static String inShell(Command command) {

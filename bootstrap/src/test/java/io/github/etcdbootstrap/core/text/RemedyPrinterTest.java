@@ -31,6 +31,7 @@ class RemedyPrinterTest {
 
     assertThat(STICK.text(run)).isEqualTo("run " + JAR + " there");
     assertThat(LAPTOP.text(run)).isEqualTo("run etcd-bootstrap there");
+    assertThat(LAPTOP.text(Remedy.on("x", "verify"))).isEqualTo("on x: etcd-bootstrap verify");
     assertThat(STICK.text(Remedies.runOn("x")))
         .endsWith(" on x (on a new card, the JAR from the stick)");
     assertThat(STICK.text(Remedies.remove("x"))).isEqualTo(JAR + " leave x" + SEED);
