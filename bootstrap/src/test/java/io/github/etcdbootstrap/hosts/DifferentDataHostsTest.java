@@ -91,9 +91,16 @@ class DifferentDataHostsTest extends Loss {
     assertDiffers();
   }
 
+  /** On a busy machine the members may answer too late. `verify` then compares nothing. */
+  private Result verifyWithAnswers(int host) {
+    Result verify = cluster.run(host, "verify");
+    boolean wasTooSlow = verify.out().contains("not compared");
+    return wasTooSlow ? cluster.run(host, "verify") : verify;
+  }
+
   private void assertDiffers() {
     for (int host : cluster.all()) {
-      Result verify = cluster.run(host, "verify").expect(NOT_AS_IT_SHOULD_BE);
+      Result verify = verifyWithAnswers(host).expect(NOT_AS_IT_SHOULD_BE);
       assertThat(verify.out())
           .contains("data: x-k3s-m-3 " + Phrases.DIFFERS_FROM + " x-k3s-m-1, x-k3s-m-2\n");
       assertThat(verify.err()).contains("  do: on x-k3s-m-3: ");
