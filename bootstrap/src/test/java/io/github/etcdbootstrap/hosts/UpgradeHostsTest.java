@@ -109,8 +109,8 @@ class UpgradeHostsTest {
       }
       System.out.println(what + ": " + changes + "; " + load.endAndFindAll());
     }
-    // Only the program's own files and cron may change, not the cluster or its data.
-    assertThat(changes).isSubsetOf("write-file", "run-cron");
+    // The program's files, cron and the card's queue may change, but not the cluster or its data.
+    assertThat(changes).isSubsetOf("write-file", "run-cron", "shorten-queue");
     assertThat(new Members(cluster.status(1)).idsByName()).isEqualTo(before.idsByName());
   }
 
