@@ -62,6 +62,9 @@ public final class PrintedAdvice {
    */
   private static final String LIVE_LINES = "(?s)\\e\\[\\?7l.*?(\\e\\[\\?7h|\\z)";
 
+  /** A terminal adds a carriage return, also to the one that `status --watch` prints. */
+  private static final String TERMINAL_LINE_END = "\r+\n";
+
   private PrintedAdvice() {}
 
   /** Checks output whose reader is not known. */
@@ -95,6 +98,7 @@ public final class PrintedAdvice {
     for (String line :
         output
             .replaceAll(LIVE_LINES, "")
+            .replaceAll(TERMINAL_LINE_END, "\n")
             .replaceAll("\\e\\[[0-9;?]*[a-zA-Z]", "")
             .lines()
             .filter(LOADED_CLASS.asPredicate().negate())

@@ -52,6 +52,13 @@ class PrintedAdviceTest {
         .containsExactly("it only works on a Pi: etcd-bootstrap defrag");
   }
 
+  @Test
+  void readsThePlaceFromTheLineAboveOnATerminal() {
+    String screen = "  do: measure its disk on\r\r\npi: etcd-bootstrap verify\r\r\n";
+
+    assertThat(PrintedAdvice.mistakes(screen, () -> Optional.of(Reader.LAPTOP))).isEmpty();
+  }
+
   @ParameterizedTest
   @EnumSource
   void eachRemedyWorksForEachReader(Reader reader) throws IllegalAccessException {
