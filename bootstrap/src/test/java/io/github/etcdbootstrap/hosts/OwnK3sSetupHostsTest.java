@@ -45,7 +45,7 @@ class OwnK3sSetupHostsTest {
     assertThat(laptop.seed("kubeconfig")).exists();
     assertThat(shell(1, "k3s kubectl get nodes | grep -c NotReady")).isEqualTo("3");
     assertThat(laptop.run("status").expect(0).out())
-        .contains("Cilium")
+        .contains("install your network plugin")
         .doesNotContain("rc-service");
 
     List<String> before = List.of(process(1), process(2), process(AGENT));
