@@ -131,7 +131,7 @@ class SettingsHostsTest {
   @AutoClose private final Laptop laptop = Laptop.withHosts(SettingsHostsTest.class, PI);
   private String installRestic;
   private WritingPod photos;
-  private String atFetch;
+  private String notKept;
 
   private String on(int host, String lines) {
     return laptop.hosts.shell(host, "set -e; " + lines).expect(0).out();
@@ -154,8 +154,11 @@ class SettingsHostsTest {
     photos = new WritingPod(laptop, PI, "photos");
     on(PI, OWNERS_PART + "mkdir -p %1$s; echo tree >%1$s/1.jpg".formatted(photos.folder));
     photos.copy();
-    atFetch = laptop.run("host reboot x-k3s-m-3 --yes").expect(0).out();
+    String atFetch = laptop.run("host reboot x-k3s-m-3 --yes").expect(0).out();
     System.out.println(atFetch);
+    Path list = laptop.seed("pi-settings/x-k3s-m-3/current/not-kept");
+    assertThat(atFetch).containsSubsequence("would lack", "/etc/exports", "list is in " + list);
+    notKept = Laptop.text(list);
   }
 
   private void insertNewCard() {
@@ -235,10 +238,10 @@ class SettingsHostsTest {
         .isEmpty();
   }
 
-  /** Returns the line of the fetch that names a path, a folder above it, or its service. */
+  /** Returns the line in `not-kept` that names a path, a folder above it, or its service. */
   private Optional<String> lineThatNames(String path) {
     String name = path.replaceFirst("/etc/runlevels/default/", "the service ") + "/";
-    return atFetch
+    return notKept
         .lines()
         .map(String::strip)
         .filter(line -> line.contains(": ") && name.startsWith(line.split(": ")[0] + "/"))
