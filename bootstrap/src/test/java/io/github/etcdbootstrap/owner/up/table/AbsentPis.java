@@ -86,9 +86,11 @@ record AbsentPis(FleetOwner owner) {
         new CardSettings.Card(host, "eth0", 24, Optional.empty(), List.of(), keys);
     String onPi = Layout.PRIVATE_SEED.child(CardSettings.FILE).value();
     FleetJob job =
-        FleetJob.of("card", "")
+        FleetJob.of("card-" + number, "")
             .after(fleet -> new CardSettings(fleet.seed()).add(card))
             .done(fleet -> fleet.pi(1).read(onPi).contains(keys.get(0)));
+    owner.judge.jobs.supersede(job);
+
     pi.newCard();
     owner.goToMachine(machine);
     requireSuccess(type(job));

@@ -29,6 +29,13 @@ final class FinishedJobs {
     unfinished.put(job.toString(), job);
   }
 
+  /**
+   * Forgets the result of an earlier job with the same name, which this job is meant to replace.
+   */
+  void supersede(FleetJob job) {
+    finished.remove(job.toString());
+  }
+
   void finish(FleetJob job) {
     unfinished.remove(job.toString());
     if (!job.leavesPisDown) {

@@ -68,6 +68,7 @@ class FleetHistoryTest {
         "fault:K3S_HANGS:7,job:registries",
         "unlisted:up:1",
         "job:etcd-version,card:3:2",
+        "card:7:1,card:7:2",
         "theft-with-laptop:3",
         "fault:K3S_FAILS_AT_START:2,job:registries,job:no-registries",
         "fault:K3S_FAILS_AT_START:7,job:registries,job:no-registries",
