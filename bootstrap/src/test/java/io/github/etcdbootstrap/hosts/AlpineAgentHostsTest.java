@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.github.etcdbootstrap.Covers;
+import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.hosts.support.K3sOnLaptop;
 import io.github.etcdbootstrap.hosts.support.K3sPod;
 import io.github.etcdbootstrap.hosts.support.Laptop;
@@ -67,9 +68,12 @@ class AlpineAgentHostsTest {
   private K3sPod application;
 
   @BeforeAll
-  void installTheServer() {
+  void installTheServer() throws IOException {
     assumeTrue(K3sOnLaptop.IS_REAL, "the stand-in runs no pods");
     laptop.seedWithRelease(1);
+    // The agent has no image of CoreDNS, whose request would also leave no room for LARGE_POD.
+    Files.writeString(laptop.seed("k3s-failover.yml"), "coredns-pods: 0\ntoleration: 90s\n");
+
     K3sOnLaptop.into(laptop.shared("k3s"), AlpineAgentHostsTest.class);
     ResticOnLaptop.into(laptop);
     ResticOnLaptop.connect(laptop, SERVER);
@@ -132,7 +136,7 @@ class AlpineAgentHostsTest {
     application.goesOn();
     assertThat(status().lines())
         .filteredOn(line -> line.matches("(error|warning): .*"))
-        .allMatch(line -> line.contains("updates"), "is about the age of this Alpine");
+        .allMatch(line -> line.contains(Phrases.HAS_NOT_BEEN_UPDATED_ON), "is about Alpine's age");
   }
 
   @Test
