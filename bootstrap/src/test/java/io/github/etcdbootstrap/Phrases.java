@@ -118,6 +118,7 @@ public final class Phrases {
   public static final String INSTALL_K3S_FROM_YOUR_FILES = "install K3s (from your files)";
   public static final String INSTALL_K3S_NOW = "Install K3s now";
   public static final String INSTALL_K3S_THERE_TOO = "install K3s there too";
+  public static final String INSTALL_YOUR_NETWORK_PLUGIN = "install your network plugin";
   public static final String IN_EVERY_COPY_OF_SEED = "in every copy of the seed";
   public static final String IS_A_HEALTHY_MEMBER = "is a healthy member";
   public static final String IS_BACK = "is back";

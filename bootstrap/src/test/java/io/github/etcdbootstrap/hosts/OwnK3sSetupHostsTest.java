@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.hosts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.etcdbootstrap.Covers;
+import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.hosts.support.K3sOnLaptop;
 import io.github.etcdbootstrap.hosts.support.Laptop;
 import java.io.IOException;
@@ -45,7 +46,7 @@ class OwnK3sSetupHostsTest {
     assertThat(laptop.seed("kubeconfig")).exists();
     assertThat(shell(1, "k3s kubectl get nodes | grep -c NotReady")).isEqualTo("3");
     assertThat(laptop.run("status").expect(0).out())
-        .contains("install your network plugin")
+        .contains(Phrases.INSTALL_YOUR_NETWORK_PLUGIN)
         .doesNotContain("rc-service");
 
     List<String> before = List.of(process(1), process(2), process(AGENT));
