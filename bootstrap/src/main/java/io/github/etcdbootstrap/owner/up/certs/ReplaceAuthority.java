@@ -92,6 +92,10 @@ public record ReplaceAuthority(UpContext context, RestoreDecision restore, boole
   private Changes advance(State state, Fleet fleet) {
     seed().maker().next().advance();
     context.view().say(state.nextStep());
+    if (Lockout.needsAuthority(seed())) {
+      context.view().say("the new CA is older than the lockout, so it is replaced as well");
+      return Changes.found(fleet.withNext(Optional.of(State.WAITING.nextStep())));
+    }
     if (state == State.ONLY_TRUSTED
         && !Lockout.isRunning(seed())
         && Stream.of(Seed.K3S_TOKEN, Seed.KUBECONFIG)

@@ -102,10 +102,14 @@ public final class Lockout {
   }
 
   /**
-   * Returns whether etcd still trusts an authority of the old certificates, and no other one is
-   * about to replace it.
+   * Returns whether a lockout is running, etcd still trusts an authority of the old certificates,
+   * and no other one is about to replace it.
    */
-  static boolean needsAuthority(UpSeed seed) {
+  public static boolean needsAuthority(UpSeed seed) {
+    if (!isRunning(seed)) {
+      return false;
+    }
+
     OwnersFolder old = Theft.folder(seed.folder());
     Content trusted = old.read(CertificateFiles.CA).orElseThrow();
     return seed.maker().next().state().isEmpty()

@@ -214,6 +214,20 @@ class UpNewCaTest {
   }
 
   /** A thief who has the laptop may also have the files for the next CA. */
+  /** The stolen seed may have had the certificates of the unfinished rotation. */
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3})
+  void aLockoutFinishesARotationAndThenReplacesThatCaToo(int steps) {
+    for (int step = 0; step < steps; step++) {
+      maker(fleet).next().advance();
+    }
+    String unfinished = fleet.seed().read("next/ca.pem").orElseThrow().text().strip();
+
+    fleet.type("cluster lock-out --yes").expect(0).says("replaced as well", Phrases.LOCKED_OUT);
+
+    assertThat(fleet.pi(1).member().trusted()).doesNotContain(unfinished);
+  }
+
   @Test
   void aLockoutRefusesANextAuthorityFromBeforeTheTheft() {
     fleet
