@@ -6,6 +6,7 @@ import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.model.NodeFile;
 import io.github.etcdbootstrap.core.port.Clock;
 import io.github.etcdbootstrap.core.port.HostFailure;
+import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.Shell;
@@ -60,7 +61,7 @@ public record LostVolumes(
       return;
     }
     NodeStores stores = new NodeStores(seed, members, host, node.name(), view);
-    CopyList copies = wasCopied(node, stores) ? copies(stores, node) : CopyList.NONE;
+    CopyList copies = mayHaveCopies(node, stores) ? copies(stores, node) : CopyList.NONE;
     Instant now = clock.now();
     VolumeDisks disks = new VolumeDisks(seed.folder(), node);
     Function<Gap, Optional<String>> diskOf = gap -> disks.of(gap.volume(), copies, now);
@@ -128,9 +129,12 @@ public record LostVolumes(
 
   /**
    * Returns false if this node never made a copy, as far as this machine, K3s and the stores know.
+   * The owner's own store cannot be asked without the node's password.
    */
-  private boolean wasCopied(K3sNode node, NodeStores stores) {
-    return keys().of(node.name()).isPresent()
+  private boolean mayHaveCopies(K3sNode node, NodeStores stores) {
+    boolean hasOwnStore = seed.folder().read(Seed.VOLUME_STORE).isPresent();
+    return hasOwnStore
+        || keys().of(node.name()).isPresent()
         || !node.copies().volumes().isEmpty()
         || reached.stream().anyMatch(stores::hasFolderOn);
   }

@@ -70,6 +70,7 @@ class FleetHistoryTest {
         "job:etcd-version,card:3:2",
         "card:7:1,card:7:2",
         "theft-with-laptop:3",
+        "start:k3s+volume+nas,theft-with-laptop:3",
         "fault:DISK_FULL:1,other:stolen-laptop,theft-with-laptop:1",
         "fault:K3S_FAILS_AT_START:2,job:registries,job:no-registries",
         "fault:K3S_FAILS_AT_START:7,job:registries,job:no-registries",

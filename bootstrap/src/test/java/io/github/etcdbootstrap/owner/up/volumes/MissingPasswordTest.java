@@ -31,4 +31,21 @@ class MissingPasswordTest {
     fleet.type("up").expect(0);
     assertThat(fleet.pi(3).read(ModelFleets.PHOTOS + "/data")).isEqualTo("tree");
   }
+
+  /** K3s forgets the copies of a node that is locked out, and no member stores any. */
+  @Test
+  void copiesInTheOwnersStoreAreNotGivenUpAfterALockout() {
+    ModelFleet withNas = ModelFleets.servers(false, true, true);
+    String addition = "up --k3s --yes root@192.168.7.13";
+    withNas.pi(3).cutPower();
+    withNas.onMachine(2).type("up root@192.168.7.11");
+    withNas.type("cluster lock-out --yes x-k3s-m-3").expect(0);
+    withNas.pi(3).newCard();
+
+    withNas.type(addition).expect(ExitCode.FAILED).says("the password of the copies is missing");
+
+    withNas.fetchPasswordFromOtherMachine("x-k3s-m-3");
+    withNas.type(addition).expect(0);
+    assertThat(withNas.pi(3).read(ModelFleets.PHOTOS + "/data")).isEqualTo("tree");
+  }
 }
