@@ -271,7 +271,7 @@ download() { # URL TO
 # --- Replace each file with one rename, and undo all of them if one fails -----------------------
 
 in_place() {
-  fault=$(sync 2>&1) || cannot_write "$LIB"
+  fault=$(sync -f "$LIB" "${LAUNCHER%/*}" 2>&1) || cannot_write "$LIB"
   for target in $fetched; do
     [ ! -e "$target" ] || fault=$(ln "$target" "$(old "$target")" 2>&1) || cannot_write "$target"
   done
@@ -280,7 +280,7 @@ in_place() {
 $renamed"
     fault=$(mv -f "$(new "$target")" "$target" 2>&1) || cannot_write "$target"
   done
-  fault=$(sync 2>&1) || cannot_write "$LIB"
+  fault=$(sync -f "$LIB" "${LAUNCHER%/*}" 2>&1) || cannot_write "$LIB"
 }
 
 # Runs however the script ends. Brings the old files back, unless all new ones are in place and on the disk.

@@ -52,6 +52,20 @@ class AtBootTest {
     assertThat(text("var/log/etcd-bootstrap.log")).as("the run logs its own result").isEmpty();
   }
 
+  @Test
+  void retriesAMountThatHangsAndLeavesTheShareToTheProgram() throws Exception {
+    put("etc/etcd-bootstrap.yml", "seed: /media/nas\n");
+    put("etc/fstab", "nas:/seed /media/nas nfs noauto 0 0\n");
+    command(
+        "mount",
+        "cd %s; ! mkdir tried || exec sleep 100; cp etc/fstab proc/mounts".formatted(root));
+
+    assertThat(boot()).isZero();
+
+    assertThat(text("console")).contains("(/media/nas does not answer)");
+    assertThat(text("runs")).hasLineCount(1);
+  }
+
   /** The log and the console show the same problem only once. */
   @Test
   void repeatsAFailedRunUntilItSucceeds() throws Exception {
@@ -377,6 +391,7 @@ class AtBootTest {
     builder.environment().put("AT_BOOT_PROGRAM", bin.resolve("program").toString());
     builder.environment().put("AT_BOOT_CONSOLE", root.resolve("console").toString());
     builder.environment().put("AT_BOOT_STEP", step);
+    builder.environment().put("AT_BOOT_MOUNT_WAIT", "2");
     builder.environment().put("AT_BOOT_PAUSE", pause);
     builder.redirectErrorStream(true).redirectOutput(root.resolve("out").toFile());
     return builder.start();

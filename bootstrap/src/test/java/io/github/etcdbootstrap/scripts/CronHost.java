@@ -52,6 +52,9 @@ final class CronHost {
   Retention keep = Retention.ofNewest(2);
   String copyTo = "";
 
+  /** The seconds for which the hourly run waits for its copy. */
+  int copyWait = 30;
+
   CronHost(Path root) throws Exception {
     this.root = root;
     bin = Files.createDirectory(root.resolve("bin"));
@@ -130,6 +133,7 @@ final class CronHost {
     builder.command().addAll(List.of(arguments));
     builder.environment().put("PATH", bin + ":" + commands);
     builder.environment().put("ETCD_SNAPSHOT_ROOT", root.toString());
+    builder.environment().put("ETCD_SNAPSHOT_COPY_WAIT", Integer.toString(copyWait));
     return builder.redirectErrorStream(true).redirectOutput(root.resolve(out).toFile()).start();
   }
 

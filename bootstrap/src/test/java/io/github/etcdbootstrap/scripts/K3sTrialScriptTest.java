@@ -23,7 +23,7 @@ class K3sTrialScriptTest {
             .text()
             .replace("/etc/etcd-bootstrap", host.toString())
             // It would flush all disks of this machine.
-            .replace("sync", ":");
+            .replace("sync", "true");
     return Commands.ofUser(Map.of("PATH", "/usr/bin:/bin"))
         .run(Duration.ofMinutes(1), "sh", "-c", script, "up", action, file().toString())
         .exit();

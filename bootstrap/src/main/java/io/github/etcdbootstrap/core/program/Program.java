@@ -25,8 +25,10 @@ import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
@@ -138,16 +140,24 @@ public final class Program {
     }
   }
 
-  /** Returns a script in `src/main/sh`. A line `# include NAME` stands for the file `lib/NAME`. */
+  /**
+   * Returns a script in `src/main/sh`. The first line `# include NAME` stands for the file
+   * `lib/NAME`.
+   */
   public static Content script(String name) {
+    return Content.of(withIncludes(name, new HashSet<>()));
+  }
+
+  private static String withIncludes(String name, Set<String> included) {
     StringBuilder text = new StringBuilder();
     for (String line : resource("/sh/" + name).text().split("\n")) {
-      text.append(
-          line.startsWith(INCLUDE)
-              ? script("lib/" + line.substring(INCLUDE.length())).text()
-              : line + "\n");
+      if (!line.startsWith(INCLUDE)) {
+        text.append(line).append('\n');
+      } else if (included.add(line)) {
+        text.append(withIncludes("lib/" + line.substring(INCLUDE.length()), included));
+      }
     }
-    return Content.of(text.toString());
+    return text.toString();
   }
 
   public static Content resource(String name) {

@@ -52,6 +52,9 @@ public record VitalsFindings(Vitals vitals) {
             withCommand(VitalsKey.SERVICE),
             vitals.problems(VitalsKey.LOW_MEMORY).map(this::lowMemory),
             powerAndHeat().stream(),
+            vitals
+                .problems(VitalsKey.SHARE)
+                .map(share -> finding(Severity.WARNING, share, Remedy::of)),
             warning(
                 FindingKind.SNAPSHOTS,
                 VitalsKey.BACKUP_TROUBLE,

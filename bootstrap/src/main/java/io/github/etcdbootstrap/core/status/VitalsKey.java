@@ -49,6 +49,7 @@ enum VitalsKey {
   RESPAWNED,
   ROOT,
   SERVICE,
+  SHARE,
   STALLED_PEER,
   STOPPED,
   SUM,

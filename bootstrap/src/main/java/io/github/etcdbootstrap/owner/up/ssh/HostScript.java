@@ -118,7 +118,7 @@ public enum HostScript {
 
   /** Returns whether the host gets the text of this script as its input. */
   boolean isTooLongForALine() {
-    return this == LOOK || this == K3S;
+    return this == LOOK || this == K3S || this == VITALS;
   }
 
   /** Returns whether its output has the reason for a failure, and never a file's content. */

@@ -44,7 +44,7 @@ class UnpackFilesScriptTest {
         HostScript.UNPACK_FILES
             .text()
             .replaceAll("(?<=[= \"])/(?=etc/|var/|\\$)", root + "/")
-            .replace("sync", ":");
+            .replace("sync", "true");
     String line = "tar -C \"$1\" -cf - etc | %s | sh -c \"$0\" up \"$2\"".formatted(filter);
     return Commands.ofUser(Map.of("PATH", "/usr/bin:/bin"))
         .run(
