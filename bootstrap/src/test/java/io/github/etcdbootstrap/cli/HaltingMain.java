@@ -47,8 +47,8 @@ public final class HaltingMain {
           }
 
           @Override
-          public Seed seed(Optional<String> place) {
-            return live.seed(place);
+          public Seed seed(Optional<String> place, Report report) {
+            return live.seed(place, report);
           }
 
           @Override

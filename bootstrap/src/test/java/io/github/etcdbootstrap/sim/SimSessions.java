@@ -24,7 +24,7 @@ import java.util.Optional;
 record SimSessions(Pi pi, Run run) implements Sessions {
   @Override
   public Session open(RunRequest request, Purpose purpose, Report report) {
-    Seed seed = seed(request.seed());
+    Seed seed = seed(request.seed(), report);
     World ports = new SimPorts(pi.world, pi, run).world(seed, tellingTheRun(report));
     report.readBy(World.readerOn(ports.host(), seed));
     return new Session(ports, pi.config(), ExampleCluster.SERVICE_FILES, request.options());
@@ -44,7 +44,7 @@ record SimSessions(Pi pi, Run run) implements Sessions {
   }
 
   @Override
-  public Seed seed(Optional<String> place) {
+  public Seed seed(Optional<String> place, Report report) {
     Seed seed = SimSeed.of(pi.world, pi, run);
     if (seed == null) {
       throw new BadInput("there is no seed", "plug in the stick");

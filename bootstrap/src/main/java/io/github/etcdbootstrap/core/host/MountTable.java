@@ -11,6 +11,9 @@ import java.util.Optional;
 
 /** The mounted file systems, as /proc/self/mountinfo lists them (see proc(5)). */
 record MountTable(List<Line> lines) {
+  /** The types of network shares, as in `sh/lib/network-mounts`. */
+  static final String NETWORK_TYPES = "nfs4?|cifs|smb3|9p|virtiofs|ceph|afs|fuse(\\..*)?";
+
   /**
    * A line of mountinfo.
    *

@@ -10,6 +10,7 @@ import io.github.etcdbootstrap.core.text.SavedText;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
@@ -132,6 +133,11 @@ public interface Seed extends SmallFiles {
 
   boolean writable();
 
+  /** Runs code that touches the seed's folder itself, with a timeout if that is on a share. */
+  default <T> T guarded(Supplier<T> access) {
+    return access.get();
+  }
+
   /**
    * The remedy for a seed without a CA. `seed init` would create a second one beside a cluster that
    * runs.
@@ -147,6 +153,11 @@ public interface Seed extends SmallFiles {
    */
   default Optional<String> missingSeed() {
     return Optional.empty();
+  }
+
+  /** Returns whether this is the copy on the card, because a share cannot be read. */
+  default boolean isForUnreachableShare() {
+    return false;
   }
 
   /**

@@ -32,7 +32,7 @@ final class Transfer {
   private final Staging staging;
   private final HttpDownload http;
   private final Report report;
-  private Optional<Report.Download> shown = Optional.empty();
+  private volatile Optional<Report.Download> shown = Optional.empty();
   private volatile long came;
   private long furthest;
   private int failed;
@@ -52,10 +52,8 @@ final class Transfer {
       if (scheme.matches("https?")) {
         download();
       } else if (scheme.equals("file") && uri.getHost() == null) {
-        URLConnection file = uri.toURL().openConnection();
-        InputStream in = file.getInputStream();
-        show(file.getContentLengthLong());
-        append(in, staging.append(name), UNKNOWN);
+        // The file may be on a share that stops answering.
+        http.watched(http.limits().window(), () -> came, this::copyFile);
       } else {
         throw new IOException(
             "is not a file:///, http:// or https:// address: " + SafeText.uri(uri.toString()));
@@ -64,6 +62,13 @@ final class Transfer {
     } finally {
       shown.ifPresent(Report.Download::close);
     }
+  }
+
+  private Void copyFile() throws IOException {
+    URLConnection file = uri.toURL().openConnection();
+    InputStream in = file.getInputStream();
+    show(file.getContentLengthLong());
+    return append(in, staging.append(name), UNKNOWN);
   }
 
   private void download() throws IOException {

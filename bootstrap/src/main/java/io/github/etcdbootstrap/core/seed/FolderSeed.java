@@ -15,16 +15,22 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** A seed in a folder: on a stick, a card or a network share. */
 public final class FolderSeed implements Seed {
+  /** The reason why the copy on the card stands in for the seed. */
+  record Missing(String cause, boolean isUnreachable) {}
+
   private final SeedFiles files;
-  private final Optional<String> missingSeed;
+  private final Optional<Missing> missingSeed;
   private final Optional<Object> device;
   private final boolean hadClusterFile;
+  private final SeedGuard guard;
 
-  FolderSeed(SeedFiles files, Optional<String> missingSeed) {
+  FolderSeed(SeedFiles files, Optional<Missing> missingSeed, SeedGuard guard) {
+    this.guard = guard;
     this.files = files;
     this.missingSeed = missingSeed;
     this.device = MountedMedia.device(files.folder());
@@ -32,20 +38,20 @@ public final class FolderSeed implements Seed {
   }
 
   /** Returns a seed on the machine with this root folder. Messages name it as that machine does. */
-  static FolderSeed under(Path root, Path folder) {
-    return new FolderSeed(new SeedFiles(folder, shownFrom(root, folder)), Optional.empty());
+  static FolderSeed under(Path root, Path folder, SeedGuard guard) {
+    return new FolderSeed(new SeedFiles(folder, shownFrom(root, folder)), Optional.empty(), guard);
   }
 
   /**
    * Returns the copy that a successful run left on the card; empty if there is none. Nothing is
    * ever written to it.
-   *
-   * @param missing the seed that was looked for and is missing
    */
-  static Optional<Seed> kept(Path root, String missing) {
+  static Optional<Seed> kept(Path root, Missing missing) {
     Path copy = root.resolve(Layout.KEPT_SEED.value().substring(1));
     return MountedMedia.carriesSeed(copy)
-        ? Optional.of(new FolderSeed(new SeedFiles(copy, Layout.KEPT_SEED), Optional.of(missing)))
+        ? Optional.of(
+            new FolderSeed(
+                new SeedFiles(copy, Layout.KEPT_SEED), Optional.of(missing), SeedGuard.NONE))
         : Optional.empty();
   }
 
@@ -62,7 +68,7 @@ public final class FolderSeed implements Seed {
 
   @Override
   public String nameOf(String file) {
-    return files.nameOf(file);
+    return guarded(() -> files.nameOf(file));
   }
 
   @Override
@@ -72,28 +78,37 @@ public final class FolderSeed implements Seed {
 
   @Override
   public Optional<String> missingSeed() {
-    return missingSeed;
+    return missingSeed.map(Missing::cause);
+  }
+
+  @Override
+  public boolean isForUnreachableShare() {
+    return missingSeed.filter(Missing::isUnreachable).isPresent();
   }
 
   @Override
   public boolean writable() {
-    return missingSeed.isEmpty() && Files.isWritable(files.folder());
+    return missingSeed.isEmpty() && guarded(() -> Files.isWritable(files.folder()));
   }
 
   @Override
   public Optional<Content> read(String name) {
-    return ifStillMounted(files.read(name));
+    return guarded(() -> ifStillMounted(files.read(name)));
   }
 
   @Override
   public Optional<URI> uriOf(String name) {
     return missingSeed.isPresent()
         ? Optional.empty()
-        : ifStillMounted(files.find(name).map(Path::toUri));
+        : guarded(() -> ifStillMounted(files.find(name).map(Path::toUri)));
   }
 
   @Override
   public List<String> list(String name) {
+    return guarded(() -> listed(name));
+  }
+
+  private List<String> listed(String name) {
     Optional<Path> listed = name.isEmpty() ? Optional.of(files.folder()) : files.findFolder(name);
     return ifStillMounted(listed.map(path -> names(name, path)).orElse(List.of()));
   }
@@ -101,19 +116,34 @@ public final class FolderSeed implements Seed {
   @Override
   public boolean publish(String name, Content content, String author) {
     Folder.Access access = Seed.isSecret(name) ? Folder.Access.OWNER_ALONE : Folder.Access.ALL;
-    return ifStillMounted(writableFiles().publish(name, author, content, access));
+    return guarded(() -> ifStillMounted(writableFiles().publish(name, author, content, access)));
   }
 
   @Override
   public void put(String name, Content content) {
-    writableFiles().put(name, content);
-    ifStillMounted(name);
+    guarded(
+        () -> {
+          writableFiles().put(name, content);
+          return ifStillMounted(name);
+        });
   }
 
   @Override
   public void replaceBirth(Content content) {
-    writableFiles().replace(Birth.FILE, content, Folder.Access.ALL);
-    ifStillMounted(Birth.FILE);
+    guarded(
+        () -> {
+          writableFiles().replace(Birth.FILE, content, Folder.Access.ALL);
+          return ifStillMounted(Birth.FILE);
+        });
+  }
+
+  @Override
+  public <T> T guarded(Supplier<T> access) {
+    return guard.call(access);
+  }
+
+  boolean isOnShare() {
+    return guard != SeedGuard.NONE;
   }
 
   private SeedFiles writableFiles() {

@@ -6,16 +6,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Finds seeds on the sticks and cards that are mounted on this machine. */
 final class MountedMedia {
-  private static final String SEED = "seed";
+  static final String SEED = "seed";
 
   /** The folders in which people and desktops mount sticks and cards. */
   private static final List<Path> PLACES =
@@ -59,18 +57,6 @@ final class MountedMedia {
 
   static Optional<Path> seedAt(Path place, Predicate<Path> carries) {
     return Stream.of(place, place.resolve(SEED)).filter(carries).findFirst();
-  }
-
-  /**
-   * Returns the folders of media that carry a seed. A folder with two names, through a link, is
-   * returned once.
-   */
-  static List<Path> seeds(Path media, Predicate<Path> carries) {
-    Set<Path> found = new HashSet<>();
-    return MisnamedFiles.entries(media)
-        .flatMap(medium -> seedAt(medium, carries).stream())
-        .filter(folder -> found.add(real(folder)))
-        .toList();
   }
 
   static Path real(Path folder) {

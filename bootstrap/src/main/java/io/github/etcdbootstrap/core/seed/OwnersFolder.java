@@ -171,7 +171,7 @@ public final class OwnersFolder implements Folder {
 
   /** Returns this folder as a host would read it. */
   public FolderSeed asSeed() {
-    return new FolderSeed(files, Optional.empty());
+    return new FolderSeed(files, Optional.empty(), SeedGuard.NONE);
   }
 
   @Override

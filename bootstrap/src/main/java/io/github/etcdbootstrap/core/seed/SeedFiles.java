@@ -116,8 +116,9 @@ record SeedFiles(Path folder, HostPath shown, Linker linker, boolean mayWrite) {
     return existing.stream().findFirst();
   }
 
+  /** Tries a listing, since a share that has timed out may still look readable. */
   private boolean canBeListed() {
-    return Files.isDirectory(folder) && Files.isReadable(folder);
+    return folder.toFile().list() != null;
   }
 
   Optional<Content> read(String name) {

@@ -12,42 +12,60 @@ import java.net.URI;
 import java.nio.file.FileSystemNotFoundException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * Finds the seed: in the place that the owner named, or otherwise on a stick or beside the JAR.
  *
  * @param root the root folder of the machine: `/`, except in tests
+ * @param isNeeded whether the run cannot do with the copy on the card, and so waits for a share
  */
-public record SeedPlaces(Path root) {
+public record SeedPlaces(Path root, NetworkShares shares, boolean isNeeded) {
   public static final String VARIABLE = "ETCD_BOOTSTRAP_SEED";
 
   static final String FILE = Layout.SEED_SETTING.value();
   private static final String KEY = "seed";
   private static final Pattern SCHEME = Pattern.compile("[A-Za-z][A-Za-z0-9+.-]+:.*");
 
+  public static SeedPlaces onThisMachine(NetworkShares shares, boolean isNeeded) {
+    return new SeedPlaces(Path.of("/"), shares, isNeeded);
+  }
+
   /**
    * Returns the seed in the first place that the owner named, or otherwise the first that is found.
-   * If there is none, returns the copy that is kept on the card.
+   * If there is none, returns the copy that is kept on the card. So does a share that cannot be
+   * read, unless `--seed` names it.
    *
    * @param flag the value of `--seed`
    * @param jarFolder the folder of the running JAR
    * @throws BadInput if a named place is invalid, if two media carry a seed, or if there is no seed
    */
   public Seed find(Optional<String> flag, Map<String, String> environment, Path jarFolder) {
+    boolean mustWait =
+        flag.isPresent()
+            || !MountedMedia.carriesSeed(root.resolve(Layout.KEPT_SEED.value().substring(1)));
+    if (mustWait && !isNeeded) {
+      return new SeedPlaces(root, shares, true).find(flag, environment, jarFolder);
+    }
     try {
       return named(flag, environment)
-          .or(() -> found(jarFolder, MountedMedia::carriesSeed))
-          .or(() -> found(jarFolder, MountedMedia::looksLikeSeed))
+          .or(() -> found(jarFolder))
           .orElseThrow(() -> nowhere(display(jarFolder)));
     } catch (NoSeed e) {
-      return FolderSeed.kept(root, e.problems().get(0).cause()).orElseThrow(() -> e);
+      return FolderSeed.kept(root, new FolderSeed.Missing(e.problems().get(0).cause(), false))
+          .orElseThrow(() -> e);
+    } catch (NetworkShares.Unreachable e) {
+      if (flag.isPresent()) {
+        throw e;
+      }
+      return FolderSeed.kept(root, new FolderSeed.Missing(e.problem().cause(), true))
+          .orElseThrow(() -> e);
     }
   }
 
@@ -73,21 +91,76 @@ public record SeedPlaces(Path root) {
         .or(this::inFile);
   }
 
-  private Optional<Seed> found(Path jarFolder, Predicate<Path> carries) {
-    return MountedMedia.seedAt(jarFolder, carries)
-        .or(() -> onMedium(carries))
-        .map(folder -> FolderSeed.under(root, folder));
+  /**
+   * A share that does not answer may have the seed. Then only a seed beside the JAR or on a stick
+   * counts.
+   */
+  private Optional<Seed> found(Path jarFolder) {
+    Map<Path, NetworkShares.Unreachable> unknown = new LinkedHashMap<>();
+    for (Predicate<Path> carries :
+        List.<Predicate<Path>>of(MountedMedia::carriesSeed, MountedMedia::looksLikeSeed)) {
+      Optional<Found> found = at(jarFolder, carries, true).or(() -> onMedium(carries, unknown));
+      if (found.isPresent()) {
+        return Optional.of(found.get().seed());
+      }
+    }
+    if (unknown.isEmpty()) {
+      return Optional.empty();
+    } else if (!isNeeded) {
+      throw unknown.values().iterator().next();
+    }
+    unknown.keySet().forEach(medium -> at(medium, MountedMedia::carriesSeed, true));
+    return new SeedPlaces(root, shares, false).found(jarFolder);
   }
 
-  private Optional<Path> onMedium(Predicate<Path> carries) {
-    List<Path> seeds = MountedMedia.seeds(root.resolve("media"), carries);
-    if (seeds.size() > 1) {
-      throw new BadInput(
-          "two media carry a seed: "
-              + seeds.stream().map(this::display).collect(Collectors.joining(" and ")),
-          "take one out, or name the right one: --seed " + display(seeds.get(0)));
+  /** A seed, and its folder without links. */
+  private record Found(FolderSeed seed, Path real) {}
+
+  private Optional<Found> at(Path place, Predicate<Path> carries, boolean waits) {
+    return shares.search(
+        place.resolve(MountedMedia.SEED),
+        waits,
+        guard ->
+            MountedMedia.seedAt(place, carries)
+                .map(folder -> new Found(open(folder, guard), MountedMedia.real(folder))));
+  }
+
+  /** Reads from a share at once, since a NAS whose disks hang may still answer a probe. */
+  private FolderSeed open(Path folder, SeedGuard guard) {
+    FolderSeed seed = FolderSeed.under(root, folder, guard);
+    if (seed.isOnShare()) {
+      FolderSeed.under(root, folder, SeedGuard.NONE).read(ClusterSpec.FILE);
     }
-    return seeds.stream().findFirst();
+    return seed;
+  }
+
+  /**
+   * Returns the seed below /media. A folder with two names, through a link, counts once.
+   *
+   * @param unknown receives the shares that do not answer
+   */
+  private Optional<Found> onMedium(
+      Predicate<Path> carries, Map<Path, NetworkShares.Unreachable> unknown) {
+    Map<Path, Found> seeds = new LinkedHashMap<>();
+    for (Path medium :
+        MisnamedFiles.entries(root.resolve("media"))
+            .filter(one -> !unknown.containsKey(one))
+            .toList()) {
+      try {
+        at(medium, carries, false).ifPresent(found -> seeds.putIfAbsent(found.real(), found));
+      } catch (NetworkShares.Unreachable e) {
+        unknown.put(medium, e);
+      }
+    }
+    List<String> places = seeds.values().stream().map(found -> found.seed().place()).toList();
+    if (places.size() > 1) {
+      throw new BadInput(
+          "two media carry a seed: " + String.join(" and ", places),
+          "take one out, or name the right one: --seed " + places.get(0));
+    }
+    return seeds.values().stream()
+        .filter(found -> unknown.isEmpty() || !found.seed().isOnShare())
+        .findFirst();
   }
 
   private String display(Path folder) {
@@ -168,10 +241,17 @@ public record SeedPlaces(Path root) {
   }
 
   private Seed seedIn(String prefix, Path path) {
+    return shares.search(
+        path.toAbsolutePath().resolve(MountedMedia.SEED),
+        isNeeded,
+        guard -> seedIn(prefix, path, guard));
+  }
+
+  private Seed seedIn(String prefix, Path path, SeedGuard guard) {
     Path absolute = path.toAbsolutePath().normalize();
     Optional<Path> seed = MountedMedia.seedAt(absolute);
     if (seed.isPresent()) {
-      return FolderSeed.under(root, seed.get());
+      return open(seed.get(), guard);
     }
     String folder = SafeText.text(display(absolute));
     if (!Files.exists(path)) {

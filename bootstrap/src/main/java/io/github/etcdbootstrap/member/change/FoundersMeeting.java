@@ -262,7 +262,7 @@ public final class FoundersMeeting {
     return world
         .seed()
         .folder()
-        .map(folder -> world.host().mount(folder))
+        .map(folder -> world.seed().guarded(() -> world.host().mount(folder)))
         .filter(mount -> !mount.writable())
         .map(mount -> mount.point().value())
         .map(

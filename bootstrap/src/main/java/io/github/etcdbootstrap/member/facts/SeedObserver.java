@@ -96,7 +96,7 @@ record SeedObserver(Host host, Seed seed, NodeConfig config) {
   }
 
   private boolean isWritable() {
-    return seed.folder().filter(f -> host.mount(f).writable()).isPresent()
+    return seed.folder().filter(f -> mountOf(f).writable()).isPresent()
         && seed.missingSeed().isEmpty()
         && seed.writable();
   }
@@ -111,7 +111,7 @@ record SeedObserver(Host host, Seed seed, NodeConfig config) {
     } else if (seed.folder().isEmpty()) {
       return Optional.of(seed.place() + " is not a folder");
     }
-    Host.Mount mount = host.mount(seed.folder().get());
+    Host.Mount mount = mountOf(seed.folder().get());
     if (!mount.writable() || !seed.writable()) {
       return Optional.of(seed.place() + " is read-only");
     } else if (mount.inMemory()) {
@@ -123,5 +123,9 @@ record SeedObserver(Host host, Seed seed, NodeConfig config) {
         .filter(path -> !Collections.disjoint(mount.disks(), host.mount(path).disks()))
         .findFirst()
         .map(path -> seed.place() + " is on the same disk as " + path);
+  }
+
+  private Host.Mount mountOf(HostPath folder) {
+    return seed.guarded(() -> host.mount(folder));
   }
 }

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  */
 record FoundingRules(Facts facts, NodeConfig config) implements Evidence {
   private static final String PLUG_IN =
-      "plug in the stick with the seed, or mount it, then run again";
+      "plug in the stick with the seed, or mount it (for a share, switch its server on), then run again";
 
   /** Alpine has no rpcbind, and without it the kernel mounts NFS only with `nolock`. */
   static final String MOUNT_SHARE = "mount -t nfs -o nolock,soft SERVER:/etcd-seed /media/seed";

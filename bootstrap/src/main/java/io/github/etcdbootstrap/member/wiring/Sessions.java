@@ -46,7 +46,7 @@ public interface Sessions {
   void log(List<String> lines, boolean hasChanges);
 
   /** Returns the seed at this place, or the one that is found if there is none. */
-  Seed seed(Optional<String> place);
+  Seed seed(Optional<String> place, Report report);
 
   /** Returns this program's JAR, which is copied to a card. */
   default Content jar() {

@@ -55,7 +55,7 @@ public record ImageSession(
     InputProblems wrongs = new InputProblems();
     List<String> warnings = new ArrayList<>();
     wrongs.add(host.problems());
-    Optional<Seed> seed = wrongs.collect(() -> seed(sessions, place));
+    Optional<Seed> seed = wrongs.collect(() -> seed(sessions, place, report));
     Optional<NodeConfig> config =
         seed.flatMap(s -> config(request, s, host, warnings, wrongs)).filter(c -> wrongs.isEmpty());
     Optional<Content> jar = wrongs.collect(sessions::jar);
@@ -170,8 +170,8 @@ public record ImageSession(
    * Opens the seed. If this machine is a node itself, the copy that it keeps is not used, because
    * it may be old.
    */
-  private static Seed seed(Sessions sessions, Optional<String> place) {
-    Seed seed = sessions.seed(place);
+  private static Seed seed(Sessions sessions, Optional<String> place, Report report) {
+    Seed seed = sessions.seed(place, report);
     if (seed.missingSeed().isPresent()) {
       throw new BadInput(seed.missingSeed().get(), "bake from the seed itself: --seed FOLDER");
     }

@@ -65,7 +65,7 @@ public final class CertsCommand extends MemberCommand {
     try (Console console = new Console(options)) {
       Optional<String> place = options.seed.or(LiveSessions::ownersSeed);
       CertificateList listing =
-          place.isPresent() ? ofSeed(sessions.seed(place), console) : ofHost(console);
+          place.isPresent() ? ofSeed(sessions.seed(place, console), console) : ofHost(console);
       listing.warnings().forEach(console::warning);
       CertificateReport table = new CertificateReport(listing.rows(), within, clock.now());
       if (json) {

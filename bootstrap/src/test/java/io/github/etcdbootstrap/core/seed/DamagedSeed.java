@@ -50,7 +50,7 @@ public final class DamagedSeed {
   }
 
   private static List<String> messages(Path root) {
-    new SeedPlaces(root).inFile();
+    new SeedPlaces(root, new FakeShares().shares(), false).inFile();
     return List.of();
   }
 }

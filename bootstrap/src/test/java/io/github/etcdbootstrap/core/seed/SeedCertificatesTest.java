@@ -117,7 +117,8 @@ class SeedCertificatesTest {
     Path copy = Files.createDirectories(folder.resolve("var/lib/etcd-bootstrap")).resolve("seed");
     Files.createSymbolicLink(copy, folder);
     Files.writeString(folder.resolve(ClusterSpec.FILE), "");
-    Seed kept = FolderSeed.kept(folder, "no seed found").orElseThrow();
+    Seed kept =
+        FolderSeed.kept(folder, new FolderSeed.Missing("no seed found", false)).orElseThrow();
 
     BadInput missing =
         catchThrowableOfType(

@@ -151,7 +151,7 @@ class SeedPlacesTest {
   }
 
   private Optional<String> unusedSeedBesideJar() {
-    return new SeedPlaces(root)
+    return new SeedPlaces(root, new FakeShares().shares(), false)
         .unusedSeedBesideJar(find(Optional.empty(), ""), root.resolve("opt"));
   }
 
@@ -257,7 +257,7 @@ class SeedPlacesTest {
   }
 
   private Seed find(Optional<String> flag, String variable) {
-    return new SeedPlaces(root)
+    return new SeedPlaces(root, new FakeShares().shares(), false)
         .find(flag, Map.of(SeedPlaces.VARIABLE, variable), root.resolve("opt"));
   }
 }

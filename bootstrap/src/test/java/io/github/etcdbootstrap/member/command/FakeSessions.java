@@ -98,7 +98,7 @@ public final class FakeSessions implements Sessions {
   }
 
   @Override
-  public Seed seed(Optional<String> place) {
+  public Seed seed(Optional<String> place, Report report) {
     return OwnersFolder.at(place.orElseThrow()).asSeed();
   }
 
