@@ -76,6 +76,10 @@ public record Mark(String name, Optional<EtcdId> id, State state, Optional<Detai
     return id.filter(member::equals).isPresent();
   }
 
+  public static boolean isFileName(String name) {
+    return read(name, Content.of("")).isPresent();
+  }
+
   public boolean isOfToken(String token) {
     return details.filter(d -> d.token().equals(token)).isPresent();
   }

@@ -54,7 +54,9 @@ public record ExposedSecrets(Host host, List<HostPath> files) {
     return Stream.of(
             seed.names().stream().filter(Seed::isSecret).map(seed::nameOf).map(HostPath::of),
             named.stream().map(folder::child),
-            host.list(next).stream().filter(Seed::isSecret).map(next::child),
+            host.list(next).stream()
+                .filter(name -> Seed.isSecret(name) && !SystemFiles.has(name))
+                .map(next::child),
             SeedFile.names(file -> file.isSecret() && file.is(SeedFile.Trait.FOLDER)).stream()
                 .map(folder::child)
                 .filter(there -> isOpen(host.look(there)) && !host.list(there).isEmpty()))

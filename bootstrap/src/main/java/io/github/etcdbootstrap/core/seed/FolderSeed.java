@@ -175,7 +175,7 @@ public final class FolderSeed implements Seed {
       return entries
           .filter(entry -> canBeNamed(entry) && !SeedFiles.isLeftOut(entry))
           .map(entry -> entry.getFileName().toString())
-          .filter(SeedFiles::isName)
+          .filter(file -> SeedFiles.isName(file) && !SystemFiles.has(file))
           .flatMap(file -> Stream.of(file, name.isEmpty() ? MisnamedFiles.correctName(file) : file))
           .distinct()
           .sorted()

@@ -232,7 +232,9 @@ public final class OwnersFolder implements Folder {
 
   private boolean hasUnreadable() {
     try (Stream<Path> entries = Files.list(folder)) {
-      return entries.anyMatch(SeedFiles::isDenied);
+      return entries
+          .filter(entry -> !SystemFiles.has(entry.getFileName().toString()))
+          .anyMatch(SeedFiles::isDenied);
     } catch (IOException e) {
       return e instanceof AccessDeniedException;
     }

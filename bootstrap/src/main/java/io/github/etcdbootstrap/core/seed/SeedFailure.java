@@ -20,6 +20,19 @@ public final class SeedFailure {
     return new HostFailure(name + " cannot be written: " + reason(e), remedy(e), e);
   }
 
+  /** The file was written under another name, so the folder itself is writable. */
+  static HostFailure linking(String name, Exception e) {
+    boolean mayLackLinks =
+        e instanceof AccessDeniedException || reason(e).matches("(?i)(input/output|I/O) error");
+    if (!mayLackLinks) {
+      return writing(name, e);
+    }
+    return new HostFailure(
+        name + " cannot be created, because a hard link failed there: " + reason(e),
+        "this share may have no hard links: create the seed with `seed init` on your own disk and copy it there, or use another share",
+        e);
+  }
+
   private static String reason(Exception e) {
     if (e instanceof NoSuchFileException) {
       return "the folder is gone";

@@ -308,8 +308,11 @@ record SeedFiles(Path folder, HostPath shown, Linker linker, boolean mayWrite) {
     try {
       linker.link(target, temporary);
     } catch (FileSystemException e) {
-      if (!NO_LINKS.matcher(String.valueOf(e.getReason())).find()) {
+      if (e instanceof FileAlreadyExistsException || e instanceof NoSuchFileException) {
         throw e;
+      } else if (!NO_LINKS.matcher(String.valueOf(e.getReason())).find()) {
+        // A rename in its place could let two hosts win.
+        throw SeedFailure.linking(shown.child(target.getFileName().toString()).value(), e);
       }
       Files.move(temporary, target);
     }

@@ -91,6 +91,7 @@ record SeedObserver(Host host, Seed seed, NodeConfig config) {
 
   private List<Mark> marks() {
     return seed.list(Seed.MARKS).stream()
+        .filter(Mark::isFileName)
         .flatMap(name -> Mark.of(name, seed.read(Seed.MARKS + "/" + name)).stream())
         .toList();
   }

@@ -6,10 +6,12 @@ import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.seed.SeedFailure;
+import io.github.etcdbootstrap.core.seed.SystemFiles;
 import io.github.etcdbootstrap.core.text.Parse;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Instant;
@@ -41,6 +43,9 @@ public record SettingsFolder(OwnersFolder seed, String host) {
 
   private static final String FINGERPRINT = "fingerprint";
   private static final String STOLEN = "stolen";
+
+  /** The part of a copy that lists its files and folders. */
+  public static final String MODES = "modes";
 
   /** The ID of the card that has got a copy from this machine, and a line for all that it lacks. */
   private static final String PENDING = "to-retry";
@@ -132,16 +137,37 @@ public record SettingsFolder(OwnersFolder seed, String host) {
 
   private static Map<String, Content> read(Path copy) {
     Map<String, Content> parts = new TreeMap<>();
-    try (Stream<Path> files = Files.walk(copy)) {
-      for (Path file : files.filter(Files::isRegularFile).toList()) {
-        parts.put(copy.relativize(file).toString(), Content.of(Files.readAllBytes(file)));
-      }
+    try {
+      Path modes = copy.resolve(MODES);
+      String listed = Files.exists(modes) ? Content.of(Files.readAllBytes(modes)).text() : "";
+      readInto(parts, copy, copy, listed);
     } catch (IOException e) {
       throw SeedFailure.reading(copy.toString(), e);
     }
-    // macOS leaves that file in each folder that is looked at.
-    parts.keySet().removeIf(name -> name.equals(SAVED) || name.endsWith(".DS_Store"));
+    parts.remove(SAVED);
     return parts;
+  }
+
+  /**
+   * Skips what a NAS or a Mac has added. A file of the Pi may have such a name too, but is listed.
+   */
+  private static void readInto(Map<String, Content> parts, Path copy, Path folder, String listed)
+      throws IOException {
+    try (Stream<Path> entries = Files.list(folder)) {
+      for (Path entry : entries.toList()) {
+        String name = copy.relativize(entry).toString();
+        boolean isOfPi =
+            name.contains("/") && listed.contains(" " + name.substring(name.indexOf('/')));
+        if (name.endsWith(".DS_Store") || SystemFiles.has(name) && !isOfPi) {
+          continue;
+        }
+        if (Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)) {
+          readInto(parts, copy, entry, listed);
+        } else if (Files.isRegularFile(entry)) {
+          parts.put(name, Content.of(Files.readAllBytes(entry)));
+        }
+      }
+    }
   }
 
   /** Returns the day on which the copy last changed. */
@@ -241,7 +267,8 @@ public record SettingsFolder(OwnersFolder seed, String host) {
   }
 
   private static Stream<File> folders(File parent) {
-    File[] folders = parent.listFiles(File::isDirectory);
+    File[] folders =
+        parent.listFiles(entry -> entry.isDirectory() && !SystemFiles.has(entry.getName()));
     return folders == null ? Stream.empty() : Stream.of(folders);
   }
 }

@@ -192,10 +192,8 @@ public record HostFiles(List<NodeFile> missing, List<String> obsolete) {
   /** Returns the marks of all members by their file names. */
   public static Map<String, Content> marks(Seed seed) {
     Map<String, Content> marks = new TreeMap<>();
-    for (String name : seed.list(Seed.MARKS)) {
-      seed.read(Seed.MARKS + "/" + name)
-          .filter(content -> Mark.read(name, content).isPresent())
-          .ifPresent(content -> marks.put(name, content));
+    for (String name : seed.list(Seed.MARKS).stream().filter(Mark::isFileName).toList()) {
+      seed.read(Seed.MARKS + "/" + name).ifPresent(content -> marks.put(name, content));
     }
     return marks;
   }

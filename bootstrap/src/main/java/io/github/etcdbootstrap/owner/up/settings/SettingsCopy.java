@@ -81,7 +81,7 @@ public record SettingsCopy(Map<String, Content> parts) {
   static final String TOO_LARGE = "too-large";
 
   /** The files and folders, each with its mode and owner; and the links, each with its target. */
-  private static final String MODES = "modes";
+  private static final String MODES = SettingsFolder.MODES;
 
   private static final String LINKS = "links";
   private static final String FILES = "files";
