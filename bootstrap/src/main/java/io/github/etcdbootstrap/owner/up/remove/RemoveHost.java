@@ -86,16 +86,28 @@ public record RemoveHost(UpContext context, Optional<Destination> given, boolean
       Destination typed, Optional<ReachedHost> host, List<ReachedHost> others) {
     ListedMembers listed = ListedMembers.of(others);
     Optional<Member> found = listed.find(typed, host);
-    if (found.isPresent() || !listed.has(typed.host())) {
+    boolean hasOnlyNames =
+        listed.all().stream().anyMatch(member -> member.published() && member.asMember().isEmpty());
+    if (found.isPresent() || !hasOnlyNames && !listed.has(typed.host())) {
       return found;
     }
     // With a `domain`, etcd lists it by a name that only the Pis may be able to resolve.
     return others.stream()
         .flatMap(other -> other.program().ask("plan").unlisted().stream())
-        .filter(member -> member.name().equals(typed.host()))
-        .flatMap(member -> member.address().stream())
-        .findFirst()
-        .map(address -> new Member(new MemberName(typed.host()), address));
+        .flatMap(
+            member ->
+                member.address().stream()
+                    .flatMap(
+                        address ->
+                            Parse.of(
+                                name -> new Member(new MemberName(name), address), member.name())
+                                .stream()))
+        .filter(
+            member ->
+                typed.leadsTo(member)
+                    || host.filter(reached -> member.name().matchesHostname(reached.name()))
+                        .isPresent())
+        .findFirst();
   }
 
   /**
