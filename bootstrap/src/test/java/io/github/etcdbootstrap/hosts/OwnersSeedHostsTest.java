@@ -92,7 +92,9 @@ class OwnersSeedHostsTest {
     assertThat(first.err().lines().filter(line -> line.contains("conf.yml.in")))
         .satisfiesExactly(
             line -> assertThat(line).startsWith("warning: ").contains("`log-level` is debug"),
-            line -> assertThat(line).startsWith("note: ").contains(ODD_KEYS));
+            line -> assertThat(line).startsWith("note: ").contains(ODD_KEYS),
+            line -> assertThat(line).startsWith("note: "));
+    assertThat(first.err()).contains("election-timeout: 5000");
     assertThat(names(cluster.seed.file("members"))).hasSize(6);
     assertThat(names(cluster.seed.stick()))
         .contains("birth.yml")

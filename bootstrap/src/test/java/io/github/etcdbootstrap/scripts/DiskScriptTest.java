@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.etcdbootstrap.TestClasses;
 import io.github.etcdbootstrap.core.program.Program;
 import io.github.etcdbootstrap.core.text.Cases;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Locale;
@@ -318,5 +320,24 @@ class DiskScriptTest {
       CardYear card = new CardYear(seed, 5).writesMoreFrom(120, 4);
       assertThat(run(card.record(), "judge")).as("%s", seed).isEmpty();
     }
+  }
+
+  @Test
+  void trimsTheLogOfTheServiceInPlaceButFollowsNoLink() throws Exception {
+    String lines = "a line of etcd\n".repeat(800_000);
+    put("var/log/etcd/service.log", lines);
+    Path log = root.resolve("var/log/etcd/service.log");
+    try (OutputStream etcd = Files.newOutputStream(log, StandardOpenOption.APPEND)) {
+      hours(1, 5);
+      etcd.write('x');
+    }
+    assertThat(Files.size(log)).isBetween(900_000L, 1_000_001L);
+    assertThat(Files.readString(log)).startsWith("a line").endsWith("etcd\nx");
+
+    put("other", lines);
+    Files.delete(log);
+    Files.createSymbolicLink(log, root.resolve("other"));
+    hours(1, 5);
+    assertThat(root.resolve("other")).hasSize(lines.length());
   }
 }

@@ -19,6 +19,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests the script that notices that another Pi has got the address of this one. */
 @Timeout(60)
 class OwnAddressTest {
+  private static final String WITH_DOMAIN =
+      """
+      listen-peer-urls: "https://192.168.7.13:2380"
+      initial-advertise-peer-urls: "https://x-k3s-m-3.home.example:2380"
+      """;
+
   private static final String OWN = "192.168.7.13";
   private static final String ANSWER = "run/etcd-bootstrap/own-address";
   private static final String OTHER =
@@ -46,7 +52,7 @@ class OwnAddressTest {
   void hasAnAddress() throws Exception {
     commands = Applets.install(root).orElse(Path.of("/usr/bin"));
     bin = Files.createDirectory(root.resolve("bin"));
-    write("etc/etcd/conf.yml", "initial-advertise-peer-urls: \"https://192.168.7.13:2380\"\n");
+    write("etc/etcd/conf.yml", WITH_DOMAIN);
     write("var/lib/etcd-bootstrap/install.yml", "");
     write("run/etcd-bootstrap/first/x", "");
     command(
@@ -132,14 +138,19 @@ class OwnAddressTest {
 
   /** The fake `sleep` lets etcd log a line, and stops the service before the second round. */
   @ParameterizedTest
-  @CsvSource({"true, true", "true, false", "false, true"})
-  void fallsSilentOnlyIfRemovedAndReplaced(boolean isRemoved, boolean isReplaced) throws Exception {
+  @CsvSource({"true, true, etcd", "true, true, service", "true, false, etcd", "false, true, etcd"})
+  void fallsSilentOnlyIfRemovedAndReplaced(boolean isRemoved, boolean isReplaced, String name)
+      throws Exception {
+    String log = "var/log/etcd/" + name + ".log";
+    write(
+        "etc/etcd/conf.yml",
+        WITH_DOMAIN + (name.equals("etcd") ? "log-outputs: [/" + log + "]" : ""));
     String removal = "the member has been permanently removed from the cluster";
-    write("var/log/etcd/etcd.log", removal + " (an earlier member)\n");
+    write(log, removal + " (an earlier member)\n");
     write("asked", "");
     Path started = Files.createDirectories(root.resolve("run/openrc/started")).resolve("etcd");
     Files.createSymbolicLink(started, root);
-    String sleep = "cd %s; [ ! -e slept ] || rm %s; touch slept; echo %s >>var/log/etcd/etcd.log";
+    String sleep = "cd %s; [ ! -e slept ] || rm %s; touch slept; echo %s >>" + log;
     command("sleep", sleep.formatted(root, started, isRemoved ? removal : "elected"));
     command("logger", "true");
     if (isReplaced) {

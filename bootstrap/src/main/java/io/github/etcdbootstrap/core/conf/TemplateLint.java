@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -41,7 +42,7 @@ public record TemplateLint(
     List<String> warnings,
     Map<String, List<String>> leftOut) {
   private static final String SET_HERE = "set by this program";
-  private static final String UNSAFE = "unsafe or outdated";
+  private static final String UNSAFE = "unsafe";
 
   /** The program's keys that the owner may rely on, and what to know if one has another value. */
   private static final Map<String, String> RELIED_ON =
@@ -53,16 +54,16 @@ public record TemplateLint(
           "allowed-hostname", "every certificate of the CA is accepted");
 
   /**
-   * Checks the template of a seed, if there is one.
+   * Reads the template of a seed, if there is one.
    *
    * @throws BadInput with everything that is wrong in it
    */
-  public static void requireGood(SmallFiles seed, ClusterSpec spec) {
+  public static Optional<TemplateLint> of(SmallFiles seed, ClusterSpec spec) {
     String source = seed.nameOf(Seed.TEMPLATE);
     Map<String, String> placeholders = Placeholders.of(spec, spec.members().get(0));
-    seed.read(Seed.TEMPLATE)
+    return seed.read(Seed.TEMPLATE)
         .map(text -> SavedText.of(source, text.bytes()))
-        .ifPresent(text -> lint(source, text, placeholders, Map.of(), spec.version(), true));
+        .map(text -> lint(source, text, placeholders, Map.of(), spec.version(), true));
   }
 
   /**
@@ -117,11 +118,21 @@ public record TemplateLint(
 
   /** Returns one line with all keys that are left out without harm; empty if there are none. */
   public Optional<String> leftOutLine() {
+    return lineOf(reason -> true);
+  }
+
+  /** Returns such a line for the dangerous keys alone. */
+  public Optional<String> unsafeLine() {
+    return lineOf(UNSAFE::equals);
+  }
+
+  private Optional<String> lineOf(Predicate<String> isWanted) {
     String groups =
         leftOut.entrySet().stream()
+            .filter(group -> isWanted.test(group.getKey()))
             .map(group -> "%s (%s)".formatted(String.join(", ", group.getValue()), group.getKey()))
             .collect(Collectors.joining("; "));
-    return leftOut.isEmpty()
+    return groups.isEmpty()
         ? Optional.empty()
         : Optional.of(fields.source() + ": left out: " + groups);
   }
@@ -149,12 +160,20 @@ public record TemplateLint(
     } else if (key.role() == ConfKey.Role.PROGRAM) {
       compare(fields, name, node);
     } else if (key.role() != ConfKey.Role.OWNER) {
-      leaveOut(fields, name, UNSAFE);
+      leaveOut(fields, name, isHarmful(key, text(node)) ? UNSAFE : "outdated or without effect");
     } else if (!key.isIn(version)) {
       leaveOut(fields, name, "unknown to etcd " + version);
     } else {
       key.readOwners(node, version).in(fields, name).ifPresent(this::accept);
     }
+  }
+
+  /** etcd's own sample lists dangerous keys with values that switch them off. */
+  private static boolean isHarmful(ConfKey key, String value) {
+    boolean needsOtherKey =
+        key.name().matches("proxy-.*|discovery-fallback|self-signed-cert-validity");
+    String off = key.name().equals("strict-reconfig-check") ? "true" : "false|off";
+    return key.role() == ConfKey.Role.DANGEROUS && !needsOtherKey && !value.matches(off);
   }
 
   private void accept(Setting setting) {

@@ -9,6 +9,7 @@ import io.github.etcdbootstrap.core.model.Ownership;
 import io.github.etcdbootstrap.core.model.ServiceFiles;
 import io.github.etcdbootstrap.core.model.Sha256;
 import io.github.etcdbootstrap.core.port.Layout;
+import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Reader;
 import io.github.etcdbootstrap.core.text.RemedyPrinter;
@@ -72,6 +73,11 @@ public final class Program {
     return List.of(
         new NodeFile(Layout.ADDRESS_CHECK, resource("/openrc/etcd-address"), PROGRAM),
         new NodeFile(Layout.HEAT_SCRIPT, script("cron/pi-heat"), PROGRAM));
+  }
+
+  /** Returns the template for a seed that has none of its own. */
+  public static Content template() {
+    return resource("/conf/" + Seed.TEMPLATE);
   }
 
   public static NodeFile launcher() {

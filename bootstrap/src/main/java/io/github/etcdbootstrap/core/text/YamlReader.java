@@ -140,6 +140,9 @@ public final class YamlReader {
    * YAML.
    */
   private List<Problem> unfilled(String text) {
+    boolean isTemplate = source.matches("(?i).*conf\\.ya?ml\\.in[^/]*");
+    String forEachPi =
+        isTemplate ? "; write NODENAME for each Pi's name, and NODEIP for its address" : "";
     return UNFILLED
         .matcher(text)
         .results()
@@ -149,7 +152,7 @@ public final class YamlReader {
                     "%s:%d has the placeholder %s, which was never filled in"
                         .formatted(
                             source, lineAt(text, found.start()), SafeText.text(found.group(1))),
-                    "replace it with the value"))
+                    "replace it with the value" + forEachPi))
         .toList();
   }
 

@@ -135,7 +135,7 @@ final class FirstStart {
         what + cause.map(p -> ": " + p.cause()).orElse("") + end,
         cause
             .map(Problem::remedy)
-            .orElse(Remedy.of("look for the cause in " + Layout.LOG + ", then run again"))
+            .orElse(Remedy.of("look for the cause in " + Layout.BOTH_LOGS + ", then run again"))
             .then(andThen));
   }
 }

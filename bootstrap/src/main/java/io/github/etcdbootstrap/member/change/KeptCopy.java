@@ -8,6 +8,7 @@ import io.github.etcdbootstrap.core.model.NodeFile;
 import io.github.etcdbootstrap.core.model.Ownership;
 import io.github.etcdbootstrap.core.port.FileState;
 import io.github.etcdbootstrap.core.port.Layout;
+import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.member.facts.Facts;
 import java.util.Comparator;
 import java.util.List;
@@ -76,6 +77,13 @@ public final class KeptCopy {
         .map(file -> new NodeFile(folder.child(file.getKey()), file.getValue(), FILE))
         .sorted(Comparator.comparing(KeptCopy::isInventory))
         .toList();
+  }
+
+  /** Returns whether an earlier run has had the same template as this one. */
+  public static boolean hasTemplate(Facts facts) {
+    Optional<Content> kept = facts.file(Layout.KEPT_SEED.child(Seed.TEMPLATE)).content();
+    return facts.seed().isKeptCopy()
+        || kept.equals(Optional.ofNullable(facts.seed().texts().get(Seed.TEMPLATE)));
   }
 
   private static boolean isThere(Facts facts, NodeFile file) {

@@ -1,6 +1,7 @@
 package io.github.etcdbootstrap.member.command;
 
 import io.github.etcdbootstrap.core.command.WaitOption;
+import io.github.etcdbootstrap.core.conf.TemplateNotes;
 import io.github.etcdbootstrap.core.host.GoAhead;
 import io.github.etcdbootstrap.core.message.Message;
 import io.github.etcdbootstrap.core.model.Member;
@@ -12,6 +13,7 @@ import io.github.etcdbootstrap.core.port.RefusedChange;
 import io.github.etcdbootstrap.core.port.RunOptions;
 import io.github.etcdbootstrap.core.port.UnlistedMember;
 import io.github.etcdbootstrap.core.text.Remedy;
+import io.github.etcdbootstrap.member.change.KeptCopy;
 import io.github.etcdbootstrap.member.facts.PeerFault;
 import io.github.etcdbootstrap.member.membership.DisasterRecovery;
 import io.github.etcdbootstrap.member.membership.Evidence;
@@ -179,7 +181,9 @@ public final class ApplyCommand extends MemberCommand implements Callable<Intege
         session.warnings(plan).stream()
             .filter(warning -> !atTheEnd.contains(warning))
             .forEach(this::warnOnce);
-        session.remarks().leftOut().ifPresent(console::note);
+        TemplateNotes notes = session.remarks().template();
+        (KeptCopy.hasTemplate(session.facts()) ? notes.later() : notes.first())
+            .forEach(console::note);
         isFirstPlan = false;
       }
       return plan;

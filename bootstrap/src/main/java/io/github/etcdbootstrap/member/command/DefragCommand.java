@@ -44,7 +44,7 @@ public final class DefragCommand extends MemberCommand implements Callable<Integ
       throw new HostFailure(
           "the database still has %s, of which %s is in use"
               .formatted(before, MembersTable.size(done.before().inUse())),
-          "look for the cause in " + Layout.LOG);
+          "look for the cause in " + Layout.BOTH_LOGS);
     }
     String change =
         done.hasShrunk() ? " → " + MembersTable.size(done.after()) : ", with nothing to give back";

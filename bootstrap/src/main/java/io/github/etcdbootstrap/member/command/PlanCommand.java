@@ -30,7 +30,7 @@ public final class PlanCommand extends MemberCommand implements Callable<Integer
       Plan plan = session.planWithData();
       session.warnings(plan).forEach(console::warning);
       console.unlisted(session, session.unlistedMembers());
-      session.remarks().leftOut().ifPresent(console::note);
+      session.remarks().template().first().forEach(console::note);
       if (json) {
         String host = session.config().self().name().value();
         console.json(PlanJson.of(host, plan, console.printer().byName()));

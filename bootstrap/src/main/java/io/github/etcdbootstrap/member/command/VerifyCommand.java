@@ -66,7 +66,7 @@ public final class VerifyCommand extends MemberCommand implements Callable<Integ
             .summary()
             .filter(any -> !options.verbose)
             .ifPresent(words -> console.note("etcd " + console.printer().text(words)));
-        session.remarks().leftOut().ifPresent(console::note);
+        session.remarks().template().later().forEach(console::note);
         warnOfPowerAndHeat(console, session);
         Agent.on(session.world().host())
             .ifPresent(

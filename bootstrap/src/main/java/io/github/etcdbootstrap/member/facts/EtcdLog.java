@@ -5,6 +5,7 @@ import io.github.etcdbootstrap.core.port.Host;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.text.SafeText;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -147,8 +148,7 @@ public record EtcdLog(List<EtcdLogLine> log, List<EtcdLogLine> service) {
 
   /** The version of the etcd that was started last, even if that was long ago. */
   static Optional<EtcdVersion> lastVersion(Host host) {
-    return host.lastLine(Layout.LOG, "\"" + VERSION + "\":")
-        .map(EtcdLogLine::of)
+    return lastLine(host, "\"" + VERSION + "\":")
         .flatMap(line -> line.value(VERSION))
         .flatMap(quoted -> EtcdVersion.read(quoted.replace("\"", "")));
   }
@@ -165,7 +165,15 @@ public record EtcdLog(List<EtcdLogLine> log, List<EtcdLogLine> service) {
   }
 
   private static Optional<Long> lastTime(Host host, String words) {
-    return host.lastLine(Layout.LOG, words).map(EtcdLogLine::of).flatMap(EtcdLogLine::second);
+    return lastLine(host, words).flatMap(EtcdLogLine::second);
+  }
+
+  /** With the owner's own template, etcd may write its whole log to that of the service. */
+  private static Optional<EtcdLogLine> lastLine(Host host, String words) {
+    return Stream.of(Layout.LOG, Layout.SERVICE_LOG)
+        .flatMap(file -> host.lastLine(file, words).stream())
+        .map(EtcdLogLine::of)
+        .max(Comparator.comparing(line -> line.second().orElse(0L)));
   }
 
   /** The last line of etcd's log and the last one of the service's, for people to read. */

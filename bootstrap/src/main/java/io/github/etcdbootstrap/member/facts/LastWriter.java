@@ -62,7 +62,7 @@ public record LastWriter(EtcdVersion version, String evidence, Optional<EtcdVers
     Optional<LastWriter> logged =
         startedByRunner || running.isPresent() || noted.isPresent()
             ? Optional.empty()
-            : by(EtcdLog.lastVersion(world.host()), Layout.LOG + " says so of its last start");
+            : by(EtcdLog.lastVersion(world.host()), "its log says so of its last start");
     return Stream.of(noted, installed, running, logged)
         .flatMap(Optional::stream)
         .max(Comparator.comparing(LastWriter::version))

@@ -121,7 +121,7 @@ public record PeerFault(Member peer, Kind kind, String seen) {
               "check `date` on each Pi%s",
               isForUp ? Remedy.NONE : Remedy.of(", then %s with the same seed", run));
       case NO_TLS -> Remedy.of("see \"A cluster without TLS\" in docs/each-pi.md");
-      case BUSY -> Remedy.when("if that lasts, ", "look at %s on %s", Layout.LOG, names);
+      case BUSY -> Remedy.when("if that lasts, ", "look at %s on %s", Layout.BOTH_LOGS, names);
     };
   }
 }

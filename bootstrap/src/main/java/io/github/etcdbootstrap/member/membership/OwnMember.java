@@ -70,7 +70,7 @@ record OwnMember(Facts facts, NodeConfig config) implements Evidence {
           Refusal.mayPass(
               "the etcd on this host does not show yet which member it is",
               describePeers(),
-              "look at " + Layout.LOG + ", then run again"));
+              "look at " + Layout.BOTH_LOGS + ", then run again"));
     }
     ListedMember own = facts.listed().orElseThrow();
     return own.peerUrls().equals(List.of(config.endpoints().advertisePeer()))

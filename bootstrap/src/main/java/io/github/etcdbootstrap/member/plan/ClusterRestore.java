@@ -161,7 +161,7 @@ public final class ClusterRestore {
     if (!isOwn()) {
       return Optional.empty();
     } else if (!read) {
-      notes.add("etcd could not read its own log: see " + Layout.LOG);
+      notes.add("etcd could not read its own log: see " + Layout.BOTH_LOGS);
       return Optional.empty();
     }
     HostPath database = Layout.database(config.dataDir());

@@ -1,5 +1,6 @@
 package io.github.etcdbootstrap.member.plan;
 
+import io.github.etcdbootstrap.core.conf.TemplateNotes;
 import io.github.etcdbootstrap.core.port.MessageText;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.core.text.Remedy;
@@ -10,10 +11,9 @@ import java.util.Optional;
  * What was noticed about the seed and the host when a run began.
  *
  * @param warnings warnings about the seed's files
- * @param leftOut a line with the keys of the owner's template that are left out
  * @param address why the member cannot use its address
  */
-public record Remarks(List<String> warnings, Optional<String> leftOut, Optional<Problem> address) {
+public record Remarks(List<String> warnings, TemplateNotes template, Optional<Problem> address) {
   public Remarks {
     warnings = List.copyOf(warnings);
   }

@@ -1,5 +1,6 @@
 package io.github.etcdbootstrap.member.plan;
 
+import io.github.etcdbootstrap.core.conf.TemplateNotes;
 import io.github.etcdbootstrap.core.model.EtcdId;
 import io.github.etcdbootstrap.core.model.Mark;
 import io.github.etcdbootstrap.core.model.Member;
@@ -73,7 +74,7 @@ public final class Session {
         world,
         config,
         serviceFiles,
-        new Remarks(List.of(), Optional.empty(), Optional.empty()),
+        new Remarks(List.of(), TemplateNotes.NONE, Optional.empty()),
         VersionNotes.NONE,
         options);
   }

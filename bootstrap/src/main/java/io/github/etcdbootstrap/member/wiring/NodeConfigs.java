@@ -4,6 +4,8 @@ import io.github.etcdbootstrap.core.conf.ConfNames;
 import io.github.etcdbootstrap.core.conf.ConfRules;
 import io.github.etcdbootstrap.core.conf.Placeholders;
 import io.github.etcdbootstrap.core.conf.TemplateLint;
+import io.github.etcdbootstrap.core.conf.TemplateNotes;
+import io.github.etcdbootstrap.core.conf.TemplateProtections;
 import io.github.etcdbootstrap.core.model.Architecture;
 import io.github.etcdbootstrap.core.model.CertificateFiles;
 import io.github.etcdbootstrap.core.model.ClusterSpec;
@@ -50,7 +52,7 @@ public final class NodeConfigs {
   private final List<String> warnings;
   private final HostPlacement site;
   private VersionNotes versionNotes = VersionNotes.NONE;
-  private Optional<String> leftOut = Optional.empty();
+  private TemplateNotes templateNotes = TemplateNotes.NONE;
 
   /**
    * Creates configurations for members on this machine.
@@ -88,9 +90,9 @@ public final class NodeConfigs {
             config -> problems.collect(() -> config.withSettings(settings(config))).orElse(config));
   }
 
-  /** Returns a line with the keys of the template that the last configuration leaves out. */
-  public Optional<String> leftOut() {
-    return leftOut;
+  /** Returns the notes on the template of the last configuration. */
+  public TemplateNotes templateNotes() {
+    return templateNotes;
   }
 
   /** Returns the notes on the etcd version of the last configuration. */
@@ -186,7 +188,7 @@ public final class NodeConfigs {
     Optional<Content> owners = seed.read(Seed.TEMPLATE);
     TemplateLint.unread(seed).ifPresent(warnings::add);
     String source = owners.isPresent() ? seed.nameOf(Seed.TEMPLATE) : Seed.TEMPLATE;
-    Content template = owners.orElseGet(() -> Program.resource("/conf/" + Seed.TEMPLATE));
+    Content template = owners.orElseGet(Program::template);
     TemplateLint linted =
         TemplateLint.lint(
             source,
@@ -198,7 +200,8 @@ public final class NodeConfigs {
                     "server certificate", seed.read(config.certificates().server()).orElseThrow())
                 .isEcdsa());
     warnings.addAll(linted.warnings());
-    leftOut = linted.leftOutLine();
+    templateNotes =
+        TemplateNotes.of(linted, TemplateProtections.missing(seed, spec, Program.template()));
     return linted.settings();
   }
 

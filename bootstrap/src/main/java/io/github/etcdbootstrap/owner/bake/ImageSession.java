@@ -192,7 +192,7 @@ public record ImageSession(
                 .collect(() -> member(spec.get(), request.name().get()))
                 .flatMap(self -> configs.of(self, wrongs));
     FilesForUp.warning(seed).ifPresent(warnings::add);
-    configs.leftOut().ifPresent(warnings::add);
+    warnings.addAll(configs.templateNotes().first());
     configs
         .versionNotes()
         .summary()

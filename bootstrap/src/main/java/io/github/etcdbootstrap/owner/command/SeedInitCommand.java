@@ -4,6 +4,7 @@ import io.github.etcdbootstrap.core.command.CommonOptions;
 import io.github.etcdbootstrap.core.command.Console;
 import io.github.etcdbootstrap.core.command.Subcommand;
 import io.github.etcdbootstrap.core.conf.TemplateLint;
+import io.github.etcdbootstrap.core.conf.TemplateProtections;
 import io.github.etcdbootstrap.core.host.LiveHost;
 import io.github.etcdbootstrap.core.model.CertificateFiles;
 import io.github.etcdbootstrap.core.model.ClusterSpec;
@@ -161,6 +162,7 @@ public final class SeedInitCommand extends Subcommand implements Callable<Intege
     }
     authority.warnings(folder).forEach(console::warning);
     TemplateLint.unread(folder).ifPresent(console::warning);
+    TemplateProtections.missing(folder, spec, Program.template()).ifPresent(console::note);
     ExposedSecrets.warning(LiveHost.readOnly(), folder.asSeed(), keys.asSeed())
         .ifPresent(console::warning);
     console.result(made.isEmpty() ? "nothing to make: everything exists and fits\n" : "");

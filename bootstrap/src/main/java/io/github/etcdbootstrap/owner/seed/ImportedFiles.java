@@ -32,7 +32,7 @@ record ImportedFiles(OwnersFolder folder, OwnersFolder authority) {
    * @throws BadInput naming each file with a wrong format or name
    */
   void requireGood(ClusterSpec spec) {
-    TemplateLint.requireGood(folder, spec);
+    TemplateLint.of(folder, spec);
     refuseSecondAuthority(spec);
     BadInput.throwIfAny(
         PackedFile.in(folder).stream()

@@ -65,9 +65,13 @@ class TemplateLintTest {
     assertThat(linted.leftOutLine())
         .contains(
             "conf.yml.in: left out: wal-dir, cors, discovery, discovery-proxy, discovery-srv (empty);"
-                + " advertise-client-urls, initial-cluster-state (set by this program); discovery-fallback, strict-reconfig-check, enable-v2, enable-pprof, proxy,"
-                + " proxy-failure-wait, proxy-refresh-interval, proxy-dial-timeout, proxy-write-timeout, proxy-read-timeout, self-signed-cert-validity,"
-                + " force-new-cluster (unsafe or outdated); cipher-suites (useless with ECDSA certificates); tls-min-version, tls-max-version (unknown to etcd 3.5.2)");
+                + " advertise-client-urls, initial-cluster-state (set by this program);"
+                + " discovery-fallback, proxy, proxy-failure-wait, proxy-refresh-interval, proxy-dial-timeout,"
+                + " proxy-write-timeout, proxy-read-timeout, self-signed-cert-validity, force-new-cluster"
+                + " (outdated or without effect); strict-reconfig-check, enable-v2, enable-pprof (unsafe);"
+                + " cipher-suites (useless with ECDSA certificates); tls-min-version, tls-max-version (unknown to etcd 3.5.2)");
+    assertThat(linted.unsafeLine())
+        .contains("conf.yml.in: left out: strict-reconfig-check, enable-v2, enable-pprof (unsafe)");
   }
 
   @Test
@@ -125,7 +129,7 @@ class TemplateLintTest {
             "conf.yml.in:2: `data-dir` is /data, but is left out: another folder for the data goes into `data-dir` in cluster.yml");
     assertThat(linted.leftOutLine())
         .contains(
-            "conf.yml.in: left out: initial-cluster-token (set by this program); client-transport-security.auto-tls (unsafe or outdated)");
+            "conf.yml.in: left out: initial-cluster-token (set by this program); client-transport-security.auto-tls (unsafe)");
   }
 
   /** An older program on a prepared card would stop at it. */

@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.member.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.etcdbootstrap.Phrases;
+import io.github.etcdbootstrap.core.conf.TemplateNotes;
 import io.github.etcdbootstrap.core.message.MembersTableTest;
 import io.github.etcdbootstrap.core.model.Birth;
 import io.github.etcdbootstrap.core.model.Content;
@@ -153,13 +154,19 @@ class ApplyCommandTest {
   }
 
   @Test
-  void keysThatAreLeftOutAreNoWarning() {
+  void onlyPlanAndTheFirstRunPrintAllNotesOnATemplate() {
     FakeSessions sessions = on(1);
-    sessions.leftOut = Optional.of("conf.yml.in: left out: cors (empty)");
+    sessions.template = new TemplateNotes(List.of("all notes"), List.of("a dangerous key"));
+    sessions.world.seed.put(Seed.TEMPLATE, Content.of("cors:\n"));
 
-    assertThat(sessions.run("apply").err())
-        .isEqualTo("note: conf.yml.in: left out: cors (empty)\n");
+    assertThat(sessions.run("apply").err()).isEqualTo("note: all notes\n");
     assertThat(sessions.run("apply").out()).doesNotContain("warning");
+
+    sessions.world.host.remove(Layout.CONF_D);
+    assertThat(sessions.run("plan").err()).contains("note: all notes");
+    assertThat(sessions.run("apply").err())
+        .contains("note: a dangerous key")
+        .doesNotContain("all notes");
   }
 
   @ParameterizedTest

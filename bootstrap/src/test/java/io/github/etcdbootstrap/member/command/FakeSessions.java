@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.member.command;
 
 import io.github.etcdbootstrap.cli.Main;
 import io.github.etcdbootstrap.cli.PrintedAdvice;
+import io.github.etcdbootstrap.core.conf.TemplateNotes;
 import io.github.etcdbootstrap.core.host.HostRoot;
 import io.github.etcdbootstrap.core.host.RunLock;
 import io.github.etcdbootstrap.core.model.Content;
@@ -37,7 +38,7 @@ public final class FakeSessions implements Sessions {
   public final FakeWorld world;
   public final List<String> warnings = new ArrayList<>();
   VersionNotes versionNotes = VersionNotes.NONE;
-  Optional<String> leftOut = Optional.empty();
+  TemplateNotes template = TemplateNotes.NONE;
   Optional<Problem> address = Optional.empty();
   public final List<Purpose> opened = new ArrayList<>();
   public Optional<String> seed = Optional.empty();
@@ -117,7 +118,7 @@ public final class FakeSessions implements Sessions {
         world.world(report),
         world.config,
         ExampleCluster.SERVICE_FILES,
-        new Remarks(warnings, leftOut, address),
+        new Remarks(warnings, template, address),
         versionNotes,
         request.options());
   }

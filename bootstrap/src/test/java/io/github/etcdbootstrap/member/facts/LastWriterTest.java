@@ -77,9 +77,7 @@ class LastWriterTest extends ObservedHost {
     }
 
     assertThat(observe().data().writer())
-        .contains(
-            new LastWriter(
-                EtcdVersion.parse("3.5.16"), "/var/log/etcd/etcd.log says so of its last start"));
+        .contains(new LastWriter(EtcdVersion.parse("3.5.16"), "its log says so of its last start"));
   }
 
   /** The log's end is from the previous etcd, whose data may have been replaced since. */
