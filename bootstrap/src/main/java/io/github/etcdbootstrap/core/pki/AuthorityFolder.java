@@ -7,9 +7,9 @@ import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.port.Folder;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Parse;
-import io.github.etcdbootstrap.core.text.Shell;
 import java.security.KeyPair;
 import java.security.PrivateKey;
+import java.util.List;
 import java.util.Optional;
 
 /** The folder that holds the key of a certificate authority. It is never copied to a host. */
@@ -46,12 +46,8 @@ public record AuthorityFolder(Folder folder, Passphrase passphrase) {
   }
 
   /** Returns the problem that the CA's key is in this file of the seed. */
-  BadInput keyBelongsHere(String file) {
-    return new BadInput(
-        file + " is the CA's key, which must not be in the seed: that is copied to hosts",
-        "move it out, then run again: mkdir -p -m 700 %s && mv %s %s"
-            .formatted(
-                Shell.quote(folder.place()), Shell.quote(file), Shell.quote(folder.nameOf(KEY))));
+  BadInput keyBelongsHere(MisplacedCaKey key) {
+    return new BadInput(List.of(key.problem(folder)));
   }
 
   /**

@@ -112,12 +112,9 @@ public record Issuance(
   /** Opens the authority. Without its key, the seed itself may have what is needed. */
   private Authority open(PemFile ca, ClusterSpec spec, List<Profile> profiles) {
     if (!authority.hasKey()) {
-      Optional<String> misplaced =
-          Optional.of(keyOf(CA))
-              .filter(name -> seed.read(name).isPresent())
-              .or(() -> new CertificateSearch(seed).keyFile(ca.leaf()));
+      Optional<MisplacedCaKey> misplaced = MisplacedCaKey.in(seed);
       if (misplaced.isPresent()) {
-        throw authority.keyBelongsHere(seed.nameOf(misplaced.get()));
+        throw authority.keyBelongsHere(misplaced.get());
       }
       BadInput.throwIfAny(underOtherNames(spec, profiles));
     }

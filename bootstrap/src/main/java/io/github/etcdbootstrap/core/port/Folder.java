@@ -42,4 +42,11 @@ public interface Folder extends SmallFiles {
 
   /** Removes a file. Does nothing if it is already gone. */
   void remove(String name);
+
+  /**
+   * Returns this folder or, if it is on a stick or share, one of the same name in the user's home.
+   */
+  default Folder onOwnDisk() {
+    return this;
+  }
 }

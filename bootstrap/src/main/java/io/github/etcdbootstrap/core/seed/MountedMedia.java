@@ -75,4 +75,18 @@ final class MountedMedia {
       return Optional.empty();
     }
   }
+
+  /**
+   * Judges by the type of the file system, as Linux and macOS name it. An unknown one may be a
+   * share.
+   */
+  static boolean isShareOrStick(Path folder) {
+    try {
+      return Files.getFileStore(folder)
+          .type()
+          .matches("nfs4?|cifs|smb.*|afpfs|webdav|9p|ceph|.*fuse.*|.*fat|msdos");
+    } catch (IOException e) {
+      return !device(folder).equals(device(Path.of("/")));
+    }
+  }
 }

@@ -161,6 +161,13 @@ public final class OwnersFolder implements Folder {
     return MountedMedia.isBelowMedia(real(folder));
   }
 
+  @Override
+  public Folder onOwnDisk() {
+    String home = System.getenv().getOrDefault("HOME", System.getProperty("user.home"));
+    boolean isElsewhere = isOnMedium() || MountedMedia.isShareOrStick(nearestExisting(folder));
+    return isElsewhere ? at(home + "/" + folder.getFileName()) : this;
+  }
+
   /** Returns true if both folders are on the same stick or card. */
   public boolean isOnOneMediumWith(OwnersFolder other) {
     return isOnMedium()

@@ -10,6 +10,7 @@ import io.github.etcdbootstrap.core.model.NodeConfig;
 import io.github.etcdbootstrap.core.model.NodeFile;
 import io.github.etcdbootstrap.core.model.Sha256;
 import io.github.etcdbootstrap.core.pki.CertificateCheck;
+import io.github.etcdbootstrap.core.pki.MisplacedCaKey;
 import io.github.etcdbootstrap.core.port.Certificates;
 import io.github.etcdbootstrap.core.port.Cluster;
 import io.github.etcdbootstrap.core.port.ClusterDisplay;
@@ -27,6 +28,7 @@ import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.InputProblems;
 import io.github.etcdbootstrap.core.text.Reader;
+import io.github.etcdbootstrap.core.text.RemedyPrinter;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.member.change.Change;
 import io.github.etcdbootstrap.member.change.FirstStartChange;
@@ -191,6 +193,9 @@ public record ImageSession(
             : wrongs
                 .collect(() -> member(spec.get(), request.name().get()))
                 .flatMap(self -> configs.of(self, wrongs));
+    MisplacedCaKey.in(seed)
+        .map(key -> key.problem(OwnersFolder.at(seed.place() + "-ca")))
+        .ifPresent(problem -> warnings.add(RemedyPrinter.PLAIN.text(problem.inOneLine())));
     FilesForUp.warning(seed).ifPresent(warnings::add);
     warnings.addAll(configs.templateNotes().first());
     configs

@@ -2,10 +2,13 @@ package io.github.etcdbootstrap.owner.command;
 
 import io.github.etcdbootstrap.core.model.CertificateFiles;
 import io.github.etcdbootstrap.core.pki.AuthorityFolder;
+import io.github.etcdbootstrap.core.pki.MisplacedCaKey;
 import io.github.etcdbootstrap.core.pki.SeedLog;
 import io.github.etcdbootstrap.core.port.Clock;
+import io.github.etcdbootstrap.core.program.Program;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.core.text.RemedyPrinter;
 import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.owner.seed.SeedMaker;
 import java.time.Duration;
@@ -78,7 +81,21 @@ final class AuthorityOptions {
    */
   List<String> warnings(OwnersFolder seed) {
     OwnersFolder keys = folder(seed);
-    return Stream.concat(notEncrypted(keys).stream(), exposed(seed, keys).stream()).toList();
+    return Stream.of(notEncrypted(keys), exposed(seed, keys), misplacedKey(seed))
+        .flatMap(Optional::stream)
+        .toList();
+  }
+
+  /**
+   * Warns of the CA's key in the seed. A Pi is no place for it either, so there is no command
+   * there.
+   */
+  Optional<String> misplacedKey(OwnersFolder seed) {
+    Optional<MisplacedCaKey> key = MisplacedCaKey.in(seed);
+    if (Program.isOnHost()) {
+      return key.map(MisplacedCaKey::warningOnPi);
+    }
+    return key.map(found -> RemedyPrinter.PLAIN.text(found.problem(folder(seed)).inOneLine()));
   }
 
   /** Returns a warning if the CA's key would be carried to the hosts together with the seed. */

@@ -78,6 +78,7 @@ public final class CertsCommand extends MemberCommand {
   }
 
   private CertificateList ofSeed(Seed seed, Console console) {
+    new AuthorityOptions().misplacedKey(options.ownersSeed()).ifPresent(console::warning);
     Seed authority = new AuthorityOptions().folder(options.ownersSeed()).asSeed();
     ExposedSecrets.warning(LiveHost.readOnly(), seed, authority).ifPresent(console::warning);
     ClusterSpec spec = LiveSessions.clusterSpec(seed);

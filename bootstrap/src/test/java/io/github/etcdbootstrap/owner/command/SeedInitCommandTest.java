@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.etcdbootstrap.core.host.Commands;
+import io.github.etcdbootstrap.core.pki.MisplacedCaKey;
 import io.github.etcdbootstrap.core.port.Folder;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
+import io.github.etcdbootstrap.core.text.Problem;
+import io.github.etcdbootstrap.core.text.RemedyPrinter;
 import io.github.etcdbootstrap.member.command.FakeSessions;
 import io.github.etcdbootstrap.member.plan.ExampleCluster;
 import io.github.etcdbootstrap.member.plan.FakeWorld;
@@ -64,6 +67,58 @@ class SeedInitCommandTest {
     assertThat(init("--member", "c=10.0.0.3").err())
         .contains("cluster.yml already exists", "write `c: 10.0.0.3` under `members`");
     assertThat(Files.readString(seed.resolve("cluster.yml"))).doesNotContain("10.0.0.3");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"3.5.2", "3.6.15"})
+  void theLinesThatATemplateLacksCompleteIt(String version) throws IOException {
+    init("--cluster", "x", "--member", "a=10.0.0.1", "--etcd", version);
+    Path template = Files.writeString(seed.resolve("conf.yml.in"), "name: {{ node }}\n");
+    assertThat(init().err()).contains("NODENAME", "NODEIP");
+
+    Files.writeString(template, "name: NODENAME\nmax-wals: 2\nelection-timeout: 1000\n");
+    String note = init().err();
+    assertThat(note)
+        .contains("\nelection-timeout: 5000\n", "\nenable-log-rotation: true\n")
+        .doesNotContain("max-wals");
+
+    Files.writeString(template, "max-wals: 2" + note.substring(note.indexOf("\n#")));
+    assertThat(init().err()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"ca-key.pem", "root.key"})
+  void theCommandForACaKeyInTheSeedOverwritesNothing(String name) throws Exception {
+    init("--cluster", "x", "--member", "a=10.0.0.1");
+    Path other = top.resolve("seed-ca/ca-key.pem");
+    String key = Files.readString(Files.move(other, seed.resolve(name)));
+    Files.writeString(other, "another key");
+
+    String warning = init().err();
+    assertThat(warning).startsWith("warning: " + seed.resolve(name) + " is the CA's key");
+    assertThat(
+            new ProcessBuilder(
+                    "sh",
+                    "-c",
+                    warning.substring(warning.indexOf("mkdir")).lines().findFirst().orElseThrow())
+                .start()
+                .waitFor())
+        .isZero();
+
+    assertThat(seed.resolve(name)).doesNotExist();
+    assertThat(other).hasContent("another key");
+    assertThat(top.resolve("seed-ca/ca-2-key.pem")).hasContent(key);
+  }
+
+  @Test
+  void aCaKeyIsNotMovedToAnotherFolderOfTheStick() {
+    Problem problem =
+        new MisplacedCaKey("/media/usb/seed/ca-key.pem")
+            .problem(OwnersFolder.at("/media/usb/seed-ca"));
+
+    assertThat(RemedyPrinter.PLAIN.text(problem.remedy()))
+        .contains("--ca-dir")
+        .doesNotContain("/media/usb/seed-ca");
   }
 
   @Test
@@ -193,7 +248,7 @@ class SeedInitCommandTest {
             "warning: %s/conf.yaml is not used: put your own settings for etcd into conf.yml.in\n"
                 .formatted(seed));
     Files.writeString(seed.resolve("conf.yml.in"), "snapshot-count: 5000\n");
-    assertThat(init().err()).isEmpty();
+    assertThat(init().err()).doesNotContain("warning");
   }
 
   /** The CA has an encrypted RSA key, and a certificate with text and Windows line ends. */
