@@ -235,4 +235,16 @@ public final class Remedies {
     return withUpOr(
         "up --etcd " + upgrade.goal(), editing(upgrade.firstEdit()).then(upgrade.rest()));
   }
+
+  /**
+   * Returns the way to found a cluster whose seed one Pi shares from its own card. Only the others
+   * count that seed as shared, and that Pi can join once they have a quorum.
+   */
+  public static Remedy seedFromOwnCard(int members) {
+    if (members < 3) {
+      return Remedy.of(
+          "interrupt the run on that Pi, mount the share there too, and run from that mount on both");
+    }
+    return Remedy.of("interrupt the run on that Pi, run on all the others, and on that Pi last");
+  }
 }

@@ -10,6 +10,7 @@ import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.port.RefusedChange;
+import io.github.etcdbootstrap.core.port.Remedies;
 import io.github.etcdbootstrap.core.port.World;
 import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.member.facts.PeerFault;
@@ -241,6 +242,12 @@ public final class FoundersMeeting {
               "or, only if none of them has ever run: ",
               "use one seed for all hosts%s; then they can start one after another",
               mountedReadOnly()));
+      if (!world.seed().isOnCard()) {
+        remedies.add(
+            Remedy.when(
+                "if one Pi shares the seed from its own card: ",
+                Remedies.seedFromOwnCard(names.size() + 1)));
+      }
     }
     return Refusal.mayPass(
         "the first start needs all members at the same time, but within %s not all were there: %s"

@@ -173,7 +173,11 @@ record DefaultRefusal(Facts facts, NodeConfig config) implements Evidence {
                     "%s cannot start for the first time, because a peer gives no usable answer"
                         .formatted(self.name()),
                     describePeers(),
-                    "check the certificates and logs of the peers named above, then run again"));
+                    Remedy.when(
+                        "if a peer shares the seed from its own card, and its run is waiting: ",
+                        Remedies.seedFromOwnCard(config.members().size())),
+                    Remedy.of(
+                        "otherwise check the certificates and logs of the peers named above, then run again")));
   }
 
   /**
