@@ -90,7 +90,7 @@ class CardQueueScriptTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"16 512, 16 192", "64 384, 4 384", "8 128, 8 128"})
+  @CsvSource({"16 512, 16 192", "62 512, 4 192", "32 512, 4 192", "64 384, 4 384", "8 128, 8 128"})
   void keepsAnEarlierLimitOfTheOwner(String before, String after) throws IOException {
     setQueue(CARD, before);
 
