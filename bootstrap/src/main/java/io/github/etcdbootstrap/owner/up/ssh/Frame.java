@@ -39,9 +39,10 @@ final class Frame {
 
   private Frame() {}
 
-  /** Returns the line that runs a call in a frame. */
+  /** Returns the line that runs a call in a frame, whatever the umask of the login or of doas. */
   static String line(HostCall call) {
-    String frame = "echo; echo %s; \"$@\"; printf \"\\n%s%%s\\n\" $?".formatted(BEGIN, END);
+    String frame =
+        "umask 022; echo; echo %s; \"$@\"; printf \"\\n%s%%s\\n\" $?".formatted(BEGIN, END);
     String script =
         call.script().isTooLongForALine()
             ? HostScript.readingLine(call.arguments())
