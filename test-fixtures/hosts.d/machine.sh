@@ -101,9 +101,9 @@ hold_fleet() {
 
 # Waits in the background until the process OWNER ends, then takes the fleet down, since a test that is killed cannot do
 # it. Repeats that while the folder exists, because processes that the test had started may create it again.
-down_after_owner() {
+down_after_owner() { # SCRIPT
     # shellcheck disable=SC2016
-    setsid bash -c 'while [[ -d $1 ]]; do kill -0 "$OWNER" || "$0" down; sleep 1; done' "$here/hosts" "$fleet" \
+    setsid bash -c 'while [[ -d $1 ]]; do kill -0 "$OWNER" || "$0" down; sleep 1; done' "$1" "$fleet" \
         </dev/null >/dev/null 2>&1 &
 }
 

@@ -71,5 +71,6 @@ suite pis --long pis virtual_pis
 covers pis 'test-fixtures/pis*' test-fixtures/hosts.d/emulator.sh test-fixtures/demo-pis
 suite alpine --long alpine alpine_image
 covers alpine test-fixtures/alpine/
+suite ShareHostsTest --long share run_class ShareHostsTest
 suite AlpineKernelHostsTest --long kernel run_class AlpineKernelHostsTest
 suite AlpineAgentHostsTest --long kernel with_k3s_itself AlpineAgentHostsTest
