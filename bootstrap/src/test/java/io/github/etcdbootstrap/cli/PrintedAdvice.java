@@ -62,6 +62,12 @@ public final class PrintedAdvice {
    */
   private static final String LIVE_LINES = "(?s)\\e\\[\\?7l.*?(\\e\\[\\?7h|\\z)";
 
+  /**
+   * `status --watch` wraps and cuts the advice of `status` too, at a place that depends on the
+   * JAR's path.
+   */
+  private static final String WATCH_SCREEN = "(?s)\\e\\[\\?1049h.*?(\\e\\[\\?1049l|\\z)";
+
   /** A terminal adds a carriage return, also to the one that `status --watch` prints. */
   private static final String TERMINAL_LINE_END = "\r+\n";
 
@@ -98,6 +104,7 @@ public final class PrintedAdvice {
     for (String line :
         output
             .replaceAll(LIVE_LINES, "")
+            .replaceAll(WATCH_SCREEN, "")
             .replaceAll(TERMINAL_LINE_END, "\n")
             .replaceAll("\\e\\[[0-9;?]*[a-zA-Z]", "")
             .lines()

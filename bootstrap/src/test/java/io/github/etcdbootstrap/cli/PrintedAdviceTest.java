@@ -90,4 +90,13 @@ class PrintedAdviceTest {
                     MessageText.toDo(printer.text(remedy)), () -> Optional.of(reader)))
         .isEmpty();
   }
+
+  @Test
+  void leavesOutAScreenOfWatchThatWrapsACommand() {
+    String wrapped = "  do: java -jar /long/etcd-bootstrap.jar up --seed\r\n/long/seed\r\n";
+
+    assertThat(PrintedAdvice.mistakes(wrapped, Optional::empty)).isNotEmpty();
+    assertThat(PrintedAdvice.mistakes("\u001b[?1049h" + wrapped + "\u001b[?1049l", Optional::empty))
+        .isEmpty();
+  }
 }

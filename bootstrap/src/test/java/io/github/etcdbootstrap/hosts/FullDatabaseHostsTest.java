@@ -29,6 +29,31 @@ class FullDatabaseHostsTest {
     cluster.hosts.shell(1, fill.formatted(TestCluster.PATIENT, key)).expect(0);
   }
 
+  /**
+   * Writes until the values alone take nine tenths of the quota, above which no defragmentation
+   * clears the alarm. Under load, free pages raise the alarm earlier.
+   */
+  private static void fillWithNeededData(TestCluster cluster) {
+    String etcdctl = ". /etc/profile; " + TestCluster.PATIENT + " etcdctl ";
+    for (int round = 1; ; round++) {
+      fill(cluster, "report-" + round + "-$n");
+      long values =
+          cluster
+              .hosts
+              .shell(1, etcdctl + "get --prefix --keys-only report-")
+              .expect(0)
+              .lines()
+              .stream()
+              .filter(line -> !line.isBlank())
+              .count();
+      if (values * 500_000 > 0.9 * (48 << 20)) {
+        return;
+      }
+      assertThat(round).as("rounds of filling").isLessThan(20);
+      cluster.hosts.shell(1, etcdctl + "defrag --cluster && " + etcdctl + "alarm disarm").expect(0);
+    }
+  }
+
   @Test
   void onAStickWithTheFirstVersion() {
     try (TestCluster cluster =
@@ -66,7 +91,7 @@ class FullDatabaseHostsTest {
       laptop.want(TestCluster.RECOMMENDED);
       cluster.seed.tune(QUOTA);
       laptop.up().expect(0);
-      fill(cluster, "report-$n");
+      fillWithNeededData(cluster);
 
       Result status = laptop.run("status");
       laptop.type(status.printed("do: (ssh .* compact .*)"), "no").expect(0);

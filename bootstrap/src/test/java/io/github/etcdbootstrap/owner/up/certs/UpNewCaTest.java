@@ -213,7 +213,6 @@ class UpNewCaTest {
         .neverSays("root@192.168.7.40");
   }
 
-  /** A thief who has the laptop may also have the files for the next CA. */
   /** The stolen seed may have had the certificates of the unfinished rotation. */
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3})
@@ -228,6 +227,7 @@ class UpNewCaTest {
     assertThat(fleet.pi(1).member().trusted()).doesNotContain(unfinished);
   }
 
+  /** A thief who has the laptop may also have the files for the next CA. */
   @Test
   void aLockoutRefusesANextAuthorityFromBeforeTheTheft() {
     fleet
