@@ -37,6 +37,7 @@
     <error-prone.version>2.42.0</error-prone.version>
     <grpc.version>1.85.1</grpc.version>
     <gson.version>2.15.0</gson.version>
+    <guava.version>33.8.0-jre</guava.version>
     <jetcd.version>0.8.7</jetcd.version>
     <netty.version>4.2.22.Final</netty.version>
     <picocli.version>4.7.7</picocli.version>
@@ -94,6 +95,12 @@
         <groupId>com.google.code.gson</groupId>
         <artifactId>gson</artifactId>
         <version>${gson.version}</version>
+      </dependency>
+      <!-- gRPC brings a Guava with advisories. -->
+      <dependency>
+        <groupId>com.google.guava</groupId>
+        <artifactId>guava</artifactId>
+        <version>${guava.version}</version>
       </dependency>
       <dependency>
         <groupId>io.etcd</groupId>
