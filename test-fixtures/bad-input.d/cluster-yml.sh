@@ -38,7 +38,7 @@ cluster_yml() {
     bad  'yml: version 3.8'                2 '.etcd.version. is 3.8.0, but only etcd 3.5, 3.6 and 3.7 are supported'              yml_edit 's/^  version.*/  version: 3.8.0/'
     bad  'yml: a version with two parts'   2 '.etcd.version. is a decimal number .3.5.'               yml_edit 's/^  version.*/  version: 3.5/'
     bad  'yml: a version that does not exist' 2 '3.5.99'                                                 yml_edit 's/^  version.*/  version: 3.5.99/;/sha256/d'
-    bad  'yml: an invalid checksum'        2 '.etcd.sha256.amd64. is .*, expected 64 hex digits'      yml_edit 's/^  sha256.*/  sha256: {amd64: "123"}/'
+    bad  'yml: an invalid checksum'        2 '.etcd.sha256.amd64. is .*, expected 64 hex digits'      checksum_is amd64 123
     bad  'yml: data-dir is relative'       2 "$yml:[0-9]+: .data-dir. .*var/lib/etcd"                 yml_add 'data-dir: var/lib/etcd'
     bad  'yml: data-dir is the root'       2 '.data-dir.'                                             yml_add 'data-dir: /'
     bad  'yml: data-dir is /etc'           2 '.data-dir.'                                             yml_add 'data-dir: /etc'
@@ -69,6 +69,8 @@ cluster_yml() {
 yml_is() { printf %b "$1" >"$stick/cluster.yml"; }
 yml_edit() { sed -i "$1" "$stick/cluster.yml"; }
 yml_add() { printf '%b\n' "$1" >>"$stick/cluster.yml"; }
+# A seed with an official release has no such line.
+checksum_is() { yml_edit "/^  sha256/d; /^  version/a\\  sha256: {$1: \"$2\"}"; } # ARCHITECTURE SUM
 members_are() { yml_edit "s/^members.*/members: {$1}/"; }
 template_is() { printf %b "$1" >"$stick/conf.yml.in"; }
 

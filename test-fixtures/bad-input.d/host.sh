@@ -177,7 +177,7 @@ tarball_for_another_processor() {
     tar -xzf "$("$here/etcd/release" 3.5.2 $other)" -C "$own/other" --transform "s/linux-$other/linux-$machine/"
     tar -cf - -C "$own/other" "etcd-v3.5.2-linux-$machine" | gzip -1 >"$stick/$file"
     rm -r "$own/other"
-    yml_edit "s/^  sha256.*/  sha256: {$machine: \"$(sha256sum <"$stick/$file" | cut -d' ' -f1)\"}/"
+    checksum_is "$machine" "$(sha256sum <"$stick/$file" | cut -d' ' -f1)"
 }
 
 # Allows lines of progress in the output, because the program tries all sources and prints why each of them failed.

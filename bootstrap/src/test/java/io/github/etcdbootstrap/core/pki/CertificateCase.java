@@ -309,4 +309,11 @@ record CertificateCase(
             URI.create("http://" + address + ":2381")),
         new CertificateFiles("x-k3s-m-1.pem", "server.pem"));
   }
+
+  /**
+   * Returns whether the result differs between the official release and a build with a newer Go.
+   */
+  boolean dependsOnGo(EtcdVersion version) {
+    return version.equals(OLD) && difference.equals(OLDER_GO);
+  }
 }

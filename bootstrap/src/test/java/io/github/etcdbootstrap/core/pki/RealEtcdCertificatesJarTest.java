@@ -114,8 +114,18 @@ class RealEtcdCertificatesJarTest {
     seed.files.clear();
     seed.files.putAll(example.files().apply(address));
     for (EtcdVersion next : List.of(CertificateCase.OLD, CertificateCase.NEWEST)) {
+      if (example.dependsOnGo(next)) {
+        continue;
+      }
       version = next;
-      boolean taken = isUp() && etcdctl("--command-timeout=2s", "put", "a", "b").endsWith("OK");
+      // A refused client tries until its timeout. An accepted one may be slow, as with P-521 in Go
+      // 1.16.
+      String timeout = example.etcdResult(version) == ACCEPTS ? "60s" : "2s";
+      boolean taken =
+          isUp()
+              && etcdctl(
+                      "--dial-timeout=" + timeout, "--command-timeout=" + timeout, "put", "a", "b")
+                  .endsWith("OK");
       assertThat(taken)
           .as(() -> version + ": " + log())
           .isEqualTo(example.etcdResult(version) == ACCEPTS);
