@@ -26,7 +26,7 @@ jobs:
     container:
       image: debian:bookworm
       # The test hosts need namespaces and loop devices.
-      options: --privileged --init
+      options: --privileged --init --shm-size 4g
     steps:
       - name: Install Git, Java and Maven
         run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git maven openjdk-17-jdk-headless
@@ -58,7 +58,7 @@ jobs:
     container:
       image: debian:bookworm
       # The test hosts need namespaces and loop devices.
-      options: --privileged --init
+      options: --privileged --init --shm-size 4g
     steps:
       - name: Install Git, Java and Maven
         run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git maven openjdk-17-jdk-headless

@@ -1,5 +1,6 @@
 package io.github.etcdbootstrap.owner.up.k3s;
 
+import io.github.etcdbootstrap.Cleanup;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.port.Folder;
 import io.github.etcdbootstrap.owner.up.model.ModelFleet;
@@ -31,7 +32,9 @@ public final class K3sFleets {
   }
 
   static ModelFleet installedWith(String options) {
-    return BUILT.computeIfAbsent(options, K3sFleets::install).copyInto(ModelHome.create());
+    return BUILT
+        .computeIfAbsent(options, any -> Cleanup.never(() -> install(options)))
+        .copyInto(ModelHome.create());
   }
 
   private static ModelFleet install(String options) {

@@ -1,5 +1,6 @@
 package io.github.etcdbootstrap.owner.up.model;
 
+import io.github.etcdbootstrap.Cleanup;
 import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.port.Folder;
@@ -105,7 +106,7 @@ public final class ModelFleets {
 
   private static synchronized ModelFleet saved(String name, Supplier<ModelFleet> builder) {
     if (!BUILT.containsKey(name)) {
-      BUILT.put(name, builder.get());
+      BUILT.put(name, Cleanup.never(builder));
     }
     return BUILT.get(name).copyInto(ModelHome.create());
   }

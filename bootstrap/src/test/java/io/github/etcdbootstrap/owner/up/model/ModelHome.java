@@ -1,6 +1,8 @@
 package io.github.etcdbootstrap.owner.up.model;
 
+import io.github.etcdbootstrap.Cleanup;
 import io.github.etcdbootstrap.core.text.Unchecked;
+import io.github.etcdbootstrap.hosts.support.TestFolder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,9 +31,11 @@ public final class ModelHome {
 
   private ModelHome() {}
 
-  /** Returns an empty folder, which is deleted when the tests end. */
+  /** Returns an empty folder, which is deleted when the current case or class ends. */
   public static Path create() {
-    return Unchecked.of(() -> Files.createTempDirectory(ROOT, "home"));
+    Path home = Unchecked.of(() -> Files.createTempDirectory(ROOT, "home"));
+    Cleanup.later(() -> TestFolder.remove(home));
+    return home;
   }
 
   /** Copies a folder. Records that name a file in it then name the copy. */
