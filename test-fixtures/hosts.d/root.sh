@@ -118,11 +118,24 @@ deb822_entries() { # CODENAME
 }
 
 unpack_packages() { # ROOT
+    local package names=()
+    # Debian 13 has renamed some libraries.
+    for package in "${packages[@]}"; do
+        if "${apt_get[@]}" download --print-uris "$package" &>/dev/null; then names+=("$package"); else names+=("${package}t64"); fi
+    done
     mkdir packages
-    (cd packages && "${apt_get[@]}" download "${packages[@]}")
-    local package
+    (cd packages && "${apt_get[@]}" download "${names[@]}")
     for package in packages/*.deb; do dpkg -x "$package" "$1"; done
     rm -rf "$1"/usr/share/{doc,man,locale,lintian} "$1"/usr/lib/*/gconv "$1"/etc/init.d/* "$1"/etc/runlevels/*
+    [[ -e $1/sbin/openrc ]] || split_usr "$1"
+}
+
+# Debian 13 has everything in /usr. Alpine has OpenRC in /sbin, and programs look for their loader in /lib or /lib64.
+split_usr() { # ROOT
+    local root=$1 folder
+    for folder in bin sbin lib lib64; do
+        [[ ! -d $root/usr/$folder ]] || cp -a "$root/usr/$folder" "$root/"
+    done
 }
 
 # Builds busybox from source, because Debian's package has no adduser and addgroup. It is static and needs no libraries.
