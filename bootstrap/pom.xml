@@ -17,6 +17,8 @@
     <part>none()</part>
     <licenses.folder>${project.build.outputDirectory}/META-INF/licenses</licenses.folder>
     <unit.forks>1.5C</unit.forks>
+    <!-- The tags of the unit tests that do not run. -->
+    <unit.left.out/>
     <classes.per.core>3</classes.per.core>
     <it.reports>${project.build.directory}/failsafe-reports</it.reports>
   </properties>
@@ -321,6 +323,7 @@
           </environmentVariables>
           <!-- Test classes run in parallel, but in separate processes, since some of them capture standard output. -->
           <forkCount>${unit.forks}</forkCount>
+          <excludedGroups>${unit.left.out}</excludedGroups>
           <excludes>
             <exclude>**/hosts/*HostsTest.java</exclude>
             <exclude>**/*JarTest.java</exclude>
@@ -522,7 +525,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- Without -Dall-tests, the build needs only a JDK and Maven. A class that -Dtest names always runs. -->
+    <!-- Without -Dall-tests, the build needs only a JDK and Maven. -->
     <profile>
       <id>portable-tests</id>
       <activation>
@@ -531,7 +534,7 @@
         </property>
       </activation>
       <properties>
-        <surefire.excludesFile>${project.basedir}/src/test/left-to-test.txt</surefire.excludesFile>
+        <unit.left.out>slow,extended,fleet</unit.left.out>
         <unit.forks>1C</unit.forks>
       </properties>
       <build>
@@ -549,6 +552,18 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <!-- A class that -Dtest names runs even if it is slow. -->
+    <profile>
+      <id>named-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <unit.left.out/>
+      </properties>
     </profile>
     <!-- Mutation testing with PIT. Run it with test-fixtures/mutate, which gives it only loopback. Each execution has the
          quick tests that are nearest to its classes. -->

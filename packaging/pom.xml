@@ -155,7 +155,7 @@
               <target>
                 <echo level="info">Left to ./test, which needs Debian and root:</echo>
                 <echo level="info">- the tests of the JAR, with real etcd, and on test hosts</echo>
-                <echo level="info">- the unit tests in bootstrap/src/test/left-to-test.txt</echo>
+                <echo level="info">- the unit tests with the tag slow, extended or fleet, and those skipped above</echo>
                 <echo level="info">- format, shellcheck, install.sh and the container images</echo>
               </target>
             </configuration>

@@ -5,7 +5,7 @@
 # shellcheck shell=bash
 
 suite shellcheck --all usual test-fixtures/shellcheck
-suite unit --all usual unit_tests -DexcludedGroups=fleet
+suite unit --all usual unit_tests -Dunit.left.out=fleet
 suite release --all usual packaging_usual
 suite bad-input --all usual test-fixtures/bad-input ci
 covers bad-input cli/ conf/ core/{command,conf,message,model,port,release,seed,text}/ member/{command,wiring}/ \

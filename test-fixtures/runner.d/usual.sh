@@ -36,7 +36,7 @@ run_steps() {
 }
 
 usual_unit_tests() {
-  step unit surefire './test --all unit' unit_tests -Dspotless.check.skip -DexcludedGroups=extended,fleet
+  step unit surefire './test --all unit' unit_tests -Dspotless.check.skip -Dunit.left.out=extended,fleet
 }
 
 skip() { # STEP...

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Checks that any damaged file is either read or refused with a plain message. The cases are the
  * same in every run.
  */
+@Tag(TestClasses.SLOW)
 class DamagedInputTest {
   private static final Duration NO_HANG = Duration.ofMinutes(4);
 

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
  * The addresses in tests may belong to somebody's machines. So Maven starts all tests with
  * `test-fixtures/offline/bin/java`, in a network from which nothing can be reached.
  */
+@Needs(Needs.LINUX)
 class OfflineTest {
   @Test
   void testsHaveNoNetwork() throws IOException, InterruptedException {

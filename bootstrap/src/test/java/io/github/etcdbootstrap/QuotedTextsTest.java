@@ -16,9 +16,11 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The texts that tests quote cannot go stale unnoticed when a message is reworded. */
+@Tag(TestClasses.SLOW)
 class QuotedTextsTest {
   /** A word, as opposed to a part of a name, path or number, which a message fills in. */
   private static final String WORD = "(?<![\\w/.\\\\%=@'-])[A-Za-z]+(?![\\w/=@'-]|\\.\\w)";

@@ -25,6 +25,9 @@ public final class TestClasses {
   /** The tag of the unit tests that plain `./test` leaves to `--changed` and `--all`. */
   public static final String EXTENDED = "extended";
 
+  /** The tag of a unit test class of several seconds, which `mvn verify` leaves to `./test`. */
+  public static final String SLOW = "slow";
+
   /** The tag of the cases in memory that only the part `fleet` runs. */
   public static final String FLEET = "fleet";
 

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.junit.ArchTest;
 import java.io.IOException;
 import java.lang.reflect.Modifier;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -57,38 +56,17 @@ class TestNamesTest {
     }
   }
 
-  /** A class that is renamed or moved would otherwise run in `mvn verify` again. */
   @Test
-  void eachPatternThatIsLeftToTheRunnerMatchesAClass() throws IOException {
-    assertThat(leftToRunner())
-        .isNotEmpty()
-        .allMatch(pattern -> TESTS.stream().anyMatch(test -> matches(pattern, test)));
-  }
-
-  @Test
-  void eachUnitTestWithTheFixturesOfScriptsIsLeftToTheRunner() throws IOException {
-    List<String> patterns = leftToRunner();
-
+  void eachTestThatStartsProgramsSaysWhatItNeeds() throws IOException {
     for (Class<?> test : TESTS) {
-      if (!TestClasses.isSlow(test) && patterns.stream().noneMatch(it -> matches(it, test))) {
+      if (NeedsCondition.needsOf(test).isEmpty()) {
         Path source = Path.of("src/test/java", test.getName().replace('.', '/') + ".java");
         assertThat(Files.readAllLines(source))
-            .filteredOn(line -> line.matches("import .*[.](scripts[.].*|LocalCommand;)"))
-            .as("add %s to src/test/left-to-test.txt", test.getSimpleName())
+            .filteredOn(line -> line.matches("(import|package) .*[.](scripts[.;].*|LocalCommand;)"))
+            .as("add @Needs to %s", test.getSimpleName())
             .isEmpty();
       }
     }
-  }
-
-  private static List<String> leftToRunner() throws IOException {
-    return Files.readAllLines(Path.of("src/test/left-to-test.txt")).stream()
-        .filter(line -> !line.isBlank() && !line.startsWith("#"))
-        .toList();
-  }
-
-  private static boolean matches(String pattern, Class<?> test) {
-    Path path = Path.of(test.getName().replace('.', '/'));
-    return FileSystems.getDefault().getPathMatcher("glob:" + pattern).matches(path);
   }
 
   private static boolean isNamedAfterAClass(Class<?> test) {

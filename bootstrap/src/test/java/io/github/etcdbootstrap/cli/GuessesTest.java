@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.TestClasses;
 import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.member.command.FakeSessions;
 import io.github.etcdbootstrap.member.command.FakeSessions.Ran;
@@ -12,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 /** Tests what a line that is not quite right leads to. */
+@Tag(TestClasses.SLOW)
 class GuessesTest {
   private static final CommandLine PROGRAM = Main.commandLine(new LiveSessions(), Main.COMMANDS);
 

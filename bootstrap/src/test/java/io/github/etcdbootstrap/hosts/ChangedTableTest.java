@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.hosts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.etcdbootstrap.Covers;
+import io.github.etcdbootstrap.Needs;
 import io.github.etcdbootstrap.TestClasses;
 import io.github.etcdbootstrap.hosts.support.BadDay;
 import io.github.etcdbootstrap.hosts.support.JobRow;
@@ -15,9 +16,12 @@ import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The table that `./test` derives from {@link Covers} and its suites fits the sources. */
+@Needs({"bash", "git"})
+@Tag(TestClasses.SLOW)
 class ChangedTableTest {
   private static final String SUITES = "test-fixtures/runner.d/suites.sh";
   private static final String SOURCES =

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Needs;
 import io.github.etcdbootstrap.hosts.support.Result;
 import io.github.etcdbootstrap.hosts.support.StubCheckout;
 import java.nio.file.Path;
@@ -12,6 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests what plain `./test` prints. Each of its four steps with cases has one that passes. */
+@Needs({"bash", "git"})
 class UsualRunTest {
   private static final String FAILING_MAVEN =
       """

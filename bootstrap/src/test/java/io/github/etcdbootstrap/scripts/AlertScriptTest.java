@@ -5,7 +5,9 @@ import static io.github.etcdbootstrap.scripts.AlertedCluster.QUARTER;
 import static io.github.etcdbootstrap.scripts.AlertedCluster.SECRET;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Needs;
 import io.github.etcdbootstrap.Phrases;
+import io.github.etcdbootstrap.TestClasses;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -14,6 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,6 +26,8 @@ import org.junit.jupiter.api.io.TempDir;
  * which member.
  */
 @Timeout(120)
+@Needs(Needs.BUSYBOX)
+@Tag(TestClasses.SLOW)
 class AlertScriptTest {
   private static final String LOG = "var/log/etcd-bootstrap.log";
   private static final String UNSENT = "run/etcd-bootstrap/alert/unsent";

@@ -2,17 +2,22 @@ package io.github.etcdbootstrap.scripts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Needs;
+import io.github.etcdbootstrap.TestClasses;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests how the script `etcd-alert` passes on the findings of `status`. */
 @Timeout(120)
+@Needs(Needs.BUSYBOX)
+@Tag(TestClasses.SLOW)
 class AlertVerdictScriptTest {
   private static final String ASK = "\nTo see what to do, on the member: etcd-bootstrap status";
   private static final String AGENT = "K3s is down on a-1 [k3s a-1]";

@@ -2,12 +2,15 @@ package io.github.etcdbootstrap.scripts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Needs;
 import io.github.etcdbootstrap.Phrases;
+import io.github.etcdbootstrap.TestClasses;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -16,6 +19,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the script that runs etcd-bootstrap at boot, with fake commands. */
 @Timeout(60)
+@Needs(Needs.BUSYBOX)
+@Tag(TestClasses.SLOW)
 class AtBootTest {
   private static final String QUIET = "echo 'nothing to change: m is a healthy member'";
   private static final int EARLIEST = 1_700_000_000;

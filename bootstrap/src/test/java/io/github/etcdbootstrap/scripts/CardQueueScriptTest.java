@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.scripts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Needs;
 import io.github.etcdbootstrap.core.program.Program;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests whose queue `etcd-card-queue` shortens, and what it leaves alone. */
+@Needs(Needs.BUSYBOX)
 class CardQueueScriptTest {
   private static final String CARD = "mmcblk0";
   private static final String SSD = "sda";

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.scripts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Needs;
 import io.github.etcdbootstrap.scripts.EtcdRunHost.Finished;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Tests what a start of etcd reports about certificates, and how it finishes an interrupted
  * replacement.
  */
+@Needs({Needs.BUSYBOX, "openssl"})
 class CertificatesAtStartTest extends EtcdRunFixture {
   @Test
   void warnsOfACertificateThatExpiresSoon() throws Exception {

@@ -2,6 +2,8 @@ package io.github.etcdbootstrap.scripts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Needs;
+import io.github.etcdbootstrap.TestClasses;
 import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.program.Program;
 import java.io.IOException;
@@ -12,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,6 +23,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The scripts beside a share that is off or stale. A fake `stat -f` stands for its server. */
 @Timeout(120)
+@Needs(Needs.BUSYBOX)
+@Tag(TestClasses.SLOW)
 class DeadShareScriptTest {
   private static final String TROUBLE = "run/etcd-bootstrap/snapshot-trouble";
   @TempDir private Path root;

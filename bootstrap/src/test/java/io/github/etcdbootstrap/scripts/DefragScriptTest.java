@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.scripts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Needs;
 import io.github.etcdbootstrap.core.model.DatabaseSize;
 import io.github.etcdbootstrap.core.program.Program;
 import java.nio.file.Files;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * DatabaseSize}.
  */
 @Timeout(60)
+@Needs(Needs.BUSYBOX)
 class DefragScriptTest {
   @TempDir private Path root;
 

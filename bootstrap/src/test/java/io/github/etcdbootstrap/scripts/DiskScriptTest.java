@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.scripts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Needs;
 import io.github.etcdbootstrap.TestClasses;
 import io.github.etcdbootstrap.core.program.Program;
 import io.github.etcdbootstrap.core.text.Cases;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests the script that cron runs every hour to notice a card that wears out. */
 @Timeout(120)
 @Tag(TestClasses.EXTENDED)
+@Needs(Needs.BUSYBOX)
 class DiskScriptTest {
   private static final int HOUR = 3600;
 

@@ -2,12 +2,14 @@ package io.github.etcdbootstrap.scripts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Needs;
 import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Needs(Needs.BUSYBOX)
 class EtcdReasonScriptTest {
   private static final String RUNNER = "usr/local/lib/etcd-bootstrap/etcd-run";
   private static final String FATAL =

@@ -5,6 +5,7 @@ import static io.github.etcdbootstrap.scripts.EtcdRunHost.STRANGER;
 import static io.github.etcdbootstrap.scripts.EtcdRunHost.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Needs;
 import io.github.etcdbootstrap.scripts.EtcdRunHost.Finished;
 import java.nio.file.Files;
 import java.util.List;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the shell script through which etcd is always started, in a real shell. */
+@Needs(Needs.BUSYBOX)
 class EtcdRunTest extends EtcdRunFixture {
   // --- With a log ---
 

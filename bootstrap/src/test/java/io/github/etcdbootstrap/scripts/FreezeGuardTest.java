@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.scripts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Needs;
 import io.github.etcdbootstrap.core.program.Program;
 import java.nio.file.Path;
 import org.junit.jupiter.api.io.TempDir;
@@ -9,6 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Kills `freeze-pods` while it holds a pod, whose cgroup is a plain folder. */
+@Needs(Needs.BUSYBOX)
 class FreezeGuardTest {
   @ParameterizedTest
   @ValueSource(strings = {"$$", "$own"})

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.scripts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Needs;
 import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.program.Program;
 import java.io.IOException;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs the functions that tell the host's processes from those of pods, on a folder as /proc. */
+@Needs(Needs.BUSYBOX)
 class HostProcessesTest {
   private static final String HOST = "mnt:[1]";
   private static final String POD = "mnt:[2]";

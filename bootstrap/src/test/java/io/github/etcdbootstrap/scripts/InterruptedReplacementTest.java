@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.scripts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Needs;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.model.NodeFile;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Interrupts the replacement of a certificate and its key after each write, and lets the real
  * `etcd-run` finish it.
  */
+@Needs(Needs.BUSYBOX)
 class InterruptedReplacementTest {
   private static final HostPath CERTIFICATE = Layout.ETC.child("x.pem");
   private static final HostPath KEY = Layout.ETC.child("x-key.pem");

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.scripts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Needs;
 import io.github.etcdbootstrap.core.k3s.ConfigFiles;
 import io.github.etcdbootstrap.core.k3s.Failover;
 import io.github.etcdbootstrap.core.model.Content;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests how the script `k3s-needs` spreads CoreDNS and sets the toleration. */
+@Needs(Needs.BUSYBOX)
 class K3sFailoverScriptTest {
   private static final String SETTINGS = "etc/etcd-bootstrap/k3s-failover";
   private static final String NOT_READY =

@@ -2,11 +2,14 @@ package io.github.etcdbootstrap.scripts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Needs;
+import io.github.etcdbootstrap.TestClasses;
 import io.github.etcdbootstrap.core.program.Program;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,6 +18,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /**
  * The script that gives K3s what Alpine lacks, on a server whose K3s has chosen legacy iptables.
  */
+@Needs(Needs.BUSYBOX)
+@Tag(TestClasses.SLOW)
 class K3sNeedsScriptTest {
   private static final String AUX = "var/lib/rancher/k3s/data/abc/bin/aux/";
   private static final String MOUNTS = "proc/self/mountinfo";

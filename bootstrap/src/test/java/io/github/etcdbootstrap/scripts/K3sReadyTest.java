@@ -6,6 +6,7 @@ import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsExchange;
 import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
+import io.github.etcdbootstrap.Needs;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The check of keepalived, with the real curl and a server that answers as K3s does. */
 @Timeout(60)
+@Needs({Needs.BUSYBOX, Needs.OWN_NETWORK, "openssl"})
 class K3sReadyTest {
   private static final String SHARED = "192.0.2.50";
   private static final int OTHER_CERTIFICATE = 60;

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.scripts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Needs;
 import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.program.Program;
 import java.io.IOException;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the script `k3s-trial` with a folder in place of the host's. */
+@Needs(Needs.BUSYBOX)
 class K3sTrialScriptTest {
   @TempDir private Path host;
 

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.scripts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Needs;
 import io.github.etcdbootstrap.TestClasses;
 import io.github.etcdbootstrap.core.k3s.VolumeReport;
 import java.nio.charset.StandardCharsets;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The rules of `k3s-volumes`, with a fake restic. */
 @Timeout(300)
 @Tag(TestClasses.EXTENDED)
+@Needs(Needs.BUSYBOX)
 class K3sVolumesTest {
   private static final int HOUR = 3600;
   private static final int DAY = 24 * HOUR;

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.scripts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Needs;
 import io.github.etcdbootstrap.Phrases;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the script that notices that another Pi has got the address of this one. */
 @Timeout(60)
+@Needs(Needs.BUSYBOX)
 class OwnAddressTest {
   private static final String WITH_DOMAIN =
       """

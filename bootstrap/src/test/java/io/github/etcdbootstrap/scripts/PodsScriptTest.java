@@ -2,6 +2,8 @@ package io.github.etcdbootstrap.scripts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Needs;
+import io.github.etcdbootstrap.TestClasses;
 import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.program.Program;
 import java.nio.file.Files;
@@ -9,10 +11,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the script `pods` on shells that stand for containerd, its shims and their containers. */
+@Needs(Needs.BUSYBOX)
+@Tag(TestClasses.SLOW)
 class PodsScriptTest {
   /** The script's timer waits for the file `later`, and its wait for containerd is 2 s. */
   private static final String HOST =

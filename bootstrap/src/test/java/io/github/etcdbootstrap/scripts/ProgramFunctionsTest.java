@@ -2,11 +2,13 @@ package io.github.etcdbootstrap.scripts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Needs;
 import io.github.etcdbootstrap.core.program.Program;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Needs(Needs.BUSYBOX)
 class ProgramFunctionsTest {
   private static final String JAR = "usr/local/lib/etcd-bootstrap/etcd-bootstrap.jar";
 

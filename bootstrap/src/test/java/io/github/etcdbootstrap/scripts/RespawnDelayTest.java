@@ -2,12 +2,14 @@ package io.github.etcdbootstrap.scripts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Needs;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
 /** Reads the settings in OpenRC's order: rc.conf, then the service's conf.d, then its script. */
+@Needs(Needs.BUSYBOX)
 class RespawnDelayTest {
   private static final Path SCRIPTS = Path.of("..", "openrc");
 

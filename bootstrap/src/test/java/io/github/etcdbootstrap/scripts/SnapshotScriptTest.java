@@ -4,6 +4,7 @@ import static io.github.etcdbootstrap.scripts.CronHost.HOUR;
 import static io.github.etcdbootstrap.scripts.CronHost.SNAPSHOTS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Needs;
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.TestClasses;
 import io.github.etcdbootstrap.core.model.Retention;
@@ -27,6 +28,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the script that cron runs every hour, and that the commands `snapshot` use. */
 @Timeout(60)
+@Needs(Needs.BUSYBOX)
+@Tag(TestClasses.SLOW)
 class SnapshotScriptTest {
   private static final String LOG = "var/log/etcd-bootstrap.log";
   private static final String TROUBLE = "run/etcd-bootstrap/snapshot-trouble";

@@ -5,11 +5,14 @@ import static io.github.etcdbootstrap.scripts.EtcdRunHost.INSTALL_ID;
 import static io.github.etcdbootstrap.scripts.EtcdRunHost.STRANGER;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Needs;
+import io.github.etcdbootstrap.TestClasses;
 import io.github.etcdbootstrap.core.model.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -19,6 +22,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests what each start stores and checks: the disk of the data, the marks, the version and the
  * settings.
  */
+@Needs(Needs.BUSYBOX)
+@Tag(TestClasses.SLOW)
 class StartChecksTest extends EtcdRunFixture {
   /** The data was moved from the card to another disk, and the old data is still on the card. */
   @ParameterizedTest

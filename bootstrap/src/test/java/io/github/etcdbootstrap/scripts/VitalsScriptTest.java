@@ -2,6 +2,8 @@ package io.github.etcdbootstrap.scripts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Needs;
+import io.github.etcdbootstrap.TestClasses;
 import io.github.etcdbootstrap.core.model.IpAddress;
 import io.github.etcdbootstrap.core.program.Program;
 import io.github.etcdbootstrap.core.status.Finding;
@@ -21,6 +23,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,6 +34,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests the rules for disks, services, power and heat. All lines of the kernel are made up from its
  * source.
  */
+@Needs(Needs.BUSYBOX)
+@Tag(TestClasses.SLOW)
 class VitalsScriptTest {
   @TempDir private Path folder;
   private ScriptHost host;

@@ -4,12 +4,14 @@ import static io.github.etcdbootstrap.scripts.EtcdRunHost.INSTALL_ID;
 import static io.github.etcdbootstrap.scripts.EtcdRunHost.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Needs;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Tests the watcher of a first start, which marks the member as started once there is a log. */
+@Needs(Needs.BUSYBOX)
 class WatchedFirstStartTest extends EtcdRunFixture {
   private static final long SEVERAL_LOOKS = 1000;
 

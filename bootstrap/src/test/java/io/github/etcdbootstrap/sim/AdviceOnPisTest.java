@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Follows the advice of `status` and of the JAR on a Pi, with a stick and with baked cards. */
+@Tag(TestClasses.SLOW)
 class AdviceOnPisTest {
   /** What can happen to the first Pi, to the first two, or to all three. */
   private enum BadDay {

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.TestClasses;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,11 +11,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Checks that broken-rules.txt matches the rules. The file names the command that writes it. */
+@Tag(TestClasses.SLOW)
 class BrokenRulesTest {
   private static final Path PAGE = Path.of("src/test/resources/broken-rules.txt");
   private static final Pattern FOUND = Pattern.compile("(.*): seed (\\d+), (\\w+), (\\d) hosts");

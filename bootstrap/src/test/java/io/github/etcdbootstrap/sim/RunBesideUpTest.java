@@ -2,10 +2,12 @@ package io.github.etcdbootstrap.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.TestClasses;
 import io.github.etcdbootstrap.sim.Event.Act;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -13,6 +15,7 @@ import org.junit.jupiter.api.Test;
  * program on that host, and meanwhile `up` comes again with a second member in the inventory. At
  * whatever point that finds the first run, both hosts end in one cluster.
  */
+@Tag(TestClasses.SLOW)
 class RunBesideUpTest {
   private static final int INTERRUPTED_BEFORE_START = 10;
 

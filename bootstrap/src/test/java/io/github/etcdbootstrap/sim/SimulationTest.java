@@ -3,16 +3,19 @@ package io.github.etcdbootstrap.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.etcdbootstrap.TestClasses;
 import io.github.etcdbootstrap.sim.Event.Act;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs some histories of each kind and size. `test-fixtures/simulate` runs any number of them. */
+@Tag(TestClasses.SLOW)
 class SimulationTest {
   private static final int EACH = 2;
 

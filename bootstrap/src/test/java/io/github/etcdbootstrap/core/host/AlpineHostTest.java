@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.core.host;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.etcdbootstrap.Needs;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.HostServices.ServiceState;
 import io.github.etcdbootstrap.core.port.HostServices.ServiceState.Status;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(120)
+@Needs(Needs.LINUX)
 class AlpineHostTest {
   @TempDir Path top;
   TestRoot host;

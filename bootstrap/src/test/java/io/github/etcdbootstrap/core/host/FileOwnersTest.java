@@ -4,6 +4,7 @@ import static io.github.etcdbootstrap.core.host.TestRoot.path;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
+import io.github.etcdbootstrap.Needs;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Needs(Needs.LINUX)
 class FileOwnersTest {
   @TempDir Path top;
   TestRoot host;

@@ -4,6 +4,7 @@ import static io.github.etcdbootstrap.core.host.TestRoot.path;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.etcdbootstrap.Needs;
 import io.github.etcdbootstrap.core.port.HostData.FsyncTimes;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import java.nio.file.Path;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Needs(Needs.LINUX)
 class FsyncProbeTest {
   @TempDir Path top;
   TestRoot host;

@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.core.host;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
+import io.github.etcdbootstrap.Needs;
 import io.github.etcdbootstrap.core.port.ExitCode;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -11,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
+@Needs(Needs.LINUX)
 class GoAheadTest {
   private final CompletableFuture<Integer> aborted = new CompletableFuture<>();
 

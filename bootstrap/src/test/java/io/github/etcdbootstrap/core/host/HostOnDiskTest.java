@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.core.host;
 import static io.github.etcdbootstrap.core.host.TestRoot.path;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Needs;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.port.FileState;
 import java.nio.file.Path;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Needs(Needs.LINUX)
 class HostOnDiskTest {
   @TempDir Path top;
   TestRoot host;

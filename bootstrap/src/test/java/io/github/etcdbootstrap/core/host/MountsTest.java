@@ -4,6 +4,7 @@ import static io.github.etcdbootstrap.core.host.TestRoot.path;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.github.etcdbootstrap.Needs;
 import io.github.etcdbootstrap.core.port.Host;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests {@link Mounts} with recorded samples of mountinfo and /sys. */
+@Needs(Needs.LINUX)
 class MountsTest {
   private static final String CARD = "sys/devices/platform/emmc2bus/mmc0/mmc0:aaaa/block/mmcblk0";
   private static final String STICK = "sys/devices/pci0/usb1/host0/0:0:0:0/block/sda";

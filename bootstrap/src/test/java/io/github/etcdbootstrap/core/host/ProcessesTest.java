@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.core.host;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.github.etcdbootstrap.Needs;
 import io.github.etcdbootstrap.core.port.Host;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Needs(Needs.LINUX)
 class ProcessesTest {
   @TempDir Path folder;
 

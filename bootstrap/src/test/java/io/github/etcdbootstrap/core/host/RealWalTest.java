@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.core.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Needs;
 import io.github.etcdbootstrap.core.model.EtcdId;
 import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.port.HostData.Wal;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Compares {@link WalFolder} with a real etcd: a log is undamaged if etcd starts with it and finds
  * every complete record.
  */
+@Needs({Needs.OWN_NETWORK, "openssl"})
 class RealWalTest {
   private static final Pattern IDS =
       Pattern.compile("\"cluster-id\":\"([0-9a-f]+)\",\"local-member-id\":\"([0-9a-f]+)\"");

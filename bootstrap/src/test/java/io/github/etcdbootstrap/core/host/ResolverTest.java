@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.core.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Needs;
 import io.github.etcdbootstrap.core.model.IpAddress;
 import java.util.List;
 import java.util.Set;
@@ -9,6 +10,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
+@Needs(Needs.LINUX)
 class ResolverTest {
   private static final IpAddress ADDRESS = new IpAddress("192.168.7.11");
 

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.core.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Needs;
 import io.github.etcdbootstrap.core.k3s.Token;
 import io.github.etcdbootstrap.core.port.Certificates;
 import io.github.etcdbootstrap.core.port.Layout;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares the rules that exist both in Java and in a script, which has to work without a JVM. */
+@Needs(Needs.LINUX)
 class SharedRulesTest {
   /** Returns the first group of a pattern in a script. */
   private static String find(String script, String pattern) {

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.core.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Needs;
 import io.github.etcdbootstrap.core.model.DatabaseState;
 import io.github.etcdbootstrap.core.model.EtcdVersion;
 import io.github.etcdbootstrap.core.storage.BoltFile;
@@ -16,6 +17,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Needs(Needs.LINUX)
 class StoredStateTest {
   /** The alarm of a member whose database is full. The number starts with the member's ID. */
   private static final String NO_SPACE = "08e3d5a1021001=";

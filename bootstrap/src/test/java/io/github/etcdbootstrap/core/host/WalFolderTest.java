@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.github.etcdbootstrap.Needs;
 import io.github.etcdbootstrap.core.model.EtcdId;
 import io.github.etcdbootstrap.core.port.HostData.Wal;
 import io.github.etcdbootstrap.core.port.HostFailure;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Needs(Needs.LINUX)
 class WalFolderTest {
   private static final String FOLDER = "/var/lib/etcd/member/wal";
   private static final EtcdId MEMBER = EtcdId.parse("8e9e05c52164694d");

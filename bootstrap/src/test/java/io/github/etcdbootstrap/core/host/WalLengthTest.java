@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.core.host;
 import static io.github.etcdbootstrap.core.host.TestRoot.path;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Needs;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * etcd cannot tell a record with a wrong length from one that a power cut has torn, and starts
  * without the records behind it. This program can tell them apart.
  */
+@Needs(Needs.LINUX)
 class WalLengthTest {
   private static final String FOLDER = "/var/lib/etcd/member/wal";
   private static final int SECTOR = 512;

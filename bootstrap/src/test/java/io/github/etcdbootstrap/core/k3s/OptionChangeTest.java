@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.core.k3s;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Needs;
 import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.text.Shell;
 import java.time.Duration;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Needs(Needs.LINUX)
 class OptionChangeTest {
   private static List<K3sOption> options(String line) {
     return K3sOption.parse(Shell.split(line == null ? "" : line));

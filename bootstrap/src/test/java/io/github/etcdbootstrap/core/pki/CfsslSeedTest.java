@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.core.pki;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.github.etcdbootstrap.Needs;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.port.Certificates.Depth;
 import io.github.etcdbootstrap.core.port.Certificates.Verdict;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A seed that the owner made with cfssl. */
+@Needs({"cfssl", "openssl"})
 class CfsslSeedTest {
   @TempDir Path folder;
 

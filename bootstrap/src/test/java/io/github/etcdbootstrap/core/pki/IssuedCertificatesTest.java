@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.core.pki;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.github.etcdbootstrap.Needs;
 import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.Member;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks issued certificates with other programs: openssl, cfssl, keytool, and the JDK's TLS. */
+@Needs("openssl")
 class IssuedCertificatesTest {
   private static final Instant NOW = Instant.now();
   private static final Duration LONG = Duration.ofDays(36525);

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.core.program;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Needs;
 import io.github.etcdbootstrap.core.model.NodeFile;
 import io.github.etcdbootstrap.core.port.Layout;
 import java.io.IOException;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The files that a run installs so that `etcd-bootstrap` is a command on the host. */
+@Needs(Needs.LINUX)
 class ProgramTest {
   private static final Instant BUILT = Instant.parse("2026-05-01T00:00:00Z");
   private static final Instant EARLIER = BUILT.minusSeconds(1);

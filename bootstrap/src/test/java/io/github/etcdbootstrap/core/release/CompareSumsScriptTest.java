@@ -5,6 +5,7 @@ import static io.github.etcdbootstrap.core.release.HostileServer.redirect;
 import static io.github.etcdbootstrap.core.release.HostileServer.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Needs;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the script that checks the table of checksums, against a server on loopback. */
 @Timeout(60)
+@Needs({"bash", "curl"})
 class CompareSumsScriptTest {
   private static final Path SCRIPT = Path.of("..", "test-fixtures", "etcd", "compare-sums");
   private static final String AMD64 = "a".repeat(64);

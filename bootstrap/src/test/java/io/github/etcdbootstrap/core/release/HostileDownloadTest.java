@@ -8,17 +8,20 @@ import static io.github.etcdbootstrap.core.release.HostileServer.rest;
 import static io.github.etcdbootstrap.core.release.HostileServer.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.TestClasses;
 import io.github.etcdbootstrap.core.release.HostileServer.Reply;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Downloads from servers that stall, fail, or send something else. */
 @Timeout(120)
+@Tag(TestClasses.SLOW)
 class HostileDownloadTest extends HostileDownloads {
   @Test
   void aStalledDownloadIsTriedAgain() throws IOException {

@@ -9,6 +9,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.etcdbootstrap.Needs;
 import io.github.etcdbootstrap.member.etcd.TestCertificates;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Downloads through redirects and proxies, and from addresses that lead nowhere. */
 @Timeout(120)
+@Needs({Needs.OWN_NETWORK, "openssl"})
 class RoutedDownloadTest extends HostileDownloads {
   @Test
   void endlessRedirectsAreRefused() throws IOException {

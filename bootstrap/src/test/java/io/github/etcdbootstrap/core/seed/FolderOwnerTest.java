@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.core.seed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Needs;
 import io.github.etcdbootstrap.core.host.TestDatabase;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.port.Folder;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 @EnabledIfSystemProperty(named = "user.name", matches = "root")
+@Needs(Needs.LINUX)
 class FolderOwnerTest {
   private static final Map<String, Object> USER = Map.of("uid", 4242, "gid", 4343);
 

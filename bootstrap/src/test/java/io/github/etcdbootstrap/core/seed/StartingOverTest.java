@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.core.seed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Needs;
 import io.github.etcdbootstrap.core.model.Birth;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The command in docs/each-pi.md that starts a cluster over. A host may be off while this happens
  * several times.
  */
+@Needs(Needs.LINUX)
 class StartingOverTest {
   @TempDir Path seed;
 

@@ -49,7 +49,7 @@ public final class StubCheckout {
       report() { mkdir -p bootstrap/target/$1-reports; cat >bootstrap/target/$1-reports/TEST-$2.xml; }
       case $* in
         *skipTests* | *test.skip*) ;;
-        *bootstrap*package | *Groups=*test) echo '<testcase name="a"/>' | report surefire good ;;
+        *bootstrap*package | *left.out=*test) echo '<testcase name="a"/>' | report surefire good ;;
         *failsafe:verify) echo '<testcase name="a"/>' | report failsafe good ;;
       esac
       for word; do

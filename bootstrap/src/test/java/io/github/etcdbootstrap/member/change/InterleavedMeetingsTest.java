@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.member.change;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.TestClasses;
 import io.github.etcdbootstrap.core.model.Birth;
 import io.github.etcdbootstrap.core.model.EtcdId;
 import io.github.etcdbootstrap.core.model.Founder;
@@ -22,6 +23,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -29,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Founders that meet, with their runs interleaved and interrupted at any point: between two
  * answers, before the mark is written, and between the mark and the message to the others.
  */
+@Tag(TestClasses.SLOW)
 class InterleavedMeetingsTest {
   private static final int HISTORIES = Cases.of(3_000);
 

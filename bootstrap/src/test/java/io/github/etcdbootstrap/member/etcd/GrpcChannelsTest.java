@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.etcd.jetcd.api.MaintenanceGrpc;
 import io.etcd.jetcd.api.StatusRequest;
 import io.etcd.jetcd.api.StatusResponse;
+import io.github.etcdbootstrap.Needs;
 import io.github.etcdbootstrap.core.port.Daemon;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
@@ -39,6 +40,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** m1's client port, reached through a relay at m4's address. */
+@Needs({Needs.OWN_NETWORK, "openssl"})
 class GrpcChannelsTest {
   private static final int PORT = 2379;
 

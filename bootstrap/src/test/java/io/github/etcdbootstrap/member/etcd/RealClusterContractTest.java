@@ -1,5 +1,7 @@
 package io.github.etcdbootstrap.member.etcd;
 
+import io.github.etcdbootstrap.Needs;
+import io.github.etcdbootstrap.TestClasses;
 import io.github.etcdbootstrap.core.model.NodeConfig;
 import io.github.etcdbootstrap.core.port.Cluster;
 import io.github.etcdbootstrap.core.port.Cluster.MemberStatus;
@@ -10,8 +12,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
+@Needs({Needs.OWN_NETWORK, "openssl"})
+@Tag(TestClasses.SLOW)
 class RealClusterContractTest extends ClusterContract {
   private final List<JetcdCluster> opened = new ArrayList<>();
   private RealEtcd etcd;

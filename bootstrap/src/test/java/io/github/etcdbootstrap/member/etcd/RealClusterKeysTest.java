@@ -10,6 +10,8 @@ import io.etcd.jetcd.api.PutRequest;
 import io.etcd.jetcd.api.RangeRequest;
 import io.etcd.jetcd.api.StatusRequest;
 import io.etcd.jetcd.api.StatusResponse;
+import io.github.etcdbootstrap.Needs;
+import io.github.etcdbootstrap.TestClasses;
 import io.github.etcdbootstrap.core.host.HostRoot;
 import io.github.etcdbootstrap.core.host.InstalledEtcdctl;
 import io.github.etcdbootstrap.core.model.EtcdId;
@@ -36,9 +38,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The keys of this program, in a cluster of which two of three members run. */
+@Needs({Needs.OWN_NETWORK, "openssl"})
+@Tag(TestClasses.SLOW)
 class RealClusterKeysTest extends TwoRunningMembers {
   /** A refused call is not a silent one, and the printed commands fix it. */
   @Test

@@ -10,6 +10,7 @@ import io.etcd.jetcd.api.LeaseGrpc;
 import io.etcd.jetcd.api.LeaseRevokeRequest;
 import io.etcd.jetcd.api.MaintenanceGrpc;
 import io.etcd.jetcd.api.RangeRequest;
+import io.github.etcdbootstrap.Needs;
 import io.github.etcdbootstrap.core.port.ChangeLock.LockAnswer;
 import io.grpc.Deadline;
 import java.io.IOException;
@@ -24,6 +25,7 @@ import java.util.function.LongSupplier;
 import org.junit.jupiter.api.Test;
 
 /** The lock of this program, in a cluster of which two of three members run. */
+@Needs({Needs.OWN_NETWORK, "openssl"})
 class RealClusterLockTest extends TwoRunningMembers {
   private static final int NOSPACE = AlarmType.NOSPACE_VALUE;
 

@@ -4,6 +4,8 @@ import static io.github.etcdbootstrap.member.etcd.RealEtcd.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.github.etcdbootstrap.Needs;
+import io.github.etcdbootstrap.TestClasses;
 import io.github.etcdbootstrap.core.model.Birth;
 import io.github.etcdbootstrap.core.model.EtcdId;
 import io.github.etcdbootstrap.core.model.EtcdVersion;
@@ -33,12 +35,15 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The life of one cluster, in this order: the first of three, two of three, and one again. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Needs({Needs.OWN_NETWORK, "openssl"})
+@Tag(TestClasses.SLOW)
 class RealEtcdTest {
   private static final OwnHealth WITHOUT_LEADER = new OwnHealth(true, false, "RAFT NO LEADER");
 

@@ -2,6 +2,8 @@ package io.github.etcdbootstrap.member.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Needs;
+import io.github.etcdbootstrap.TestClasses;
 import io.github.etcdbootstrap.core.model.EtcdId;
 import io.github.etcdbootstrap.core.port.Cluster.MemberStatus;
 import io.github.etcdbootstrap.core.port.MembershipChanges.CallAnswer;
@@ -9,10 +11,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Removes the leader of three members, and then the leader of the remaining two. */
+@Needs({Needs.OWN_NETWORK, "openssl"})
+@Tag(TestClasses.SLOW)
 class RealLeaveTest {
   @TempDir Path temp;
 

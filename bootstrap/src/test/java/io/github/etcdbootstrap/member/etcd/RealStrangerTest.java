@@ -3,6 +3,8 @@ package io.github.etcdbootstrap.member.etcd;
 import static io.github.etcdbootstrap.member.etcd.RealEtcd.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Needs;
+import io.github.etcdbootstrap.TestClasses;
 import io.github.etcdbootstrap.core.model.EtcdId;
 import io.github.etcdbootstrap.core.model.MemberName;
 import io.github.etcdbootstrap.core.port.ChangeLock.LockAnswer;
@@ -12,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,6 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
  * Two of three members form a cluster. At the third's address another cluster answers, with the
  * same CA.
  */
+@Needs({Needs.OWN_NETWORK, "openssl"})
+@Tag(TestClasses.SLOW)
 class RealStrangerTest {
   private static final MemberName M2 = new MemberName("m2");
   private static final MemberName M3 = new MemberName("m3");

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.member.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Needs;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.RunOptions;
 import io.github.etcdbootstrap.member.facts.Facts;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * The function `etcdctl` in /etc/profile.d/etcd.sh. The real etcdctl refuses a flag if its variable
  * is set too.
  */
+@Needs(Needs.LINUX)
 class EtcdctlInAShellTest {
   @TempDir private Path folder;
 

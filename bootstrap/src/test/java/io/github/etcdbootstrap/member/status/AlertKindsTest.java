@@ -2,6 +2,8 @@ package io.github.etcdbootstrap.member.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Needs;
+import io.github.etcdbootstrap.TestClasses;
 import io.github.etcdbootstrap.core.k3s.K3sNode;
 import io.github.etcdbootstrap.core.k3s.K3sVersion;
 import io.github.etcdbootstrap.core.model.Content;
@@ -22,12 +24,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Causes each kind of finding on a member, and expects its alert or the reason for none. */
+@Needs(Needs.BUSYBOX)
+@Tag(TestClasses.SLOW)
 class AlertKindsTest {
   private static final String SELF = "x-k3s-m-1";
   private static final String AGENT = "x-k3s-a-1";

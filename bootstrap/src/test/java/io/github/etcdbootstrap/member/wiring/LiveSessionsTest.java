@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.member.wiring;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.etcdbootstrap.Needs;
 import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.port.Host;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
+@Needs(Needs.LINUX)
 class LiveSessionsTest {
   /** Nobody on a laptop should be told to plug in a stick, or to install Alpine. */
   @Test

@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.owner.bake;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.etcdbootstrap.Needs;
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.TestMachine;
 import io.github.etcdbootstrap.core.model.Architecture;
@@ -38,6 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * writes the same files.
  */
 @Timeout(60)
+@Needs(Needs.LINUX)
 class ImageHostTest {
   private static final String BEFORE = "2020-01-01T00:00:00Z";
 

@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.owner.card;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.etcdbootstrap.Needs;
 import io.github.etcdbootstrap.core.model.Sha256;
 import io.github.etcdbootstrap.core.text.BadInput;
 import java.io.IOException;
@@ -17,6 +18,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Needs(Needs.LINUX)
 class AlpineTarballTest {
   @TempDir private Path top;
   private final List<String> warnings = new ArrayList<>();

@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.owner.card;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.etcdbootstrap.Needs;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.owner.bake.BootedMedium;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Needs(Needs.LINUX)
 class BootMediumTest {
   private static final String FILE = "x-k3s-m-1.apkovl.tar.gz";
   private static final byte[] APPLE_DOUBLE = {0, 5, 22, 7, 0, 2, 0, 0};

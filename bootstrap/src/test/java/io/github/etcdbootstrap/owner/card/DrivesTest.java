@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.owner.card;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Needs;
 import io.github.etcdbootstrap.core.host.Commands;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Gives the mounts of several systems, with scripts in place of their programs. */
+@Needs(Needs.LINUX)
 class DrivesTest {
   @TempDir private Path top;
 

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.owner.card;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Needs;
 import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.seed.IdentityFiles;
 import io.github.etcdbootstrap.core.seed.OwnersFile;
@@ -16,6 +17,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Needs("ssh-keygen")
 class PrivateKeySearchTest {
   @TempDir private Path home;
 

@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.owner.command;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.etcdbootstrap.Needs;
 import io.github.etcdbootstrap.core.command.CommonOptions;
 import io.github.etcdbootstrap.core.command.Console;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
@@ -25,6 +26,7 @@ import picocli.CommandLine;
 
 /** Which release of Alpine a blank card gets. */
 @Timeout(120)
+@Needs(Needs.LINUX)
 class AlpineOptionsTest {
   @TempDir private Path top;
   @AutoClose private TestMirror mirror;

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.owner.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Needs;
 import io.github.etcdbootstrap.member.command.FakeSessions;
 import io.github.etcdbootstrap.member.command.FakeSessions.Ran;
 import io.github.etcdbootstrap.member.plan.ExampleCluster;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Needs(Needs.LINUX)
 class CardCommandTest {
   private static final String WITH_K3S =
       "up --k3s --seed %s\nFor etcd without K3s, leave out --k3s.\n";

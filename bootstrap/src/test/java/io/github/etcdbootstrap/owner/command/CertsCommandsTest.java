@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.owner.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
+import io.github.etcdbootstrap.Needs;
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.program.SystemClock;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Needs("openssl")
 class CertsCommandsTest {
   @TempDir Path top;
 

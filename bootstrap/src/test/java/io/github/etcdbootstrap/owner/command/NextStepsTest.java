@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.owner.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Needs;
 import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.seed.ClusterFile;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
@@ -21,6 +22,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Needs(Needs.LINUX)
 class NextStepsTest {
   private static final HostPath JAR = HostPath.of("/opt/my tools/etcd-bootstrap.jar");
 

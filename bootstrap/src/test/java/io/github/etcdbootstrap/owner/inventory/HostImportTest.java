@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.owner.inventory;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.etcdbootstrap.Needs;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.Remedy;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Needs(Needs.LINUX)
 class HostImportTest {
   private static ImportedHosts read(String name, Content content) {
     return ImportedHosts.read(name, content, Remedy.owners("seed init")).orElseThrow();

@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.owner.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.etcdbootstrap.Needs;
 import io.github.etcdbootstrap.core.host.Processes;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.HostPath;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
+@Needs(Needs.LINUX)
 class LabHostTest {
   private static final MemberName NAME = new MemberName("lab-1");
   private static final IpAddress ADDRESS = new IpAddress("127.23.79.1");

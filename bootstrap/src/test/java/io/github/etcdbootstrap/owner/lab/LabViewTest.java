@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.owner.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Needs;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.IpAddress;
 import io.github.etcdbootstrap.core.model.Member;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
+@Needs(Needs.LINUX)
 class LabViewTest {
   private static final Row LEADER = up(1, "leader", "20 kB");
   private static final Row FOLLOWER = up(2, "follower", "20 kB");

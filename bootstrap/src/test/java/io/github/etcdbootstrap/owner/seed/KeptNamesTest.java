@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.owner.seed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Needs;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.hosts.support.LocalCommand;
 import java.io.IOException;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A certificate that is issued again keeps what the owner has put into it. */
+@Needs("openssl")
 class KeptNamesTest extends SeedMakerFixture {
   private static final String SHARED = "192.168.7.50";
   private static final String NAME = "etcd.home.example.org";

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.owner.up;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Needs;
 import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.k3s.ServerSettings;
 import io.github.etcdbootstrap.core.model.Content;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs the scripts that look at K3s, in a folder that stands for a host. */
+@Needs(Needs.LINUX)
 class HostScriptsTest {
   private static final String CONFIG = "etc/rancher/k3s/config.yaml";
   private static final String SERVER = "etc/init.d/k3s";

@@ -2,6 +2,8 @@ package io.github.etcdbootstrap.owner.up;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Needs;
+import io.github.etcdbootstrap.TestClasses;
 import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.program.Program;
 import io.github.etcdbootstrap.owner.up.model.ModelObjects;
@@ -15,12 +17,15 @@ import java.time.Instant;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs the script that installs K3s, in a folder that stands for a host. */
+@Needs(Needs.LINUX)
+@Tag(TestClasses.SLOW)
 class K3sScriptTest {
   private static final Commands COMMANDS = Commands.ofUser(Map.of("PATH", "/usr/bin:/bin"));
   private static final String INSTALL = "echo x >@/etc/init.d/k3s; ";

@@ -3,6 +3,8 @@ package io.github.etcdbootstrap.owner.up;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.etcdbootstrap.Needs;
+import io.github.etcdbootstrap.TestClasses;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.IpAddress;
 import io.github.etcdbootstrap.core.model.Member;
@@ -28,12 +30,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests two machines that run `up` for the same cluster, and merge their seeds. */
+@Needs("git")
+@Tag(TestClasses.SLOW)
 class SeveralMachinesTest {
   private static final int HOSTS = 6;
 

@@ -5,6 +5,7 @@ import static io.github.etcdbootstrap.owner.up.k3s.K3sFleets.inSeed;
 import static io.github.etcdbootstrap.owner.up.k3s.K3sFleets.members;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.TestClasses;
 import io.github.etcdbootstrap.core.k3s.K3sNode;
 import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.owner.up.model.ModelFleet;
@@ -16,11 +17,13 @@ import io.github.etcdbootstrap.owner.up.model.ModelPi;
 import io.github.etcdbootstrap.owner.up.model.ModelRun;
 import java.time.Instant;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An agent has a token of its own, with which it cannot administer K3s. */
+@Tag(TestClasses.SLOW)
 class AgentTokensTest {
   private static final String SETTINGS = ModelK3s.SETTINGS + "/config.yaml.d/agent.yaml";
   private static final String OWN = "K10[0-9a-f]{64}::[a-z0-9]{6}\\.[a-z0-9]{16}";

@@ -4,7 +4,9 @@ import static io.github.etcdbootstrap.owner.up.k3s.K3sFleets.STARTS;
 import static io.github.etcdbootstrap.owner.up.k3s.K3sFleets.members;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Cleanup;
 import io.github.etcdbootstrap.Phrases;
+import io.github.etcdbootstrap.TestClasses;
 import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.message.Message;
 import io.github.etcdbootstrap.core.model.Content;
@@ -24,18 +26,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** When `up` takes the next step to another certificate authority. */
+@Tag(TestClasses.SLOW)
 class UpNewCaTest {
   private static final String TRUST = "list-trusted-cas";
   private static final String CLIENT = "/etc/etcd/client.pem";
 
-  private static final ModelFleet ETCD = rotated(ModelFleets.etcd(3));
-  private static final ModelFleet SERVERS = rotated(ModelFleets.servers(3));
+  private static final ModelFleet ETCD = Cleanup.never(() -> rotated(ModelFleets.etcd(3)));
+  private static final ModelFleet SERVERS = Cleanup.never(() -> rotated(ModelFleets.servers(3)));
 
   private ModelFleet fleet = ETCD.copyInto(ModelHome.create());
 

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.owner.up.gate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Needs;
 import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import java.io.IOException;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs the rule of the gate on the member m1, with stand-ins for etcdctl and etcd's page. */
+@Needs(Needs.LINUX)
 class GateScriptTest {
   /** Answers for the members in `$UP` if these are a majority, as etcd does. */
   private static final String STAND_INS =

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.owner.up.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Needs;
 import io.github.etcdbootstrap.core.model.BootFiles;
 import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.model.Content;
@@ -22,6 +23,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
+@Needs(Needs.LINUX)
 class HostFilesTest {
   private static final String SEED = "/etc/etcd-bootstrap/seed/";
   private static final BootFiles PROGRAM =

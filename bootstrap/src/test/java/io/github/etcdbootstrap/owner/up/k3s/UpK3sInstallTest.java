@@ -8,6 +8,7 @@ import static io.github.etcdbootstrap.owner.up.k3s.K3sFleets.members;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.etcdbootstrap.Phrases;
+import io.github.etcdbootstrap.TestClasses;
 import io.github.etcdbootstrap.core.k3s.InstallLine;
 import io.github.etcdbootstrap.core.message.Message;
 import io.github.etcdbootstrap.core.port.ExitCode;
@@ -18,9 +19,11 @@ import io.github.etcdbootstrap.owner.up.model.ModelFleets;
 import io.github.etcdbootstrap.owner.up.model.ModelK3s;
 import io.github.etcdbootstrap.owner.up.model.ModelRun;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** `up --k3s` on a healthy cluster, and K3s on a new card. */
+@Tag(TestClasses.SLOW)
 class UpK3sInstallTest {
   private static final String COPIES = "--volume-copies off";
   private static final String DEPLOYED =

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.owner.up.k3s;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.TestClasses;
 import io.github.etcdbootstrap.core.k3s.Failover;
 import io.github.etcdbootstrap.core.k3s.NodeSetting;
 import io.github.etcdbootstrap.core.k3s.ReservedMemory;
@@ -13,11 +14,13 @@ import io.github.etcdbootstrap.owner.up.model.ModelRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Which nodes reserve memory for etcd and K3s, and which get the settings for failover. */
+@Tag(TestClasses.SLOW)
 class UpNodeSettingsTest {
   private static final String USUAL = "coredns-pods 5\ntoleration 90";
   private static final String SPREAD = "k3s-needs coredns";

@@ -5,6 +5,7 @@ import static io.github.etcdbootstrap.owner.up.k3s.K3sFleets.members;
 import static io.github.etcdbootstrap.owner.up.k3s.K3sFleets.saveInSeed;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Needs;
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.model.IpAddress;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Takes the ssh keys of stolen machines off the Pis. */
+@Needs("ssh-keygen")
 class StolenKeysTest {
   private static final String LOCK_OUT = "cluster lock-out";
 

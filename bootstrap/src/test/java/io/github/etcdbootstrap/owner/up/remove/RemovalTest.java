@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.owner.up.remove;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.etcdbootstrap.TestClasses;
 import io.github.etcdbootstrap.core.model.Birth;
 import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.model.Content;
@@ -24,9 +25,11 @@ import io.github.etcdbootstrap.owner.up.seed.AgentList;
 import io.github.etcdbootstrap.owner.up.seed.SeedIntake;
 import io.github.etcdbootstrap.owner.up.ssh.HostScript;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests what `host remove` and `cluster destroy` do on the hosts, and when they refuse. */
+@Tag(TestClasses.SLOW)
 class RemovalTest {
   private static final String THIRD = "x-k3s-m-3";
   private static final String REMOVE = "host remove " + THIRD;

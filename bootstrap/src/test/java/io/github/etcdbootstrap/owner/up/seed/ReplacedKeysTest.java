@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.owner.up.seed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.TestClasses;
 import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.pki.CertificateWithKey;
@@ -15,11 +16,13 @@ import io.github.etcdbootstrap.owner.up.model.ModelPi;
 import io.github.etcdbootstrap.owner.up.model.ModelRun;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A second machine with an older seed never brings back a key that the first has replaced. */
+@Tag(TestClasses.SLOW)
 class ReplacedKeysTest {
   private static final String REVISION = "/etc/etcd-bootstrap/seed/revision.yml";
   private static final String WARNING = "another machine has replaced the keys of client.pem";

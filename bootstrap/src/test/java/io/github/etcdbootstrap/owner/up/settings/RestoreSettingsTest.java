@@ -5,6 +5,8 @@ import static io.github.etcdbootstrap.owner.up.settings.OwnersRuns.lacking;
 import static io.github.etcdbootstrap.owner.up.settings.OwnersRuns.section;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Needs;
+import io.github.etcdbootstrap.TestClasses;
 import io.github.etcdbootstrap.core.model.ChronySettings;
 import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.owner.seed.SettingsFolder;
@@ -16,11 +18,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that settings come back whole, keep their secrets, and lock nobody out. */
+@Needs(Needs.BUSYBOX)
+@Tag(TestClasses.SLOW)
 class RestoreSettingsTest extends OnFolderPi {
   private static final String AUDIT =
       """

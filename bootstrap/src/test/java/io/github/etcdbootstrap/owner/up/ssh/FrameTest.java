@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.owner.up.ssh;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Needs;
 import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.model.Content;
 import java.io.IOException;
@@ -12,6 +13,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Needs(Needs.LINUX)
 class FrameTest {
   @Test
   void aCallIgnoresTheUmaskOfTheLoginAndKeepsSecretsPrivate(@TempDir Path folder)

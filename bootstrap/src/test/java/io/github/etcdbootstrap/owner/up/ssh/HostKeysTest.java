@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.owner.up.ssh;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Needs;
 import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.pki.SshHostKey;
 import java.io.IOException;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Finds host keys with the real ssh and ssh-keygen, which open no connection for that. */
+@Needs("ssh-keygen")
 class HostKeysTest {
   @TempDir private Path folder;
 

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.owner.up.ssh;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Needs;
 import io.github.etcdbootstrap.core.host.CommandInput;
 import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.host.OutputListener;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
+@Needs(Needs.LINUX)
 class HostScriptTest {
   private static final String OF_17 = "add openjdk17-jre-headless\n";
   private static final String OF_21 = "add openjdk21-jre-headless\n";

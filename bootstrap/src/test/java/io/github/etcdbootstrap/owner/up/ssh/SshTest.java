@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.owner.up.ssh;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.etcdbootstrap.Needs;
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.core.host.CommandInput;
 import io.github.etcdbootstrap.core.host.Commands;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Replaces ssh by a program that runs the remote commands on this machine. */
+@Needs({Needs.OWN_NETWORK, "ssh"})
 class SshTest {
   private static final String FAKE =
       """

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.owner.up.ssh;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Needs;
 import io.github.etcdbootstrap.core.host.Commands;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the script `unpack-files` in a folder that stands for a host. */
+@Needs(Needs.LINUX)
 class UnpackFilesScriptTest {
   private static final String SEED = "etc/etcd-bootstrap/seed/";
 

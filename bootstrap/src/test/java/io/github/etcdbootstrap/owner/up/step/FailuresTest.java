@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.owner.up.step;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.TestClasses;
 import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.hosts.support.Jobs;
@@ -12,12 +13,14 @@ import io.github.etcdbootstrap.owner.up.model.ModelPi;
 import io.github.etcdbootstrap.owner.up.model.ModelRun;
 import java.time.Duration;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests which later steps a failure stops, and which go on. */
+@Tag(TestClasses.SLOW)
 class FailuresTest {
   private static final String UPGRADE = "up --k3s --k3s-version v1.35.1+k3s1";
   private static final String DOWN = "take-down|" + K3sFleets.STARTS;

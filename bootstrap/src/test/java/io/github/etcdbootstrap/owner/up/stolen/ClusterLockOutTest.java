@@ -8,6 +8,7 @@ import static io.github.etcdbootstrap.owner.up.k3s.K3sFleets.saveInSeed;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.etcdbootstrap.Phrases;
+import io.github.etcdbootstrap.TestClasses;
 import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.port.ExitCode;
@@ -22,9 +23,11 @@ import io.github.etcdbootstrap.owner.up.model.ModelRun;
 import io.github.etcdbootstrap.owner.up.seed.AgentList;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Locks out the third of three members, an agent or a laptop. */
+@Tag(TestClasses.SLOW)
 class ClusterLockOutTest {
   private static final String LAPTOP = "cluster lock-out --yes";
   private static final String THIRD = LAPTOP + " x-k3s-m-3";

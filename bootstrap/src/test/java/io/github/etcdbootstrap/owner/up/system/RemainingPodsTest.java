@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.owner.up.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.Needs;
 import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.program.Program;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The order of gates, pods and restart, from the laptop and in the timer of an update. */
+@Needs(Needs.LINUX)
 class RemainingPodsTest extends SystemsFixture {
   private static final String REBOOT = "host reboot x-k3s-m-2 --yes";
 

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Follows the advice of `status` and `up` on the owner's machine. */
+@Tag(TestClasses.SLOW)
 class AdviceOnLaptopTest {
   /** What can happen to the first Pi, to the first two, to all three, or to the agent. */
   private static final Map<String, BiConsumer<FleetScene, ModelPi>> BAD_DAYS =

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
  * lasting faults, damaged files and second machines it takes some fixed cells. `-Dfleet.stride=N`
  * adds one in N, which `-Dfleet.seed` draws. `-Dfleet.cells=PATTERN` selects cells by their names.
  */
+@Tag(TestClasses.SLOW)
 class FleetTableTest {
   private static final Path KNOWN_FAILURES = Path.of("src/test/resources/known-failures.txt");
   private static final Path TRANSCRIPTS = Path.of("target/fleet");

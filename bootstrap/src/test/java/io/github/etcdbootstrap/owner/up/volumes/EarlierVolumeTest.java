@@ -3,6 +3,7 @@ package io.github.etcdbootstrap.owner.up.volumes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.etcdbootstrap.Phrases;
+import io.github.etcdbootstrap.TestClasses;
 import io.github.etcdbootstrap.core.k3s.LocalVolume;
 import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.owner.up.model.ModelEtcd;
@@ -11,11 +12,13 @@ import io.github.etcdbootstrap.owner.up.model.ModelFleets;
 import io.github.etcdbootstrap.owner.up.model.ModelObjects;
 import io.github.etcdbootstrap.owner.up.model.ModelVolumes;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests how one volume goes back to an earlier day. */
+@Tag(TestClasses.SLOW)
 class EarlierVolumeTest extends VolumesFixture {
   private static final String RESTORE = "volume restore home/photos --yes";
   private static final String FROM = RESTORE + " --from 2026-11-";

@@ -2,15 +2,18 @@ package io.github.etcdbootstrap.owner.up.volumes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.TestClasses;
 import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.owner.up.model.ModelFleet;
 import io.github.etcdbootstrap.owner.up.model.ModelFleets;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A new card comes back on a machine that lacks the password of its copies. */
+@Tag(TestClasses.SLOW)
 class MissingPasswordTest {
   private final ModelFleet fleet = ModelFleets.complete();
 

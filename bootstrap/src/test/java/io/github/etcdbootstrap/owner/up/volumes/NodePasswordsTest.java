@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.owner.up.volumes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.TestClasses;
 import io.github.etcdbootstrap.core.k3s.VolumePassword;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.port.Folder;
@@ -12,11 +13,13 @@ import io.github.etcdbootstrap.owner.up.model.ModelRun;
 import io.github.etcdbootstrap.owner.up.seed.ReplacedFiles;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests which password counts if a card, this machine and the stores disagree. */
+@Tag(TestClasses.SLOW)
 class NodePasswordsTest {
   private static final String PASSWORD = "/etc/etcd-bootstrap/volumes/password";
   private static final String LOGINS = "/etc/etcd-bootstrap/volume-store/logins";

@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.owner.up.volumes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.TestClasses;
 import io.github.etcdbootstrap.core.k3s.VolumePassword;
 import io.github.etcdbootstrap.owner.up.model.LastingFault;
 import io.github.etcdbootstrap.owner.up.model.ModelFleet;
@@ -11,12 +12,14 @@ import io.github.etcdbootstrap.owner.up.model.ModelPi;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The volume password of a stolen Pi opens its old copies, and no later ones. */
+@Tag(TestClasses.SLOW)
 class StolenPasswordTest {
   private static final String PASSWORD = VolumeKeys.ON_HOST.value();
   private static final String PHOTO = ModelFleets.PHOTOS + "/data";

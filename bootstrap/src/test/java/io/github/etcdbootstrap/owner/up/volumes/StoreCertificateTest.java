@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.owner.up.volumes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.etcdbootstrap.TestClasses;
 import io.github.etcdbootstrap.core.model.CertificateFiles;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.port.ExitCode;
@@ -17,11 +18,13 @@ import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The account of a store has a key of its own, which etcd does not accept. */
+@Tag(TestClasses.SLOW)
 class StoreCertificateTest {
   private static final String ON_HOST = "/etc/etcd-bootstrap/volume-store/server";
   private static final String SERVER_AUTH = "1.3.6.1.5.5.7.3.1";
