@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.Phrases;
+import io.github.etcdbootstrap.core.text.Unchecked;
 import io.github.etcdbootstrap.hosts.support.DiskSnapshot;
+import io.github.etcdbootstrap.hosts.support.ManualPage;
 import io.github.etcdbootstrap.hosts.support.Members;
 import io.github.etcdbootstrap.hosts.support.Result;
 import io.github.etcdbootstrap.hosts.support.TestCluster;
@@ -14,8 +16,6 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -27,8 +27,6 @@ import org.junit.jupiter.api.TestInstance;
 @Covers({"member/facts/DataClassifier", "member/membership/FoundingRules"})
 class StartOverHostsTest {
   private static final int REFUSED = 4;
-  private static final Pattern COMMAND =
-      Pattern.compile("mv /media/usb/birth\\.yml /media/usb/birth-[^ /]+\\.yml");
 
   @AutoClose
   private final TestCluster cluster = TestCluster.ofTable(getClass(), 3, "--manage-hosts");
@@ -143,10 +141,12 @@ class StartOverHostsTest {
     }
   }
 
-  /** Returns the command that the refusal prints. */
+  /** Returns the command of the section that the refusal names. */
   private static String command(Result refusal) {
-    Matcher command = COMMAND.matcher(refusal.err());
-    assertThat(command.find()).as(refusal.toString()).isTrue();
-    return command.group();
+    assertThat(refusal.err()).contains("docs/each-pi.md");
+    return "cd /media/usb && "
+        + Unchecked.of(() -> ManualPage.blocks("docs/each-pi.md", "## Start over", "## Remove"))
+            .get(0)
+            .get(0);
   }
 }

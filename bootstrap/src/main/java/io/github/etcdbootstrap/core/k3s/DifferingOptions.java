@@ -3,7 +3,6 @@ package io.github.etcdbootstrap.core.k3s;
 import io.github.etcdbootstrap.core.model.SharedAddress;
 import io.github.etcdbootstrap.core.port.Remedies;
 import io.github.etcdbootstrap.core.text.Enumeration;
-import io.github.etcdbootstrap.core.text.Reader;
 import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.Shell;
 import java.util.ArrayList;
@@ -21,8 +20,7 @@ import java.util.stream.Stream;
  * K3s' servers that were started with different options, because a change was interrupted or made
  * on one Pi. K3s lists the options of each node, including those in its settings files.
  *
- * @param groups the servers that have the same options. A change takes the servers in the order of
- *     their names, so it has reached the first group
+ * @param groups the servers that have the same options, the largest group first
  * @param version the newest version of K3s among them
  */
 public record DifferingOptions(List<Group> groups, Optional<K3sVersion> version) {
@@ -66,7 +64,12 @@ public record DifferingOptions(List<Group> groups, Optional<K3sVersion> version)
         servers.stream()
             .flatMap(server -> server.version().stream())
             .max(Comparator.naturalOrder());
-    return Optional.of(new DifferingOptions(List.copyOf(groups.values()), newest));
+    return Optional.of(
+        new DifferingOptions(
+            groups.values().stream()
+                .sorted(Comparator.comparing(group -> -group.names.size()))
+                .toList(),
+            newest));
   }
 
   /** Returns a server's options without those that may be its own, unless all have the same. */
@@ -82,7 +85,7 @@ public record DifferingOptions(List<Group> groups, Optional<K3sVersion> version)
   }
 
   /** Says which server has what. */
-  public String difference(Reader reader) {
+  public String difference() {
     List<String> parts = new ArrayList<>();
     for (Group group : groups) {
       List<K3sOption> own =
@@ -93,22 +96,29 @@ public record DifferingOptions(List<Group> groups, Optional<K3sVersion> version)
         parts.add("%s on %s".formatted(K3sOption.text(own), Enumeration.and(group.names)));
       }
     }
-    String likelyCause = reader.usesUp() ? ", as after an interrupted change" : "";
-    return "K3s' options differ%s: %s".formatted(likelyCause, String.join("; ", parts));
+    return "K3s' options differ: " + String.join("; ", parts);
   }
 
-  /** Returns the command that gives all servers the options of the first. */
+  /** Returns a command for each set of options, since nothing records which of them is meant. */
   public Remedy remedy() {
-    Group first = groups.get(0);
-    String options = K3sOption.text(first.options);
-    List<String> others = groups.stream().skip(1).flatMap(group -> group.names.stream()).toList();
-    String goal = "give all servers those of " + first.names.get(0);
+    return Remedy.join("\n", groups.stream().map(this::spread).toList());
+  }
+
+  private Remedy spread(Group meant) {
+    String options = K3sOption.text(meant.options);
+    List<String> others =
+        groups.stream()
+            .filter(group -> !group.equals(meant))
+            .flatMap(group -> group.names.stream())
+            .toList();
     String byHand =
-        "to %s, type this on %s, one at a time, and add any options that are that Pi's own: "
-            .formatted(goal, Enumeration.and(others));
+        "type this on %s, one at a time, and add any options that are that Pi's own: "
+            .formatted(Enumeration.and(others));
     Remedy install = Remedy.of(installer(Shell.split(options)).toString());
-    return Remedies.bySsh("to continue, and %s: ".formatted(goal), byHand)
-        .then(Remedies.withUpOr("up --k3s --k3s-extra-args " + Shell.quote(options), install));
+    return Remedy.when(
+        "if those of %s are right, ".formatted(Enumeration.and(meant.names)),
+        Remedies.bySsh("give them to all: ", byHand)
+            .then(Remedies.withUpOr("up --k3s --k3s-extra-args " + Shell.quote(options), install)));
   }
 
   /** Without a version, the installer would also upgrade K3s. */

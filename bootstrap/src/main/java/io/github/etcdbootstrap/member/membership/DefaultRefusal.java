@@ -71,7 +71,8 @@ record DefaultRefusal(Facts facts, NodeConfig config) implements Evidence {
               describeMarksAndPeers(),
               NOT_MOUNTED,
               Remedy.of(
-                  "start the other members, then run again: this one gets its data from them"),
+                  "start the other members; run %s on each that is not healthy, then here again: this one gets its data from them",
+                  Remedy.PROGRAM),
               ALL_COPIED)
           .with(running().isEmpty() ? List.of() : DisasterRecovery.ofSurvivor(facts, config));
     } else if (kind == Data.Kind.UNKNOWN) {

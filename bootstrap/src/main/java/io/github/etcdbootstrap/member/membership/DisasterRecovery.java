@@ -138,11 +138,10 @@ public record DisasterRecovery(Facts facts, NodeConfig config) implements Eviden
               "Only if too many members are gone for good, ", "restore a snapshot from elsewhere:"),
           restore(" FILE", lost).after("  "),
           Remedy.of(ASKS_FIRST),
-          Remedy.when("To start over without any data instead, ", "type on every host:"),
-          Remedy.here("  ", "rc-service etcd stop").at(Place.EACH),
-          Remedy.of("then, " + IN_EACH_SEED.strip()),
-          Remedy.here("  ", putBirthAside()).at(Place.EACH),
-          Remedy.of("and then run %s on each host.", Remedy.PROGRAM));
+          // A Pi that does not answer may still have the data.
+          Remedy.when(
+              "To start over without any data instead, ",
+              "see \"Start over\" in docs/each-pi.md."));
     }
     String name = other.orElse(config.self()).name().value();
     return List.of(

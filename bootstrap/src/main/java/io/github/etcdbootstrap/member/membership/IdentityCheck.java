@@ -251,14 +251,11 @@ record IdentityCheck(Facts facts, NodeConfig config) implements Evidence {
                   Remedy.shell("rc-service etcd stop"))
               .then("; ")
               .then(Remedies.APPLY));
-    }
-    if (facts.quorum().isEmpty()) {
+    } else {
       commands.add(
           Remedy.of(
-              "only if you want to keep that other cluster, and give up the data of this seed's"
-                  + " members, "
-                  + takeOn));
-      commands.add(then);
+              "otherwise run %s on the Pi with that other cluster, which says what to do",
+              Remedy.PROGRAM));
     }
     return commands;
   }

@@ -1,6 +1,7 @@
 package io.github.etcdbootstrap.member.plan;
 
 import io.github.etcdbootstrap.core.model.NodeConfig;
+import io.github.etcdbootstrap.core.port.Cluster;
 import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.TlsFault;
@@ -14,9 +15,25 @@ import java.util.List;
 record ClusterWithoutTls(Facts facts, NodeConfig config) implements Evidence {
   private static final String SNAPSHOT = "/root/without-tls.db";
 
-  boolean runsHere() {
+  /**
+   * The steps set aside the data of every Pi, so each has to show this fault. A silent one may be a
+   * healthy member.
+   */
+  boolean runsEverywhere() {
     return !facts.service().pids().isEmpty()
-        && facts.peers().filter(peers -> peers.own().has(TlsFault.NO_TLS)).isPresent();
+        && facts.peers().filter(peers -> peers.own().has(TlsFault.NO_TLS)).isPresent()
+        && otherPages().allMatch(ClusterWithoutTls::lacksTls);
+  }
+
+  private static boolean lacksTls(Cluster.PeerPage page) {
+    return page.has(TlsFault.NO_TLS)
+        || page.list().stream()
+            .flatMap(list -> list.members().stream())
+            .filter(member -> member.hasNameOrAddressOf(page.peer()))
+            .anyMatch(
+                member ->
+                    member.published()
+                        && member.clientUrls().stream().allMatch(url -> url.startsWith("http:")));
   }
 
   Refusal refusal() {

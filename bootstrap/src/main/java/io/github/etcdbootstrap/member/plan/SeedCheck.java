@@ -34,7 +34,7 @@ record SeedCheck(World world, NodeConfig config, Facts facts) {
     ClusterWithoutTls plain = new ClusterWithoutTls(facts, config);
     boolean isRefusedAsUnknown =
         plan.refusal().isPresent() && plan.row().filter(row -> row > 1).isPresent();
-    if (isRefusedAsUnknown && plain.runsHere()) {
+    if (isRefusedAsUnknown && plain.runsEverywhere()) {
       return plan.refusedInstead(plain.refusal());
     }
     Optional<Refusal> refusal =
@@ -112,10 +112,12 @@ record SeedCheck(World world, NodeConfig config, Facts facts) {
     }
     Refusal refusal = comparison(world, config).ofAuthority(foreign);
     List<Remedy> ways = new ArrayList<>(refusal.remedies());
-    ways.add(
-        Remedy.of(
-            "only to give up that cluster with its data, type this on each of its Pis, then run again: rc-service etcd stop; "
-                + new DisasterRecovery(facts, config).giveUpData()));
+    if (foreign.contains(config.self())) {
+      ways.add(
+          Remedy.here(
+              "only to give up this Pi's data, type this here, then run again: ",
+              "rc-service etcd stop; " + new DisasterRecovery(facts, config).giveUpData()));
+    }
     return Optional.of(refusal.withRemedies(ways));
   }
 

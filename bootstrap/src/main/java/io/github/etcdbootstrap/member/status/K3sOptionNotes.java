@@ -27,7 +27,7 @@ record K3sOptionNotes(List<KnownPi> pis, List<K3sNode> nodes, Reader reader) {
   List<Finding> all(Optional<SharedAddress> address) {
     List<Finding> notes = new ArrayList<>();
     DifferingOptions.of(nodes, address, this::inServices)
-        .map(found -> Finding.note(found.difference(reader), found.remedy()))
+        .map(found -> Finding.note(found.difference(), found.remedy()))
         .ifPresent(notes::add);
     List<String> listed = nodes.stream().flatMap(node -> node.options().stream()).toList();
     OwnEtcdOptions.among(K3sOption.parse(listed))

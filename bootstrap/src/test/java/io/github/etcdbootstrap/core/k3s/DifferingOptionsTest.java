@@ -25,7 +25,7 @@ class DifferingOptionsTest {
   }
 
   @Test
-  void namesTheDifferenceAndTheCommandThatContinues() {
+  void namesTheDifferenceAndBothWaysTheMajoritysFirst() {
     String common = "server --token ******** --data-dir /mnt/k3s ";
     DifferingOptions found =
         of(
@@ -34,11 +34,11 @@ class DifferingOptionsTest {
                 node("b", common + "--debug"))
             .orElseThrow();
 
-    assertThat(found.difference(Reader.LAPTOP))
-        .endsWith(": --disable=traefik on a; --debug on b and c");
+    assertThat(found.difference()).endsWith(": --debug on b and c; --disable=traefik on a");
     assertThat(Spelled.text(found.remedy()))
+        .containsSubsequence("those of b and c", "--debug'", "those of a")
         .endsWith(
-            " of a: etcd-bootstrap up --k3s --k3s-extra-args '--data-dir=/mnt/k3s --disable=traefik'");
+            ": etcd-bootstrap up --k3s --k3s-extra-args '--data-dir=/mnt/k3s --disable=traefik'");
   }
 
   @Test
@@ -74,10 +74,9 @@ class DifferingOptionsTest {
             true);
     DifferingOptions found = of(first, node("b", "server")).orElseThrow();
 
-    assertThat(found.difference(Reader.STICK))
-        .isEqualTo("K3s' options differ: --tls-san=k3s.lan on a");
+    assertThat(found.difference()).isEqualTo("K3s' options differ: --tls-san=k3s.lan on a");
     assertThat(Spelled.printer(Reader.STICK, "").text(found.remedy()))
         .contains("type this on b,")
-        .endsWith("| INSTALL_K3S_VERSION=v1.34.3+k3s1 sh -s - server --tls-san=k3s.lan");
+        .contains("| INSTALL_K3S_VERSION=v1.34.3+k3s1 sh -s - server --tls-san=k3s.lan");
   }
 }

@@ -487,5 +487,24 @@ class ApplyCommandTest {
             "snapshot save",
             "rc-service etcd stop",
             "--lost x-k3s-m-3");
+
+    world.cluster.pages.remove(world.config.others().get(0));
+    assertThat(sessions.run().err())
+        .as("a silent Pi may be a healthy member")
+        .doesNotContain("on each Pi", "--lost");
+  }
+
+  @Test
+  void aMemberWhoseOwnSettingsLostTlsIsRepaired() {
+    FakeSessions sessions = on(1);
+    sessions.run("apply");
+    Member self = sessions.world.config.self();
+    IOException plain = new IOException("Unsupported or unrecognized SSL message");
+    sessions.world.cluster.pages.put(
+        self, () -> PeerPage.failed(self, PeerPage.Answer.UNREADABLE, plain));
+    sessions.world.cluster.health = () -> Cluster.OwnHealth.SILENT;
+    sessions.world.host.remove(Layout.CONF);
+
+    assertThat(sessions.run("plan").exit()).isEqualTo(ExitCode.CHANGES_PENDING);
   }
 }

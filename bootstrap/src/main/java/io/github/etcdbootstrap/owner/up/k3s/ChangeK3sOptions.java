@@ -10,7 +10,6 @@ import io.github.etcdbootstrap.core.port.Refusal;
 import io.github.etcdbootstrap.core.port.Remedies;
 import io.github.etcdbootstrap.core.text.Enumeration;
 import io.github.etcdbootstrap.core.text.Problem;
-import io.github.etcdbootstrap.core.text.Reader;
 import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.owner.up.gate.K3sGate;
@@ -144,7 +143,9 @@ public record ChangeK3sOptions(UpContext context, K3sRequest request) implements
             found ->
                 Remedy.of(
                     "note: %s\n%s",
-                    found.difference(Reader.LAPTOP), MessageText.toDo(found.remedy())))
+                    found.difference(),
+                    Remedy.join(
+                        "\n", found.remedy().lines().stream().map(MessageText::toDo).toList())))
         .ifPresent(context.view()::say);
   }
 }
