@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.etcdbootstrap.Covers;
 import io.github.etcdbootstrap.Phrases;
 import io.github.etcdbootstrap.hosts.support.Bytes;
+import io.github.etcdbootstrap.hosts.support.Firewall;
 import io.github.etcdbootstrap.hosts.support.Loss;
 import io.github.etcdbootstrap.hosts.support.Result;
 import org.junit.jupiter.api.Tag;
@@ -69,12 +70,20 @@ class DifferentDataHostsTest extends Loss {
     cluster.awaitHealthy(cluster.all());
     assertThat(cluster.readFrom(ODD, "unapplied")).isEmpty();
     assertDiffers();
-
+    assertOutlastsAVerifyThatComparesNothing();
     cluster.run(ODD, "plan").expect(CHANGES_PENDING);
     cluster.run(ODD).expect(0);
 
     assertThat(cluster.readFrom(ODD, "unapplied")).isEqualTo(CANARY);
     isWhole(ODD);
+    assertThat(cluster.run(ODD, "status").out()).doesNotContain(Phrases.DIFFERS_FROM);
+  }
+
+  private void assertOutlastsAVerifyThatComparesNothing() {
+    new Firewall(cluster.hosts)
+        .withoutClientPortsOfOthers(
+            ODD, () -> cluster.run(ODD, "verify").expect(NOT_AS_IT_SHOULD_BE));
+    assertThat(cluster.run(ODD, "status").out()).contains(Phrases.DIFFERS_FROM);
   }
 
   private void flipWhileOff(int host, int from) {
@@ -91,16 +100,9 @@ class DifferentDataHostsTest extends Loss {
     assertDiffers();
   }
 
-  /** On a busy machine the members may answer too late. `verify` then compares nothing. */
-  private Result verifyWithAnswers(int host) {
-    Result verify = cluster.run(host, "verify");
-    boolean wasTooSlow = verify.out().contains("not compared");
-    return wasTooSlow ? cluster.run(host, "verify") : verify;
-  }
-
   private void assertDiffers() {
     for (int host : cluster.all()) {
-      Result verify = verifyWithAnswers(host).expect(NOT_AS_IT_SHOULD_BE);
+      Result verify = cluster.run(host, "verify").expect(NOT_AS_IT_SHOULD_BE);
       assertThat(verify.out())
           .contains("data: x-k3s-m-3 " + Phrases.DIFFERS_FROM + " x-k3s-m-1, x-k3s-m-2\n");
       assertThat(verify.err()).contains("  do: on x-k3s-m-3: ");

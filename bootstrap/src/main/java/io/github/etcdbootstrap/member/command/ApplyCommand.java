@@ -257,7 +257,7 @@ public final class ApplyCommand extends MemberCommand implements Callable<Intege
 
     private int healthy(boolean first) {
       console.log.note(MemberConsole.healthyWords(config));
-      LastVerify.clear(session.world().host());
+      LastVerify.afterRepair(session.world(), config, first);
       List<MemberStatus> statuses = session.world().display().statuses();
       List<Member> late = lateMembers(statuses);
       List<Member> started = started(late, statuses);

@@ -19,7 +19,6 @@ import io.github.etcdbootstrap.member.k3s.AddressHolder;
 import io.github.etcdbootstrap.member.plan.DiskLatency;
 import io.github.etcdbootstrap.member.plan.Plan;
 import io.github.etcdbootstrap.member.plan.Session;
-import io.github.etcdbootstrap.member.status.LastVerify;
 import io.github.etcdbootstrap.member.wiring.Sessions;
 import java.util.List;
 import java.util.Optional;
@@ -77,9 +76,10 @@ public final class VerifyCommand extends MemberCommand implements Callable<Integ
       }
       VerifyResults findings = VerifyResults.look(session, plan, !again);
       if (unattended) {
-        Optional<String> slow = findings.slowDisk(findings.disk());
+        DiskLatency measured = findings.disk();
+        Optional<String> slow = findings.slowDisk(measured);
         List<String> lines = findings.problemsForCron(slow);
-        LastVerify.save(session.world().host(), findings.forStatus(slow), true);
+        findings.save(measured, slow, true);
         lines.forEach(line -> console.result(line + "\n"));
         return lines.isEmpty() ? ExitCode.OK : ExitCode.FAILED;
       }
@@ -90,8 +90,12 @@ public final class VerifyCommand extends MemberCommand implements Callable<Integ
           again ? new DiskLatency(Optional.empty(), false, "not measured") : findings.disk();
       Optional<Problem> disk = findings.diskTrouble(speed);
       if (!again) {
-        LastVerify.save(
-            session.world().host(), findings.forStatus(findings.slowDisk(speed)), false);
+        findings.save(speed, findings.slowDisk(speed), false);
+      }
+      for (String earlier : findings.uncheckedData()) {
+        console.warning(
+            "an earlier finding could not be checked again: " + earlier,
+            Remedy.of("run this again when all members answer"));
       }
       print(console, findings, alerts, disk.map(speed::withTrouble).orElse(speed));
       findings

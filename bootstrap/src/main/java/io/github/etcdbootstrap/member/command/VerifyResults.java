@@ -20,6 +20,7 @@ import io.github.etcdbootstrap.member.status.LastVerify;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -60,7 +61,10 @@ record VerifyResults(
         healthy
             .filter(any -> session.config().members().size() > 1)
             .map(world -> DataComparison.compare(world.cluster(), world.clock()));
-    data.filter(d -> d.verdict() == DataComparison.Verdict.SAME)
+    data.filter(
+            d ->
+                d.verdict() == DataComparison.Verdict.SAME
+                    && d.covers(session.config().self().name().value()::equals))
         .ifPresent(same -> session.consistencyCheck().note());
     return new VerifyResults(
         session,
@@ -111,6 +115,7 @@ record VerifyResults(
     }
     served.ifPresent(s -> lines.addAll(s.wrong()));
     differentData().ifPresent(lines::add);
+    lines.addAll(uncheckedData());
     neverStarted.forEach(member -> lines.add(member.label() + " was added but never started"));
     unlisted.forEach(member -> lines.add(member.cause()));
     lines.addAll(session.facts().certificates().expired());
@@ -142,8 +147,29 @@ record VerifyResults(
     return lines;
   }
 
+  /** Returns what an earlier `verify` has found in data that this one could not compare. */
+  List<String> uncheckedData() {
+    return LastVerify.uncheckedData(session.world().host(), session.config(), data);
+  }
+
+  /** Saves the problems for `status`, and keeps the earlier ones whose check has not run. */
+  void save(DiskLatency measured, Optional<String> slowDisk, boolean outlastsBoot) {
+    List<String> unchecked = uncheckedData();
+    boolean isPartial = served.isEmpty() || plan.refusal().isPresent();
+    Predicate<String> stays =
+        line -> {
+          if (line.startsWith(DataComparison.TITLE)) {
+            return unchecked.contains(line);
+          } else if (line.equals(LastVerify.SLOW_DISK)) {
+            return measured.times().isEmpty();
+          }
+          return isPartial || line.startsWith(SnapshotAge.DAMAGED) && !plan.isEmpty();
+        };
+    LastVerify.save(session.world().host(), forStatus(slowDisk), stays, outlastsBoot);
+  }
+
   /** Returns the problems that `status` cannot see by itself. */
-  List<LastVerify.Entry> forStatus(Optional<String> slowDisk) {
+  private List<LastVerify.Entry> forStatus(Optional<String> slowDisk) {
     Optional<Refusal> lasting =
         plan.refusal()
             .filter(r -> !r.mayPass() && !r.dependsOnClock())
@@ -173,7 +199,6 @@ record VerifyResults(
 
   /** Measures again, because other programs may have used the disk the first time. */
   Optional<String> slowDisk(DiskLatency measured) {
-    return Optional.of("its disk is too slow for etcd")
-        .filter(any -> measured.tooSlow() && disk().tooSlow());
+    return Optional.of(LastVerify.SLOW_DISK).filter(any -> measured.tooSlow() && disk().tooSlow());
   }
 }

@@ -42,7 +42,9 @@ public record ConsistencyCheck(World world, NodeConfig config, List<Long> etcd) 
           .report()
           .warning(
               Remedy.of("%s; `%s` prints the commands", data.words(), Remedy.program("verify")));
-    } else if (data.verdict() == DataComparison.Verdict.SAME && mayWrite) {
+    } else if (data.verdict() == DataComparison.Verdict.SAME
+        && mayWrite
+        && data.covers(config.self().name().value()::equals)) {
       note();
     }
     return Optional.empty();

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -22,11 +23,20 @@ import java.util.stream.Stream;
  * @param odd the members whose data differs from that of a majority
  * @param hashes the hash of each member, if they differ
  * @param commands what to do if they differ
+ * @param unchecked the members that a known verdict leaves out
  */
 public record DataComparison(
-    Verdict verdict, String words, List<String> odd, List<String> hashes, List<Remedy> commands) {
+    Verdict verdict,
+    String words,
+    List<String> odd,
+    List<String> hashes,
+    List<Remedy> commands,
+    List<String> unchecked) {
   private static final int ROUNDS = 5;
   private static final Duration BETWEEN = Duration.ofSeconds(1);
+
+  /** The beginning of each result. */
+  public static final String TITLE = "data: ";
 
   public enum Verdict {
     SAME,
@@ -42,7 +52,7 @@ public record DataComparison(
    */
   public static DataComparison compare(Cluster cluster, Clock clock) {
     DataComparison last = of(cluster.hashes());
-    for (int round = 1; round < ROUNDS && last.mayChange(); round++) {
+    for (int round = 1; round < ROUNDS && last.mayChange(round); round++) {
       clock.sleep(BETWEEN);
       DataComparison now = of(cluster.hashes());
       if (now.verdict == Verdict.DIFFERENT && last.verdict == Verdict.DIFFERENT) {
@@ -55,8 +65,15 @@ public record DataComparison(
         : last;
   }
 
-  private boolean mayChange() {
-    return verdict == Verdict.DIFFERENT || verdict == Verdict.UNKNOWN && !hashes.isEmpty();
+  /** Members that have not answered get a second chance, since a busy Pi may miss the timeout. */
+  private boolean mayChange(int round) {
+    return verdict == Verdict.DIFFERENT
+        || verdict == Verdict.UNKNOWN && (round == 1 || !hashes.isEmpty());
+  }
+
+  /** Returns whether the data of these members was compared, as far as they are still members. */
+  public boolean covers(Predicate<String> members) {
+    return verdict != Verdict.UNKNOWN && unchecked.stream().noneMatch(members);
   }
 
   static DataComparison of(List<DataHash> all) {
@@ -78,7 +95,8 @@ public record DataComparison(
               + (none.isEmpty() ? "" : " (not compared with " + none + ")"),
           List.of(),
           List.of(),
-          List.of());
+          List.of(),
+          withoutHash(all));
     }
     Stream<DataHash> answers = all.stream().filter(h -> h.value().isPresent());
     return answers.map(DataHash::version).distinct().count() > 1
@@ -103,7 +121,8 @@ public record DataComparison(
                       + " compare them"),
               Remedy.of(
                   "then, on the host whose data is wrong: rc-service etcd stop, move the folder `member` of its data aside, and run %s there",
-                  Remedy.PROGRAM)));
+                  Remedy.PROGRAM)),
+          withoutHash(all));
     }
     List<String> odd =
         groups.values().stream()
@@ -123,7 +142,8 @@ public record DataComparison(
                 String.join(", ", most.get())),
         odd,
         hashes(all),
-        odd.stream().flatMap(m -> AlarmAdvice.replaceDamaged("on " + m, disarm).stream()).toList());
+        odd.stream().flatMap(m -> AlarmAdvice.replaceDamaged("on " + m, disarm).stream()).toList(),
+        withoutHash(all));
   }
 
   private static Map<DataHash.Value, List<String>> groups(List<DataHash> all) {
@@ -138,7 +158,7 @@ public record DataComparison(
 
   private static DataComparison unknown(String why, List<String> hashes) {
     return new DataComparison(
-        Verdict.UNKNOWN, "data: not compared: " + why, List.of(), hashes, List.of());
+        Verdict.UNKNOWN, "data: not compared: " + why, List.of(), hashes, List.of(), List.of());
   }
 
   private static List<String> hashes(List<DataHash> all) {
@@ -152,5 +172,9 @@ public record DataComparison(
         .filter(h -> h.value().isEmpty() && !h.canRetry())
         .map(h -> h.member() + ": " + h.why())
         .collect(Collectors.joining("; "));
+  }
+
+  private static List<String> withoutHash(List<DataHash> all) {
+    return all.stream().filter(hash -> hash.value().isEmpty()).map(DataHash::member).toList();
   }
 }

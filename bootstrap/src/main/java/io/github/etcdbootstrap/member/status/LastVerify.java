@@ -2,16 +2,22 @@ package io.github.etcdbootstrap.member.status;
 
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.HostPath;
+import io.github.etcdbootstrap.core.model.NodeConfig;
 import io.github.etcdbootstrap.core.model.NodeFile;
 import io.github.etcdbootstrap.core.model.Ownership;
 import io.github.etcdbootstrap.core.port.Host;
 import io.github.etcdbootstrap.core.port.HostFailure;
 import io.github.etcdbootstrap.core.port.Layout;
+import io.github.etcdbootstrap.core.port.World;
 import io.github.etcdbootstrap.member.change.Change;
 import io.github.etcdbootstrap.member.change.FileChange;
 import io.github.etcdbootstrap.member.change.ServiceChange;
+import io.github.etcdbootstrap.member.facts.SnapshotAge;
+import io.github.etcdbootstrap.member.plan.DataComparison;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -22,6 +28,8 @@ import java.util.stream.Stream;
 public final class LastVerify {
   /** The words before something that a repair would change. */
   public static final String DIFFERS = "differs from the seed: ";
+
+  public static final String SLOW_DISK = "its disk is too slow for etcd";
 
   private static final HostPath SINCE_BOOT = Layout.RUN.child("last-verify");
   private static final HostPath ON_CARD = Layout.STATE.child("last-verify");
@@ -79,11 +87,20 @@ public final class LastVerify {
    * Saves a line for each problem: its text, its file, and the time and size of that, with tabs
    * between them.
    *
-   * @param outlastsBoot true to save them on the card, which a `verify` by hand does not write to
+   * @param stays tells an earlier problem whose check has not run this time
+   * @param outlastsBoot true to save them on the card, which a `verify` by hand writes to only for
+   *     data that differs
    */
-  public static void save(Host host, List<Entry> problems, boolean outlastsBoot) {
-    String text = problems.stream().map(one -> line(host, one)).collect(Collectors.joining());
-    HostPath file = outlastsBoot || !read(host, ON_CARD).isEmpty() ? ON_CARD : SINCE_BOOT;
+  public static void save(
+      Host host, List<Entry> problems, Predicate<String> stays, boolean outlastsBoot) {
+    String text =
+        Stream.concat(
+                problems.stream().map(one -> line(host, one)),
+                saved(host).filter(stays).map(line -> line + "\n"))
+            .distinct()
+            .collect(Collectors.joining());
+    boolean isLasting = outlastsBoot || text.lines().anyMatch(LastVerify::isAboutData);
+    HostPath file = isLasting || !read(host, ON_CARD).isEmpty() ? ON_CARD : SINCE_BOOT;
     try {
       if (!read(host, file).equals(text)) {
         host.write(new NodeFile(file, Content.of(text), Ownership.root(0600)));
@@ -96,9 +113,56 @@ public final class LastVerify {
     }
   }
 
-  /** Drops the problems after a repair, which has proved that the member is as it should be. */
-  public static void clear(Host host) {
-    save(host, List.of(), false);
+  /**
+   * Drops the problems that a repair has cured. A repair neither compares data nor times the disk.
+   *
+   * @param hasNewData whether this member's data was replaced
+   */
+  public static void afterRepair(World world, NodeConfig config, boolean hasNewData) {
+    Optional<DataComparison> data = Optional.empty();
+    if (saved(world.host()).anyMatch(LastVerify::isAboutData)) {
+      data =
+          Optional.of(DataComparison.compare(world.cluster(), world.clock()))
+              .filter(now -> now.verdict() == DataComparison.Verdict.SAME);
+    }
+    List<String> open = new ArrayList<>(uncheckedData(world.host(), config, data));
+    open.removeIf(
+        line -> hasNewData && oddMembers(line).equals(List.of(config.self().name().value())));
+    save(
+        world.host(),
+        List.of(),
+        line ->
+            open.contains(line) || line.equals(SLOW_DISK) || line.startsWith(SnapshotAge.DAMAGED),
+        false);
+  }
+
+  /** Returns the earlier differences in the data whose members this comparison has not reached. */
+  public static List<String> uncheckedData(
+      Host host, NodeConfig config, Optional<DataComparison> data) {
+    List<String> open = new ArrayList<>();
+    for (String line : saved(host).filter(LastVerify::isAboutData).toList()) {
+      List<String> odd = oddMembers(line);
+      boolean isChecked =
+          data.isPresent() && data.get().covers(name -> odd.isEmpty() || odd.contains(name));
+      if (!isChecked && !config.others().isEmpty()) {
+        open.add(line);
+      }
+    }
+    return open;
+  }
+
+  /** Returns no names if no majority agreed. The stored line has the names only in its text. */
+  private static List<String> oddMembers(String line) {
+    String[] parts = line.substring(DataComparison.TITLE.length()).split(" differs? from ");
+    return parts.length < 2 ? List.of() : List.of(parts[0].split(", "));
+  }
+
+  private static boolean isAboutData(String line) {
+    return line.startsWith(DataComparison.TITLE);
+  }
+
+  private static Stream<String> saved(Host host) {
+    return (read(host, SINCE_BOOT) + read(host, ON_CARD)).lines();
   }
 
   private static String line(Host host, Entry problem) {

@@ -40,4 +40,19 @@ public record Firewall(TestHosts hosts) {
       hosts.inNetworkOf(host, "nft", rules).expect(0);
     }
   }
+
+  /** Runs something while a host reaches no client port but its own. */
+  public void withoutClientPortsOfOthers(int host, Runnable work) {
+    hosts
+        .inNetworkOf(
+            host,
+            "nft",
+            "table ip clients { chain out { type filter hook output priority 0; oifname != lo tcp dport 2379 drop; }; }")
+        .expect(0);
+    try {
+      work.run();
+    } finally {
+      hosts.inNetworkOf(host, "nft", "delete table ip clients").expect(0);
+    }
+  }
 }

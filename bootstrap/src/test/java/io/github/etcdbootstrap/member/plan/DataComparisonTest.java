@@ -109,7 +109,7 @@ class DataComparisonTest {
     assertThat(data.verdict()).isEqualTo(Verdict.UNKNOWN);
     assertThat(data.words())
         .isEqualTo("data: not compared: m2: is a learner; m3: Connection refused");
-    assertThat(clock.sinceStart()).isZero();
+    assertThat(clock.sinceStart()).hasSeconds(1);
   }
 
   @Test
@@ -129,10 +129,10 @@ class DataComparisonTest {
 
   /** After a restore, all data counts as compacted. */
   @Test
-  void withoutAnotherAnswerThereIsNoSecondComparison() {
+  void silentMembersGetOneMoreChance() {
     DataComparison data = always(MOVED, SILENT);
     assertThat(data.words()).isEqualTo("data: not compared: m3: Connection refused");
-    assertThat(clock.sinceStart()).isZero();
+    assertThat(clock.sinceStart()).hasSeconds(1);
   }
 
   @Test
