@@ -77,14 +77,15 @@ public enum SeedFile {
   KNOWN_HOSTS("known_hosts", Reach.OWNER, Access.ALL, OnConflict.NONE),
   ETCDCTL_ENV("etcdctl.env", Reach.OWNER, Access.ALL, OnConflict.NONE),
   UNFINISHED_SETUP("unfinished-setup", Reach.OWNER, Access.ALL, OnConflict.NONE),
+  RECORDED_FILES("recorded-files", Reach.OWNER, Access.OWNER_ALONE, OnConflict.NONE),
   FIRST_MESSAGE("first-message", Reach.OWNER, Access.ALL, OnConflict.NONE);
 
   /** The machines that get a file. */
   public enum Reach {
     /**
      * All members, which lose it again when the owner deletes it. The revision's checksum covers
-     * these files and is stored on the Pis, so a released file can neither enter nor leave this
-     * group.
+     * these files and is stored on the Pis, and older programs verify it. So no file may enter or
+     * leave this group.
      */
     COMMON,
     /** All members, outside the checksum. */

@@ -7,6 +7,7 @@ import io.github.etcdbootstrap.core.port.SeedFile;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.YamlFields;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,6 +44,20 @@ public record SeedRevision(long number, Sha256 checksum, List<String> certificat
           .thenComparing(revision -> revision.certificates.toString());
 
   private static final int CHECK_DIGITS = 8;
+
+  /** The common files that older programs may not know, the latest addition first. */
+  private static final List<String> ADDED =
+      List.of(
+          "k3s-failover.yml",
+          "k3s-memory.yml",
+          Seed.REGISTRIES,
+          Seed.STOLEN_SSH_KEYS,
+          Seed.VOLUME_STORE,
+          Seed.VOLUMES,
+          Seed.AGENTS,
+          "card-settings.yml",
+          Seed.K3S_ADDRESS,
+          Seed.ALERT);
 
   /** Reads the file; empty if it is damaged. */
   public static Optional<SeedRevision> read(Content content) {
@@ -94,6 +109,21 @@ public record SeedRevision(long number, Sha256 checksum, List<String> certificat
   }
 
   /**
+   * Returns the files beside those that match, if an older program has recorded this revision
+   * without knowing them.
+   */
+  public Map<String, Content> unknownFiles(Map<String, Content> files) {
+    Map<String, Content> known = new HashMap<>(files);
+    Map<String, Content> unknown = new HashMap<>();
+    for (String name : ADDED) {
+      if (known.containsKey(name) && !matches(known)) {
+        unknown.put(name, known.remove(name));
+      }
+    }
+    return matches(known) ? unknown : Map.of();
+  }
+
+  /**
    * Returns the revision for these files, which is a new one if they have changed.
    *
    * @param present the fingerprints of the new certificates and keys among them
@@ -117,13 +147,16 @@ public record SeedRevision(long number, Sha256 checksum, List<String> certificat
   }
 
   private static Sha256 sumOf(Map<String, Content> files, Predicate<String> counts) {
-    String sums =
-        new TreeMap<>(files)
-            .entrySet().stream()
-                .filter(file -> counts.test(file.getKey()))
-                .map(file -> file.getKey() + " " + file.getValue().sum() + "\n")
-                .collect(Collectors.joining());
-    return Content.of(sums).sum();
+    return Content.of(listOf(files, counts)).sum();
+  }
+
+  /** Returns the text whose checksum is that of a revision: each file's name and checksum. */
+  public static String listOf(Map<String, Content> files, Predicate<String> counts) {
+    return new TreeMap<>(files)
+        .entrySet().stream()
+            .filter(file -> counts.test(file.getKey()))
+            .map(file -> file.getKey() + " " + file.getValue().sum() + "\n")
+            .collect(Collectors.joining());
   }
 
   public Content toContent() {

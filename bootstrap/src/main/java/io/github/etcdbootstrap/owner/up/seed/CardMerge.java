@@ -21,7 +21,10 @@ record CardMerge(String place, Optional<RecordedFiles> recorded, Consumer<String
     List<Card> others = read(theirs);
     List<Card> own = read(ours);
     List<Card> before =
-        recorded.flatMap(files -> files.file(CardSettings.FILE)).map(this::read).orElse(List.of());
+        recorded
+            .filter(files -> files.has(CardSettings.FILE, Optional.of(files.cards())))
+            .map(files -> read(files.cards()))
+            .orElse(List.of());
     List<Card> taken = new ArrayList<>();
     for (Card card : own) {
       if (before.contains(card) || others.contains(card)) {

@@ -51,7 +51,7 @@ final class HostCopies {
   }
 
   /** The checksum of an older program also covers the certificates of the other members. */
-  private static boolean matchesItsRevision(SeedCopy copy, List<SeedCopy> hosts) {
+  private boolean matchesItsRevision(SeedCopy copy, List<SeedCopy> hosts) {
     if (copy.file(SeedRevision.FILE).isEmpty() && copy.revision().equals(SeedRevision.NONE)) {
       return true;
     }
@@ -59,7 +59,30 @@ final class HostCopies {
     hosts.forEach(other -> files.putAll(other.files()));
     files.keySet().removeAll(SeedRevision.TEXTS);
     files.putAll(copy.files());
+    // No checksum covers the files that an older program did not know, so other copies have to
+    // agree.
+    copy.revision()
+        .unknownFiles(files)
+        .forEach(
+            (name, file) -> {
+              long same =
+                  hosts.stream().filter(other -> file.equals(other.files().get(name))).count();
+              if (same > Math.max(1, hosts.size() / 2) || file.equals(here.files().get(name))) {
+                files.remove(name);
+              }
+            });
     return copy.revision().matches(files);
+  }
+
+  /**
+   * Returns the files on the hosts that the program which has recorded this revision did not know.
+   */
+  Map<String, Content> unknownTo(SeedRevision revision) {
+    Map<String, Content> files = new HashMap<>();
+    sound.stream()
+        .filter(copy -> copy.revision().isSameAs(revision))
+        .forEach(copy -> files.putAll(revision.unknownFiles(copy.files())));
+    return files;
   }
 
   private static List<String> unreadable(SeedCopy copy) {
@@ -113,6 +136,7 @@ final class HostCopies {
           KNOWN_HOSTS,
           ETCDCTL_ENV,
           UNFINISHED_SETUP,
+          RECORDED_FILES,
           FIRST_MESSAGE ->
           NOT_PARSED;
     };
@@ -170,10 +194,10 @@ final class HostCopies {
     if (!here.isToBeFetched() && isLatestRevisionDamaged()) {
       return Optional.of(
           new Problem(
-              "%s has a newer seed than %s, but its copy is damaged"
+              "%s has a newer seed than %s, but its copy is damaged, or from a newer program"
                   .formatted(damaged.get(0).place(), here.place()),
-              "switch on the other members, or run `up` on the machine that has changed the seed. Otherwise "
-                  + SeedMerge.fetchAgain(here)));
+              "update this program on all your machines; switch on the other members, or run `up` on the machine that has changed the seed. Otherwise "
+                  + SeedMerge.fetchAgain(here, damaged.get(0))));
     }
     if (here.isToBeFetched() && !damaged.isEmpty() && usable().isEmpty()) {
       SeedCopy copy = damaged.get(0);

@@ -47,13 +47,10 @@ import java.util.stream.Stream;
  * <p>Merging the result again does not change it, so all machines end up with the same seed.
  *
  * @param usable the copies on the hosts whose common files may be used, the latest one first
- * @param replaced returns the versions of a file here that those from a host have replaced
+ * @param record the files of this machine's revision, if it has recorded them
  */
 record SeedMerge(
-    SeedCopy here,
-    List<SeedCopy> usable,
-    ClusterAnswers cluster,
-    Function<String, List<Content>> replaced) {
+    SeedCopy here, List<SeedCopy> usable, ClusterAnswers cluster, Optional<RecordedFiles> record) {
   private static final List<String> YIELD_IF_MISSING =
       SeedFile.names(file -> file.onConflict() == SeedFile.OnConflict.REFUSE_IF_SET);
 
@@ -76,10 +73,7 @@ record SeedMerge(
    * @throws BadInput if the owner has to decide
    */
   static Merged of(
-      SeedCopy here,
-      List<SeedCopy> hosts,
-      ClusterAnswers cluster,
-      Function<String, List<Content>> replaced) {
+      SeedCopy here, List<SeedCopy> hosts, ClusterAnswers cluster, Optional<RecordedFiles> record) {
     if (hosts.isEmpty()) {
       return new Merged(here, List.of(), List.of(), Optional.empty());
     }
@@ -87,10 +81,11 @@ record SeedMerge(
     List<String> warnings = new ArrayList<>(copies.warnings());
     List<String> changedHere = new ArrayList<>();
     SeedCopy common =
-        new SeedMerge(here, copies.usable(), cluster, replaced)
+        new SeedMerge(here, copies.usable(), cluster, record)
             .commonFiles(changedHere::add, warnings::add);
 
     Map<String, Content> files = new HashMap<>(common.files());
+    copies.unknownTo(common.revision()).forEach(files::putIfAbsent);
     TokenVote vote = new TokenVote(here, hosts, common.revision(), cluster);
     Optional<Content> token = vote.winner();
     if (token.isPresent()) {
@@ -124,8 +119,7 @@ record SeedMerge(
     }
     // With equal numbers both machines have recorded their change, so neither revision is the
     // common one.
-    Optional<RecordedFiles> recorded =
-        ahead > 0 ? RecordedFiles.find(here, latest, replaced) : Optional.empty();
+    Optional<RecordedFiles> recorded = ahead > 0 ? record : Optional.empty();
     List<String> own = recorded.map(files -> files.changedOnlyIn(here, latest)).orElse(List.of());
     List<String> contested =
         recorded.map(files -> files.contested(here, latest)).orElse(SeedRevision.TEXTS);
@@ -250,11 +244,11 @@ record SeedMerge(
 
   private BadInput changedTwice(SeedCopy other, List<String> conflicts) {
     String theirs = other.files().get(ClusterSpec.FILE).text();
-    String difference =
-        conflicts.contains(ClusterSpec.FILE)
-            ? "its cluster.yml says:\n" + SafeText.printable(theirs.stripTrailing())
-            : "they differ in " + Enumeration.and(conflicts);
-    String remedy = fetchAgain(here);
+    String difference = "they differ in " + Enumeration.and(conflicts);
+    if (conflicts.contains(ClusterSpec.FILE)) {
+      difference += ", and its cluster.yml says:\n" + SafeText.printable(theirs.stripTrailing());
+    }
+    String remedy = fetchAgain(here, other);
     if (YIELD_IF_MISSING.containsAll(conflicts)) {
       remedy =
           "move %s out of %s, run `up`, and repeat your change"
@@ -270,8 +264,14 @@ record SeedMerge(
    * Returns the advice to give up this machine's settings for those of the hosts. The folder has to
    * stay, since it may have the only password of a dead card's copies.
    */
-  static String fetchAgain(SeedCopy here) {
-    return "move only cluster.yml out of %s, take the Pis' settings with `up root@%s`, and repeat your change"
-        .formatted(here.place(), here.spec().members().get(0).address());
+  static String fetchAgain(SeedCopy here, SeedCopy source) {
+    String pi =
+        here.spec().members().stream()
+            .filter(member -> member.name().matchesHostname(source.place()))
+            .map(member -> "root@" + member.address())
+            .findFirst()
+            .orElse(source.place());
+    return "move only cluster.yml out of %s, take the Pis' settings with `up %s`, and repeat your change; your other files stay in %1$s/replaced"
+        .formatted(here.place(), pi);
   }
 }

@@ -58,7 +58,13 @@ public record SeedSync(OwnersFolder folder) {
     boolean lacksBirth =
         !isBorn() && asked.stream().anyMatch(host -> host.report().birth().isPresent());
     SeedMerge.Merged merged =
-        SeedMerge.of(here, copies, ClusterAnswers.of(hosts), new ReplacedFiles(folder)::versionsOf);
+        SeedMerge.of(
+            here,
+            copies,
+            ClusterAnswers.of(hosts),
+            folder
+                .read(RecordedFiles.FILE)
+                .flatMap(file -> RecordedFiles.read(file, here.revision())));
     return new NewerSeed(here, merged, asked, copies, lacksBirth);
   }
 
@@ -124,7 +130,11 @@ public record SeedSync(OwnersFolder folder) {
     }
     boolean isEditedHere = here.isChanged();
     Predicate<String> counts =
-        name -> isMerged(name) && !(isEditedHere && SeedRevision.TEXTS.contains(name));
+        name ->
+            isMerged(name)
+                && !(isEditedHere
+                    && SeedRevision.TEXTS.contains(name)
+                    && here.file(name).isPresent());
     return !host.report().revision().orElse(SeedRevision.NONE).equals(here.revision())
         || !hasFilesOf(here, host, counts);
   }
@@ -190,6 +200,7 @@ public record SeedSync(OwnersFolder folder) {
     SeedCopy here = here();
     SeedRevision next = here.revision().next(here.files(), here.newFingerprints());
     if (next.equals(here.revision())) {
+      recordFiles(here);
       return false;
     }
     write(next);
@@ -213,5 +224,11 @@ public record SeedSync(OwnersFolder folder) {
   void write(SeedRevision revision) {
     Content file = SeedKeys.keepingOthers(folder, SeedRevision.FILE, revision.toContent());
     folder.update(SeedRevision.FILE, file, Folder.Access.ALL);
+    recordFiles(here());
+  }
+
+  private void recordFiles(SeedCopy here) {
+    RecordedFiles.of(here)
+        .ifPresent(record -> folder.update(RecordedFiles.FILE, record, Folder.Access.OWNER_ALONE));
   }
 }

@@ -11,6 +11,7 @@ import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.owner.up.host.SeedRevision;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,12 +24,24 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SeedChoicesTest {
   private static SeedMerge.Merged merge(SeedCopy here, String hosts, String cluster) {
     return SeedMerge.of(
-        here, ExampleCopies.hosts(hosts), ExampleCopies.cluster(cluster), any -> List.of());
+        here, ExampleCopies.hosts(hosts), ExampleCopies.cluster(cluster), Optional.empty());
+  }
+
+  /** Merges with the record of the files before `>`. */
+  private static SeedMerge.Merged merge(String here, String hosts, String cluster) {
+    SeedCopy base = ExampleCopies.here(here.split(">")[0]);
+    Optional<RecordedFiles> record =
+        RecordedFiles.of(base).flatMap(file -> RecordedFiles.read(file, base.revision()));
+    return SeedMerge.of(
+        ExampleCopies.here(here),
+        ExampleCopies.hosts(hosts),
+        ExampleCopies.cluster(cluster),
+        record);
   }
 
   private static void assertMerge(
       String here, String hosts, String cluster, String merged, String said) {
-    SeedMerge.Merged result = merge(ExampleCopies.here(here), hosts, cluster);
+    SeedMerge.Merged result = merge(here, hosts, cluster);
 
     assertThat(result.seed().files()).isEqualTo(ExampleCopies.files(merged));
     List<String> lines = new ArrayList<>(result.warnings());
@@ -59,7 +72,7 @@ class SeedChoicesTest {
           1 > store1 | 2 store1 conf1 | store1 conf1 |
           1 > hosts | 2 store1 | hosts store1 | own cluster.yml
           # The recorded version is gone, or there is no common one.
-          1 store1 > ssh1 | 2 store2 | store2 ssh1 |
+          1 store1 > ssh1 | 2 store2 | store2 ssh1 | own stolen-ssh-keys
           2 ssh1 | 2 ssh2 | ssh2 ssh1 |
           """)
   void eachFileComesFromTheSideThatHasChangedIt(

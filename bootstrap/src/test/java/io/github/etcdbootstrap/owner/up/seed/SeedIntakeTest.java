@@ -31,11 +31,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests what a second machine takes from the Pis, what it says, and what it keeps. */
@@ -164,22 +162,6 @@ class SeedIntakeTest {
     assertThat(fleet.pi(1).read(ON_PI + Seed.VOLUME_STORE)).isEqualTo("/mnt/nas");
     assertThat(fleet.pi(1).read(ON_PI + Seed.ALERT)).endsWith("new");
     assertThat(fleet.pi(1).has(ON_PI + Seed.REGISTRIES)).isFalse();
-  }
-
-  @ParameterizedTest
-  @CsvSource({"yes, false", "no, true", ", true"})
-  void aMissingFileIsOnlyDeletedAfterAQuestion(String answer, boolean stays) {
-    write(Seed.REGISTRIES, "mirrors: {}");
-    changeOnFirstMachine();
-    fleet.onMachine(2).seed().remove(Seed.REGISTRIES);
-
-    fleet
-        .type("up", Stream.ofNullable(answer).toArray(String[]::new))
-        .expect(0)
-        .says("registries.yaml is missing, but the Pis use it");
-
-    assertThat(fleet.pi(1).has(ON_PI + Seed.REGISTRIES)).isEqualTo(stays);
-    assertThat(fleet.seed().read(Seed.REGISTRIES).isPresent()).isEqualTo(stays);
   }
 
   @Test

@@ -18,6 +18,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
@@ -60,7 +61,7 @@ class SeedMergeTest {
             .toList();
     when(cluster.members()).thenReturn(new ListedMembers(answers ? members : List.of()));
     List<SeedCopy> there = reached.stream().map(hosts::get).toList();
-    SeedCopy merged = SeedMerge.of(machines.get(machine), there, cluster, any -> List.of()).seed();
+    SeedCopy merged = SeedMerge.of(machines.get(machine), there, cluster, Optional.empty()).seed();
     if (merged.isWhole()) {
       give(machine, reached, merged);
     }

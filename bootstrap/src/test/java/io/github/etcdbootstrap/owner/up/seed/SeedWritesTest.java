@@ -55,7 +55,7 @@ class SeedWritesTest {
     write(own.files());
     List<SeedCopy> copies = ExampleCopies.hosts(host);
     SeedMerge.Merged merged =
-        SeedMerge.of(own, copies, ExampleCopies.cluster("?"), replaced::versionsOf);
+        SeedMerge.of(own, copies, ExampleCopies.cluster("?"), Optional.empty());
     return new NewerSeed(own, merged, List.of(), copies, false);
   }
 
@@ -107,16 +107,6 @@ class SeedWritesTest {
     assertThatThrownBy(() -> intake.takeSeed(newer)).hasMessageContaining(Seed.VOLUME_STORE);
 
     assertThat(seed.names()).doesNotContain(CertificateFiles.CA, Seed.REVISION);
-  }
-
-  @Test
-  void aReplacedVersionShowsWhoHasChangedAFile() {
-    write(Map.of());
-    replaced.keep(Seed.REGISTRIES, Content.of("mirror1"));
-
-    NewerSeed newer = newer("1 mirror1 > mirror2 store1", "2 mirror2");
-
-    assertThat(newer.keptFiles()).containsExactly(Seed.VOLUME_STORE);
   }
 
   @Test

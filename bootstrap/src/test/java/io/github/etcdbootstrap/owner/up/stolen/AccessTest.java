@@ -38,7 +38,11 @@ class AccessTest {
   /** Returns all names of files in a seed that only its owner may read. */
   static Stream<String> secrets() {
     return Stream.concat(
-        Stream.of(SeedFile.values()).map(SeedFile::fileName).filter(Seed::isSecret),
+        Stream.of(SeedFile.values())
+            // The record has only checksums, which open nothing.
+            .filter(file -> file != SeedFile.RECORDED_FILES)
+            .map(SeedFile::fileName)
+            .filter(Seed::isSecret),
         Stream.of(CertificateFiles.keyOf(CertificateFiles.CLIENT), Seed.SNAPSHOTS));
   }
 
