@@ -5,7 +5,9 @@ import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.model.NodeFile;
 import io.github.etcdbootstrap.core.model.Ownership;
 import io.github.etcdbootstrap.core.port.SmallFiles;
+import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * The settings of K3s that a new cluster gets, and an existing one only if its owner writes their
@@ -76,5 +78,25 @@ public enum NodeSetting {
   @Override
   public String toString() {
     return words;
+  }
+
+  /**
+   * Returns the seed's file that gives a server this text, as read from one; empty if the text is
+   * damaged.
+   */
+  public Optional<Content> fromServer(String text) {
+    List<Integer> numbers =
+        Pattern.compile("\\b\\d{1,6}\\b")
+            .matcher(text)
+            .results()
+            .map(found -> Integer.valueOf(found.group()))
+            .toList();
+    if (this == MEMORY && numbers.size() == 1) {
+      return Optional.of(
+          new ReservedMemory(numbers.get(0), ReservedMemory.FOR_NEW_CLUSTERS.agent()).toContent());
+    } else if (this == FAILOVER && numbers.size() == 2) {
+      return Optional.of(new Failover(numbers.get(0), numbers.get(1)).toContent());
+    }
+    return Optional.empty();
   }
 }

@@ -1,6 +1,7 @@
 package io.github.etcdbootstrap.member.k3s;
 
 import io.github.etcdbootstrap.core.k3s.NodeSetting;
+import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.model.MemberName;
 import io.github.etcdbootstrap.core.model.NodeFile;
@@ -48,6 +49,21 @@ record NodeSettingsSetup(World world) {
     Optional<NodeFile> wanted = setting.fileFor(world.seed(), /* isAgent= */ false);
     if (host.look(path).content().equals(wanted.map(NodeFile::content))) {
       return;
+    }
+    // This note tells a deleted file from one that a stick never had.
+    Seed seed = world.seed();
+    String note = ".had-" + setting.inSeed();
+    if (!seed.isOnCard() && seed.read(note).isEmpty()) {
+      if (seed.read(setting.inSeed()).isEmpty()) {
+        world
+            .report()
+            .warning(
+                "%s is missing, so K3s keeps its %s; a value of 0 there turns a setting off"
+                    .formatted(seed.nameOf(setting.inSeed()), setting));
+        return;
+      } else if (seed.writable()) {
+        seed.publish(note, Content.of(""), host.identity().hostname());
+      }
     }
     String words = "take K3s' %s from the seed, for its next start".formatted(setting);
     world.report().applying(new K3sStep(path.value(), words));

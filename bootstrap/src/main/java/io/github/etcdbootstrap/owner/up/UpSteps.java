@@ -29,6 +29,7 @@ import io.github.etcdbootstrap.owner.up.etcd.FindLeader;
 import io.github.etcdbootstrap.owner.up.etcd.ShrinkDatabases;
 import io.github.etcdbootstrap.owner.up.fleet.CheckHosts;
 import io.github.etcdbootstrap.owner.up.fleet.CompareSeed;
+import io.github.etcdbootstrap.owner.up.fleet.KeepSettingsOfPis;
 import io.github.etcdbootstrap.owner.up.fleet.LockHosts;
 import io.github.etcdbootstrap.owner.up.fleet.LookAtHosts;
 import io.github.etcdbootstrap.owner.up.fleet.NameFailingDisks;
@@ -158,6 +159,7 @@ record UpSteps(
         Stage.essential(
             new CheckFilesForK3s(k3s().files()),
             takeNewerSeed(),
+            new KeepSettingsOfPis(context),
             new CompareSeed(context, hostShutdown()),
             new CheckK3sInput(seed().folder(), k3s().line(), !options.jobs().isEmpty(), view()),
             new ReadOwnStore(seed().intake(), view()),

@@ -3,8 +3,10 @@ package io.github.etcdbootstrap.member.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.etcdbootstrap.Phrases;
+import io.github.etcdbootstrap.core.k3s.Failover;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.HostPath;
+import io.github.etcdbootstrap.core.model.NodeFile;
 import io.github.etcdbootstrap.core.model.Ownership;
 import io.github.etcdbootstrap.core.port.FileState;
 import io.github.etcdbootstrap.core.port.Host;
@@ -21,6 +23,8 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class K3sCommandTest {
   private static final HostPath ETCD_YAML = HostPath.of("/etc/rancher/k3s/config.yaml.d/etcd.yaml");
@@ -44,6 +48,28 @@ class K3sCommandTest {
         .startsWith("error: x-k3s-m-1 is not a healthy member: ")
         .endsWith("\n  do: " + Phrases.RUN_ETCD_BOOTSTRAP_ON_THIS_HOST + " first\n");
     assertThat(sessions.world.host.files).doesNotContainKey(ETCD_YAML);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aMissingSettingIsOnlyRemovedIfThisStickHadIt(boolean isSameStick) {
+    sessions.run("apply");
+    sessions.run("k3s");
+    sessions.world.host.write(
+        new NodeFile(
+            HostPath.of("/etc/init.d/k3s"),
+            Content.of("command_args=server"),
+            Ownership.root(0755)));
+    sessions
+        .world
+        .seed
+        .files
+        .keySet()
+        .removeIf(name -> isSameStick ? name.equals(Failover.FILE) : name.endsWith(Failover.FILE));
+
+    sessions.run("k3s");
+
+    assertThat(sessions.world.host.files.containsKey(Failover.ON_NODE)).isEqualTo(!isSameStick);
   }
 
   @Test

@@ -92,7 +92,7 @@ final class HostCopies {
         .toList();
   }
 
-  private static boolean canParse(String name, Content file) {
+  static boolean canParse(String name, Content file) {
     try {
       SeedFile.named(name).map(HostCopies::parser).orElse(NOT_PARSED).accept(name, file);
       return true;

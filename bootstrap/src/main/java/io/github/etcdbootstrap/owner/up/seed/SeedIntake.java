@@ -99,6 +99,11 @@ public record SeedIntake(OwnersFolder seed, Consumer<String> log) {
     writeSecret(Seed.KUBECONFIG, KubeconfigFile.forSeed(seed, login, server));
   }
 
+  /** Takes a setting that has reached the Pis by a stick or a baked card. */
+  public void takeSetting(String name, Content content) {
+    write(Map.of(name, Optional.of(content)), Seed::isSecret);
+  }
+
   /** Takes a key or a certificate that `volume-store` names, and that this machine lacks. */
   public void takeFileOfStore(String name, String text) {
     writeSecret(name, Content.of(text + "\n"));

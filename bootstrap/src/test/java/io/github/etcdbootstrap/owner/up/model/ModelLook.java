@@ -2,6 +2,7 @@ package io.github.etcdbootstrap.owner.up.model;
 
 import io.github.etcdbootstrap.core.model.Birth;
 import io.github.etcdbootstrap.core.model.Content;
+import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.program.Program;
 import io.github.etcdbootstrap.owner.up.host.SeedRevision;
 import java.util.Set;
@@ -149,7 +150,8 @@ final class ModelLook {
       say("sum", content.sum() + "  " + path);
     }
     sayIf(path.startsWith("/usr/local/lib/etcd/v"), "release", name.substring(1));
-    if (isInSeed && name.startsWith("birth")) {
+    if (isInSeed && name.startsWith("birth")
+        || path.equals(Layout.KEPT_SEED.child(Birth.FILE).value())) {
       say(name.equals(Birth.FILE) ? "token" : "earlier", tokenOf(content));
     }
     if (path.startsWith(ModelProgram.MARKS)
