@@ -5,6 +5,7 @@ import io.github.etcdbootstrap.core.conf.ConfKey;
 import io.github.etcdbootstrap.core.port.AlertState;
 import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.NearestWord;
+import io.github.etcdbootstrap.core.text.Place;
 import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.core.text.Terminal;
@@ -74,8 +75,9 @@ record UnknownCommand(CommandSpec program, TypedLine line) {
       throw new BadInput(
           cause,
           Remedy.of(
-              "`%s` asks for the address, and sends a test message. So does this, without a question: ssh root@ADDRESS-OF-A-MEMBER %s",
-              Remedy.owners("up --alert"), AlertState.TRY));
+              "`%s` asks for the address, and sends a test message. So does this, without a question: %s",
+              Remedy.owners("up --alert"),
+              Remedy.shell(AlertState.TRY).at(Place.over("ssh root@ADDRESS-OF-A-MEMBER"))));
     } else if (line.words().equals(List.of("uninstall"))) {
       throw new BadInput(cause, UNINSTALL);
     } else if (line.words().equals(List.of("upgrade"))) {

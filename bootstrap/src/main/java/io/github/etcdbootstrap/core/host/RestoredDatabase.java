@@ -95,7 +95,7 @@ record RestoredDatabase(HostOnDisk host) {
     if (!outcome.succeeded()) {
       throw new HostFailure(
           "%s cannot be restored: %s".formatted(database, InstalledEtcdctl.reason(outcome)),
-          "nothing was changed; fix that, or use another file, then run again");
+          "nothing was restored; fix that, or use another file, then run again");
     }
   }
 

@@ -1,7 +1,6 @@
 package io.github.etcdbootstrap.core.message;
 
 import io.github.etcdbootstrap.core.model.Quorum;
-import io.github.etcdbootstrap.core.port.Remedies;
 import io.github.etcdbootstrap.core.text.Enumeration;
 import io.github.etcdbootstrap.core.text.Remedy;
 import java.util.List;
@@ -18,7 +17,7 @@ public record SilentMembers(List<String> names, Quorum quorum) {
           "if all cards are dead, ",
           "put in new cards (%s); then: %s",
           Remedy.owners("card NAME"),
-          Remedies.UP);
+          Remedy.owners("cluster restore"));
 
   /** The last sentence of the advice if no Pi answers. */
   public static final String AFTER_NEW_ROUTER =

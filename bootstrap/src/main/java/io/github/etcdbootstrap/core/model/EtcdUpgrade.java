@@ -28,7 +28,8 @@ public record EtcdUpgrade(EtcdVersion first, EtcdVersion goal) {
 
   /** Returns the first change to cluster.yml, which may have an `etcd:` already. */
   public String firstEdit() {
-    return "set `version: %s` under `etcd:`".formatted(first);
+    return (first.equals(goal) ? "" : "first ")
+        + "set `version: %s` under `etcd:`".formatted(first);
   }
 
   /** Returns the words for what follows the first version; empty if that is the goal. */

@@ -186,7 +186,11 @@ public record ClusterFile(YamlFields fields) {
       etcd.problem(
           "version",
           "is %s, but only etcd %s are supported".formatted(version.get(), MinorStep.known("and")),
-          "write a version of these, such as " + example);
+          "write a version of these, such as "
+              + example
+              + (version.get().isOfEarlierMinor(EtcdVersion.DEFAULT)
+                  ? ". If that etcd runs already, first upgrade it to 3.5 by hand, as etcd's own guide says"
+                  : ""));
     }
     return version.filter(MinorStep::isKnown).orElse(EtcdVersion.DEFAULT);
   }

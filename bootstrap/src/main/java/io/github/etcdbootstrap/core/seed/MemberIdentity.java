@@ -90,6 +90,11 @@ public record MemberIdentity(Member member, Optional<String> note) {
         host.isEmpty()
             ? Remedy.here("bring its network up (", "rc-service networking restart")
                 .then("; ip address shows it), or " + correct)
-            : Remedy.of(correct + (hasMoved ? AFTER_NEW_ROUTER : "")));
+            : Remedy.of(
+                correct
+                    + (hasMoved ? AFTER_NEW_ROUTER : "")
+                    + (likeliest(spec, identity).isEmpty()
+                        ? ". A K3s agent is no member, and needs `up --agent`, with ssh"
+                        : "")));
   }
 }

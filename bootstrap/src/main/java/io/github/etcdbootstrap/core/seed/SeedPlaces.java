@@ -172,7 +172,7 @@ public record SeedPlaces(Path root, NetworkShares shares, boolean isNeeded) {
         "no seed found (a folder with cluster.yml); looked at %s (not set), %s (missing), %s, %s"
                 .formatted(VARIABLE, FILE, jarFolder, jarFolder)
             + "/seed, /media/* and /media/*/seed",
-        "plug in the stick and mount it, or name the folder: --seed FOLDER");
+        "plug in the stick and mount it, or name the folder: --seed FOLDER. For certificates without a cluster.yml, `seed init` writes one");
   }
 
   /** No seed was found where one should be. The copy on the card may be used instead. */

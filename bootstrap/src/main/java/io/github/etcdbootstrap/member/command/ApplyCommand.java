@@ -212,7 +212,7 @@ public final class ApplyCommand extends MemberCommand implements Callable<Intege
           switch (outcome.ending()) {
             case HEALTHY -> healthy(outcome.firstRun());
             case WAITING_FOR_OTHERS -> waiting(outcome.health());
-            case UNHEALTHY -> console.unhealthy(session, outcome.health());
+            case UNHEALTHY -> unhealthy(outcome.health());
             default -> nothingToChange(session.warnings(outcome.last()));
           };
       if (!isHealthy) {
@@ -325,17 +325,27 @@ public final class ApplyCommand extends MemberCommand implements Callable<Intege
      */
     private int cannotWrite(Outage outage) {
       console.outage(session, outage);
-      // `up` has its own restore.
-      if (outage.mayBeLost() && !console.isForUp()) {
-        List<Remedy> recovery = DisasterRecovery.ofSurvivor(session.facts(), config);
-        console.tell(Message.Kind.ADVICE, Remedy.join("\n", MessageText.footer(recovery)));
-      }
+      offerRestore(outage);
       if (unattended) {
 
         return ExitCode.OK;
       }
       console.log.failed(outage.words());
       return ExitCode.FAILED;
+    }
+
+    private int unhealthy(HealthCheck.Verdict health) {
+      int exit = console.unhealthy(session, health);
+      session.outage().ifPresent(this::offerRestore);
+      return exit;
+    }
+
+    private void offerRestore(Outage outage) {
+      // `up` has its own restore.
+      if (outage.mayBeLost() && !console.isForUp()) {
+        List<Remedy> recovery = DisasterRecovery.ofSurvivor(session.facts(), config);
+        console.tell(Message.Kind.ADVICE, Remedy.join("\n", MessageText.footer(recovery)));
+      }
     }
 
     /** Recommends a newer etcd. That comes at the end, since the owner asked for something else. */

@@ -107,6 +107,10 @@ public class MemberConsole extends Console {
     // First, since a log on a full disk ends before the cause.
     Optional<Problem> disk = DiskTrouble.find(host, session.config().dataDir());
     disk.ifPresent(p -> tell(MessageText.evidence(p.cause())));
+    if (host.list(Layout.member(session.config().dataDir())).isEmpty()
+        && !EtcdLog.lastLines(host).isEmpty()) {
+      tell(MessageText.evidence("there is no data in " + session.config().dataDir()));
+    }
     Optional<Problem> cause = disk.or(() -> causeInLog(host));
     cause.map(Problem::remedy).ifPresent(this::toDo);
     return cause.isPresent();

@@ -93,7 +93,7 @@ public final class RestoreCommand extends MemberCommand implements Callable<Inte
       }
       if (!yes && !console.prompt().confirm("Continue?")) {
         restoration.giveUp();
-        console.result("nothing was changed\n");
+        console.result("nothing was restored\n");
         return ExitCode.FAILED;
       }
       restoration.begin(source.get());

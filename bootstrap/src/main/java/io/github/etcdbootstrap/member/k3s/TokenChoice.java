@@ -14,6 +14,7 @@ import io.github.etcdbootstrap.core.port.Keys;
 import io.github.etcdbootstrap.core.port.Layout;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.port.World;
+import io.github.etcdbootstrap.core.text.Place;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.core.text.Remedy;
 import java.util.ArrayList;
@@ -196,23 +197,25 @@ final class TokenChoice {
           "copy it, %s; or, if that host does not need it any more: etcdctl del %s",
           copy(K3sCommandLine.FILE, from), FIRST);
     }
-    String copy =
+    Remedy copy =
         config.others().stream()
             .findFirst()
             .map(other -> copy(settings.dataDir().child("token"), other.address().toString()))
-            .map(command -> "copy it from a server on which K3s runs, " + command)
-            .orElse("write it into " + ServerSettings.CONFIG + ": `token: …`");
-    return Remedy.program("k3s --start-over").after(copy + "; if it is lost: ");
+            .map(command -> command.after("copy it from a server on which K3s runs, "))
+            .orElse(Remedy.of("write it into " + ServerSettings.CONFIG + ": `token: …`"));
+    return Remedy.of("%s; if it is lost: %s", copy, Remedy.program("k3s --start-over"));
   }
 
   /** The command runs on the owner's machine, since the hosts have no ssh keys for each other. */
-  private String copy(HostPath file, String from) {
+  private Remedy copy(HostPath file, String from) {
     // The file is only replaced once the token has arrived.
     String write =
         "umask 77; mkdir -p %s; grep . >%2$s.new && mv %2$s.new %2$s"
             .formatted(file.parent(), file);
-    return "on the machine with your ssh key: ssh root@%s cat %s | ssh root@%s '%s'"
-        .formatted(from, file, config.self().address(), write);
+    return Remedy.of(
+        "on the machine with your ssh key: %s | %s",
+        Remedy.shell("cat " + file).at(Place.over("ssh root@" + from)),
+        Remedy.shell(write).at(Place.over("ssh root@" + config.self().address())));
   }
 
   /**

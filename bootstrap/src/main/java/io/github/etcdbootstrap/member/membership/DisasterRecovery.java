@@ -33,7 +33,7 @@ public record DisasterRecovery(Facts facts, NodeConfig config) implements Eviden
   static final String IN_EACH_SEED = "in the seed (in each copy, if hosts have their own): ";
 
   private static final String ASKS_FIRST =
-      "It shows what would be lost, and asks before it changes anything.";
+      "It shows what would be lost, and asks before it replaces any data.";
 
   Refusal refusal(String reason) {
     if (Renumbering.of(config, facts.identity(), pages().toList()).isPresent()) {

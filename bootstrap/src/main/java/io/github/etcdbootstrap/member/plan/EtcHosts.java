@@ -143,7 +143,9 @@ public final class EtcHosts {
   /** Returns whether this host was a member before: then the other hosts know its name already. */
   private static boolean isKnown(Plan plan, Facts facts, NodeConfig config) {
     MemberName self = config.self().name();
-    boolean founder = facts.seed().birth().flatMap(b -> b.founder(self)).isPresent();
+    boolean founder =
+        Stream.concat(facts.seed().birth().stream(), facts.seed().earlierBirths().stream())
+            .anyMatch(birth -> birth.founder(self).isPresent());
     boolean listed = plan.changes().stream().anyMatch(MemberChange.RemoveMember.class::isInstance);
     return founder || listed || !Evidence.of(facts, config).ownIds().isEmpty();
   }

@@ -27,7 +27,8 @@ import java.util.stream.Stream;
  * @param unlisted the voters that cluster.yml lacks, and that are missing for the majority
  * @param neverStarted members that were added but never started. They count for the majority,
  *     though cluster.yml does not name them
- * @param mayBeLost whether a cluster has formed, and too few of its Pis are known to be on
+ * @param mayBeLost whether a cluster has formed, and too few of its Pis are known to have their
+ *     data
  */
 public record Outage(
     int members,
@@ -68,7 +69,13 @@ public record Outage(
     if (moved.isEmpty() && !areTooFew && !unresolved.areAny()) {
       return Optional.empty();
     }
-    long absent = faults.stream().filter(fault -> fault.kind() == PeerFault.Kind.ABSENT).count();
+    // A Pi that refuses connections may have a new card.
+    long absent =
+        faults.stream()
+            .filter(
+                fault ->
+                    fault.kind() == PeerFault.Kind.ABSENT || fault.kind() == PeerFault.Kind.REFUSED)
+            .count();
     boolean mayBeLost =
         moved.isEmpty() && !formed.isEmpty() && !voters.quorum().isReachedBy(possiblyUp - absent);
     return Optional.of(

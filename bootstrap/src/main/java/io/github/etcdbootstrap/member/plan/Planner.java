@@ -1,6 +1,7 @@
 package io.github.etcdbootstrap.member.plan;
 
 import io.github.etcdbootstrap.core.model.Birth;
+import io.github.etcdbootstrap.core.model.EtcdVersion;
 import io.github.etcdbootstrap.core.model.Mark;
 import io.github.etcdbootstrap.core.model.NodeConfig;
 import io.github.etcdbootstrap.core.port.HostServices.ServiceState.Status;
@@ -16,6 +17,7 @@ import io.github.etcdbootstrap.member.change.MemberChange;
 import io.github.etcdbootstrap.member.change.ServiceChange;
 import io.github.etcdbootstrap.member.facts.ClockCheck;
 import io.github.etcdbootstrap.member.facts.Facts;
+import io.github.etcdbootstrap.member.facts.LastWriter;
 import io.github.etcdbootstrap.member.facts.VoterNote;
 import io.github.etcdbootstrap.member.membership.Decision;
 import io.github.etcdbootstrap.member.membership.DisasterRecovery;
@@ -105,6 +107,21 @@ public final class Planner {
   }
 
   private Plan plan(Decision decision) {
+    Optional<EtcdVersion> tooOld =
+        facts
+            .data()
+            .writer()
+            .map(LastWriter::version)
+            .filter(version -> version.isOfEarlierMinor(EtcdVersion.DEFAULT));
+    if (tooOld.isPresent()
+        && (facts.quorum().isEmpty() || facts.data().kind() == Facts.Data.Kind.VALID)) {
+      return Plan.refused(
+          Refusal.stands(
+              "the etcd here is %s, and this program cannot take over one before 3.5"
+                  .formatted(tooOld.get()),
+              "upgrade each member to 3.5 by hand, as etcd's own guide says; then run again with that version in cluster.yml"),
+          warnings());
+    }
     Optional<Refusal> refusal =
         decision instanceof Decision.Refuse refuse
             ? Optional.of(refuse.refusal())

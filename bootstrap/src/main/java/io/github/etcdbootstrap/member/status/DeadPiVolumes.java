@@ -39,7 +39,7 @@ record DeadPiVolumes(List<KnownPi> pis, VolumeStatus volumes) {
   private static Finding note(KnownPi pi, List<VolumeStatus.Row> rows) {
     String claims =
         rows.stream()
-            .map(row -> row.claim() + (row.good().isPresent() ? "" : " (no copy)"))
+            .map(row -> row.claim() + (row.good().isPresent() ? "" : " (no copy is known)"))
             .collect(Collectors.joining(", "));
     boolean hasCopy = rows.stream().anyMatch(row -> row.good().isPresent());
     String text =

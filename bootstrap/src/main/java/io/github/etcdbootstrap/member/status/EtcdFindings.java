@@ -18,6 +18,7 @@ import io.github.etcdbootstrap.core.text.Remedy;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.member.facts.PeerFault;
 import io.github.etcdbootstrap.member.facts.UnresolvedNames;
+import io.github.etcdbootstrap.member.membership.DisasterRecovery;
 import io.github.etcdbootstrap.member.plan.Session;
 import java.util.ArrayList;
 import java.util.List;
@@ -253,14 +254,14 @@ record EtcdFindings(
         spares.size() >= off ? Remedy.of(Enumeration.and(spares.subList(0, off))) : newCards;
     String check = "check power, cable and whether the address has changed";
     boolean needsRestore = !members.quorum().isReachedBy(members.quorum().size() - off);
-    if (needsRestore && !reader.isOnPi()) {
+    if (needsRestore) {
       return Remedy.of("%s; then: %s\n", check, repair)
           .then(
               Remedy.when(
                   "only if too many cards are dead for a quorum, ",
                   "put in %s; then: %s",
                   cards,
-                  Remedies.needingUp("cluster restore")));
+                  Remedies.withUpOr("cluster restore", DisasterRecovery.restore("", names))));
     }
     return Remedy.of("%s, or put in %s; then: %s", check, cards, repair);
   }

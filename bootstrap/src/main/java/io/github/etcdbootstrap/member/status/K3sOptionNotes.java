@@ -8,7 +8,6 @@ import io.github.etcdbootstrap.core.model.SharedAddress;
 import io.github.etcdbootstrap.core.status.Finding;
 import io.github.etcdbootstrap.core.status.Vitals;
 import io.github.etcdbootstrap.core.text.Enumeration;
-import io.github.etcdbootstrap.core.text.Reader;
 import io.github.etcdbootstrap.core.text.Remedy;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +17,7 @@ import java.util.Optional;
  * Notes K3s' servers whose options differ or have no effect, and settings that K3s has not read
  * yet.
  */
-record K3sOptionNotes(List<KnownPi> pis, List<K3sNode> nodes, Reader reader) {
+record K3sOptionNotes(List<KnownPi> pis, List<K3sNode> nodes) {
   /**
    * Returns the notes.
    *

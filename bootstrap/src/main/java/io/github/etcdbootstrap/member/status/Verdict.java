@@ -150,7 +150,7 @@ final class Verdict {
     findings.addAll(new PodFindings(pis, records, now).all());
     try {
       Optional<SharedAddress> shared = Seed.k3sAddress(seed);
-      findings.addAll(new K3sOptionNotes(pis, KnownPi.nodesOf(pis), reader).all(shared));
+      findings.addAll(new K3sOptionNotes(pis, KnownPi.nodesOf(pis)).all(shared));
       shared
           .map(address -> new AddressFindings(address, pis))
           .ifPresent(address -> findings.addAll(address.all(answers.network().holder())));
@@ -247,7 +247,10 @@ final class Verdict {
     }
     List<String> unseen = new ArrayList<>();
     if (!notAsked.isEmpty()) {
-      unseen.add(onPis + " of " + (reader.isOnPi() ? "the other Pis" : Enumeration.and(notAsked)));
+      unseen.add(
+          reader.isOnPi()
+              ? "any clock; disks, services and snapshots of the other Pis"
+              : onPis + " of " + Enumeration.and(notAsked));
     }
     if (KnownPi.vitalsOf(pis).findAny().isPresent()
         && KnownPi.vitalsOf(pis).noneMatch(Vitals::isByRoot)) {

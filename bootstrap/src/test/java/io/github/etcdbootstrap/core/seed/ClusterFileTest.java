@@ -185,7 +185,7 @@ class ClusterFileTest {
   @CsvSource({"3.6, 3.6.15", "3.7, 3.7.4", "3.5, 3.5.33", "13.5, 3.6.15", "3.4.9, 3.6.15"})
   void suggestsAVersionOfTheSameMinorRelease(String version, String example) {
     assertThat(Spelled.text(problems(GOOD + "etcd: {version: " + version + "}\n").get(0).remedy()))
-        .endsWith(", such as " + example);
+        .contains(", such as " + example);
   }
 
   @ParameterizedTest

@@ -184,7 +184,7 @@ class ReadOnlyCommandsTest extends ReadOnlyCommandFixture {
 
     assertThat(sessions.run("status").out())
         .contains(
-            "note: etcd 3.5.2 has bugs that can lose data\n  do: set `version: "
+            "note: etcd 3.5.2 has bugs that can lose data\n  do: first set `version: "
                 + PinnedReleases.load().newestOf(EtcdVersion.DEFAULT));
   }
 

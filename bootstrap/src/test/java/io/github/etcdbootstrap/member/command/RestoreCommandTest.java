@@ -106,7 +106,7 @@ class RestoreCommandTest extends RestoreFixture {
     for (String answer : new String[] {"", "no\n", "maybe\n"}) {
       Ran ran = restore(answer);
       assertThat(ran.exit()).isEqualTo(1);
-      assertThat(ran.out()).endsWith("nothing was changed\n");
+      assertThat(ran.out()).endsWith("nothing was restored\n");
     }
     assertThat(world.host.files).isEqualTo(files);
     assertThat(birth()).isEqualTo(before);

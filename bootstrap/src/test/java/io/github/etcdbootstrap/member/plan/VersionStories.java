@@ -66,6 +66,10 @@ final class VersionStories {
             "Two members run a 3.5 from which an upgrade to 3.6 is not safe.",
             from(LATE, NEXT).version(LATE, 1).version("3.5.2", 2, 3)),
         new Story(
+            "minor-version-before-3-5",
+            "An etcd 3.4 was set up by hand.",
+            from("3.4.16", NEXT).version("3.4.16", 1, 2, 3)),
+        new Story(
             "minor-version-skipped",
             "cluster.yml leaves out a minor version.",
             from(LATE, "3.7.4").version(LATE, 1, 2, 3)),

@@ -102,7 +102,7 @@ public record CheckAgents(UpContext context, K3sRequest request, List<Destinatio
     return isOther
         ? List.of(
             host.problem(
-                "already has a K3s that belongs to another cluster",
+                "already has a K3s that this program has not installed",
                 "remove it there with its own k3s-uninstall.sh or k3s-agent-uninstall.sh"))
         : List.of();
   }

@@ -108,7 +108,7 @@ public record ChangeEtcdVersion(UpContext context) implements FleetStep {
     }
     return Optional.of(
         Refusal.stands(
-            path.description() + ": all members have to be healthy first. Nothing was changed",
+            path.description() + ": all members have to be healthy first",
             seen,
             repairFirst(path)));
   }

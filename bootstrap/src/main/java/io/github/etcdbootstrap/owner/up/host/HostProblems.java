@@ -200,7 +200,8 @@ public record HostProblems(ReachedHost host, HostReport report) {
                     "its clock says %s, and this machine's %s"
                         .formatted(TimeFormat.date(there), TimeFormat.date(here)),
                     report.isSynchronized()
-                        ? "set this machine's clock: the one there is synchronized by NTP"
+                        ? Remedy.of(
+                            "set this machine's clock: the one there is synchronized by NTP")
                         : setClock(here)));
   }
 
@@ -208,11 +209,13 @@ public record HostProblems(ReachedHost host, HostReport report) {
     return report.isSynchronized() && there.plus(HARMLESS).isBefore(here);
   }
 
-  private String setClock(Instant here) {
+  private Remedy setClock(Instant here) {
     String keep =
         report.timeService().map("; rc-service %s restart"::formatted).orElse("; setup-ntp chrony");
-    return "if this machine's is right: ssh %s 'date -u -s @%d%s'; otherwise set this machine's"
-        .formatted(host.login(), here.getEpochSecond(), keep);
+    return Remedy.when(
+        "if this machine's is right: ",
+        "%s; otherwise set this machine's",
+        host.shell("date -u -s @" + here.getEpochSecond() + keep));
   }
 
   /**

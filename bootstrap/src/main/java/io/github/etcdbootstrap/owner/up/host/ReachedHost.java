@@ -195,7 +195,7 @@ public record ReachedHost(Destination destination, RemoteHost remote, HostReport
     requireSuccess(
         outcome,
         "Java cannot be installed",
-        "check that it can reach its package repositories: ssh %s apk update".formatted(login()));
+        shell("apk update").after("check that it can reach its package repositories: "));
   }
 
   /**
@@ -395,6 +395,6 @@ public record ReachedHost(Destination destination, RemoteHost remote, HostReport
     requireSuccess(
         run(HostScript.SNAPSHOT.call().within(FETCH_TIMEOUT).into(to)),
         "no snapshot could be copied to this machine",
-        "check whether its card is full: ssh %s df -h /var".formatted(login()));
+        shell("df -h /var").after("check whether its card is full: "));
   }
 }

@@ -174,12 +174,10 @@ public record ShareK3sAddress(UpContext context, Optional<Content> typed) implem
   }
 
   static void installKeepalived(ReachedHost host) {
-    script(
-        host,
-        "install",
+    host.requireSuccess(
+        host.run(HostScript.ADDRESS.call("install").within(INSTALL_TIMEOUT)),
         "keepalived cannot be installed",
-        "check that it can reach its package repositories: ssh %s apk update"
-            .formatted(host.login()));
+        host.shell("apk update").after("check that it can reach its package repositories: "));
   }
 
   private static int check(ReachedHost host) {

@@ -45,6 +45,12 @@ public record UpgradeK3s(UpContext context, K3sRequest request, FleetStep agents
     if (isWanted && fleet.hasMemberFailed()) {
       context.view().say("K3s is not upgraded while a member has a problem.");
     }
+    if (request.files().isPresent() && !versions(fleet).isEmpty()) {
+      context
+          .view()
+          .warning(
+              "--k3s-airgap upgrades no K3s that is installed; its files are only for Pis without K3s");
+    }
     if (!isWanted || fleet.hasMemberFailed()) {
       UnfinishedUpgrade.of(fleet.nodes().all())
           .ifPresent(upgrade -> context.view().say(upgrade.words()));

@@ -86,12 +86,12 @@ record RestoreSteps(SeedSnapshots here, ClusterSpec spec, Progress view, Instant
                 .within(TRANSFER_TIMEOUT)
                 .withInput(ImportedDatabase.input(here.folder().nameOf(PendingRestore.DATABASE)))),
         "the data could not be copied there",
-        "check whether its card is full: ssh %s df -h /var".formatted(host.login()));
+        host.shell("df -h /var").after("check whether its card is full: "));
     if (host.report().runsEtcd()) {
       host.program()
           .run(OutputListener.NONE, "snapshot", "check", DATABASE.value())
           .requireSuccess(
-              "etcd cannot read the snapshot, so nothing was changed",
+              "etcd cannot read the snapshot, so nothing was restored",
               Remedy.owners("cluster restore FILE").after("choose another file: "));
     }
     view.idle(host.destination(), "has the data to restore");

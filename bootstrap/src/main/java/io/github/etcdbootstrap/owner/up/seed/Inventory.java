@@ -49,7 +49,7 @@ public final class Inventory {
                   problems.add(
                       host.problem(
                           "this host has no address",
-                          "check its network: ssh %s ip address".formatted(login))));
+                          host.shell("ip address").after("check its network: "))));
     }
     BadInput.throwIfAny(problems);
     return members;

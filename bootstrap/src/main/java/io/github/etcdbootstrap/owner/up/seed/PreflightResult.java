@@ -13,6 +13,7 @@ import io.github.etcdbootstrap.core.text.BadInput;
 import io.github.etcdbootstrap.core.text.InputProblems;
 import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.core.text.Remedy;
+import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.owner.up.host.HostProblems;
 import io.github.etcdbootstrap.owner.up.host.HostSurvey;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
@@ -103,9 +104,15 @@ public record PreflightResult(
               .formatted(token),
           "name the folder of that seed: --seed FOLDER. If it is lost, see \"The stick is lost\" in docs/each-pi.md");
     }
+    String afterRestore =
+        hasSeedFromUp
+            ? ""
+            : "; or, after a restore with the stick, copy that seed back: cp -r /media/usb/seed/. %1$s && chmod -R go= %1$s"
+                .formatted(Shell.quote(seed.place()));
     return host.problem(
-        "belongs to another cluster (%s) than the seed in %s".formatted(token, seed.place()),
-        "name the folder of its seed: --seed FOLDER");
+        "has a founding record (%s) that the seed in %s does not know"
+            .formatted(token, seed.place()),
+        "name the folder of its seed: --seed FOLDER" + afterRestore);
   }
 
   /**

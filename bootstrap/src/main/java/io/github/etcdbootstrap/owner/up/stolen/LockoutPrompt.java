@@ -28,7 +28,7 @@ record LockoutPrompt(Theft theft, List<ReachedHost> others) {
     }
     boolean isConfirmed = view.confirm("Continue?");
     if (!isConfirmed) {
-      view.say("Nothing was changed.");
+      view.say("No key was replaced.");
     }
     return isConfirmed;
   }

@@ -43,6 +43,7 @@ import java.util.stream.Stream;
 record EarlierVolume(
     UpSeed seed,
     List<Member> members,
+    List<K3sNode> nodes,
     CopyReaders readers,
     ReachedHost host,
     ReachedHost server,
@@ -74,6 +75,10 @@ record EarlierVolume(
           "the pod %s uses %s, and nothing would start it again"
               .formatted(alone.get().name, volume.claim()),
           "delete it, run the same command again, and then start it");
+    }
+    if (day.isPresent() && offers.size() > 1) {
+      view.say(
+          "note: an earlier volume of this claim has a copy of that day too; answer no to be offered it");
     }
     for (Offer offer : offers) {
       Optional<String> doubt =
@@ -108,7 +113,8 @@ record EarlierVolume(
     List<String> failures = new ArrayList<>();
     List<Offer> all = new ArrayList<>(copiesOf(node.name(), host, failures));
     for (String other : new VolumeKeys(seed.folder()).nodes().toList()) {
-      if (!other.equals(node.name()) && all.stream().noneMatch(fits)) {
+      // On the chosen day, a new and empty volume may have been copied too.
+      if (!other.equals(node.name()) && (day.isPresent() || all.stream().noneMatch(fits))) {
         all.addAll(copiesOfOther(other, failures));
       }
     }
@@ -117,6 +123,11 @@ record EarlierVolume(
         .filter(fits)
         .sorted(Comparator.comparing(offer -> !offer.copy.isOf(volume)))
         .forEach(offer -> best.putIfAbsent(offer.copy.name(), offer));
+    Optional<Problem> unread = new VolumeKeys(seed.folder()).lacking(nodes);
+    if (best.isEmpty() && unread.isPresent()) {
+      throw new HostFailure(unread.get());
+    }
+    unread.ifPresent(problem -> view.warning(problem.cause(), problem.remedy()));
     if (best.isEmpty()) {
       throw notFound(day, all, failures);
     }

@@ -5,6 +5,7 @@ import io.github.etcdbootstrap.core.message.Table;
 import io.github.etcdbootstrap.core.model.Member;
 import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.HostFailure;
+import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.core.text.SafeText;
 import io.github.etcdbootstrap.core.text.TimeFormat;
 import io.github.etcdbootstrap.owner.up.host.Progress;
@@ -43,9 +44,14 @@ public record ListVolumeCopies(UpContext context, Optional<String> claim) implem
         "The stores that answer have no copy"
             + claim.map(SafeText::text).map(" of "::concat).orElse("")
             + ".";
-    view.say(table.isEmpty() ? none : table.stripTrailing());
+    Optional<Problem> unread = new VolumeKeys(context.seed().folder()).lacking(fleet.nodes().all());
+    if (!table.isEmpty() || unread.isEmpty()) {
+      view.say(table.isEmpty() ? none : table.stripTrailing());
+    }
+    unread.ifPresent(problem -> view.warning(problem.cause(), problem.remedy()));
     failures.forEach(failure -> view.say("warning: " + failure));
-    return fleet.withFailure(Subject.VOLUMES, failures.isEmpty() ? ExitCode.OK : ExitCode.FAILED);
+    return fleet.withFailure(
+        Subject.VOLUMES, failures.isEmpty() && unread.isEmpty() ? ExitCode.OK : ExitCode.FAILED);
   }
 
   /**

@@ -57,6 +57,7 @@ public record RestoreVolume(UpContext context, Optional<VolumeRestoreJob> wanted
         new EarlierVolume(
             context.seed(),
             context.members(),
+            nodes.all(),
             new CopyReaders(fleet.usable(), fleet.survey(HostRole.AGENT).hosts()),
             host(fleet, node),
             server,

@@ -1,5 +1,6 @@
 package io.github.etcdbootstrap.owner.up.volumes;
 
+import io.github.etcdbootstrap.core.k3s.K3sNode;
 import io.github.etcdbootstrap.core.k3s.VolumePassword;
 import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.model.HostPath;
@@ -8,6 +9,7 @@ import io.github.etcdbootstrap.core.model.Ownership;
 import io.github.etcdbootstrap.core.port.Folder;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
+import io.github.etcdbootstrap.core.text.Problem;
 import io.github.etcdbootstrap.core.text.RandomBytes;
 import io.github.etcdbootstrap.core.text.SavedText;
 import io.github.etcdbootstrap.owner.up.seed.ReplacedFiles;
@@ -135,6 +137,20 @@ record VolumeKeys(OwnersFolder seed) {
 
   Stream<String> nodes() {
     return folder().names().stream().filter(name -> !name.contains("_"));
+  }
+
+  /** Names a node that may have copies, which cannot be listed without its password. */
+  Optional<Problem> lacking(List<K3sNode> nodes) {
+    return nodes.stream()
+        .filter(node -> of(node.name()).isEmpty())
+        .filter(node -> !node.isReady() || !node.copies().volumes().isEmpty())
+        .findFirst()
+        .map(
+            node ->
+                new Problem(
+                    "the copies of %s cannot be listed, since %s is missing"
+                        .formatted(node.name(), nameOf(node.name())),
+                    "copy that file from your other machine or a backup of the seed, then run the same command again"));
   }
 
   private void replace(String node) {

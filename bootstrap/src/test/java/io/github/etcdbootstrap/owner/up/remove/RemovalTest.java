@@ -178,7 +178,7 @@ class RemovalTest {
             fleet
                 .type(REMOVE, "yes")
                 .expect(ExitCode.WRONG_INPUT)
-                .says("belongs to another cluster")
+                .says("has a founding record")
                 .calls(CHANGES))
         .isEmpty();
   }

@@ -79,7 +79,7 @@ class PreflightResultTest {
             problem ->
                 assertThat(problem)
                     .contains("The stick is lost")
-                    .doesNotContain("another cluster"));
+                    .doesNotContain("has a founding record"));
   }
 
   @Test

@@ -229,7 +229,7 @@ class ClusterLockOutTest {
         });
 
     assertChangesNothing(
-        "cluster lock-out x-k3s-m-3", ExitCode.REFUSED, "Continue?", "Nothing was changed.");
+        "cluster lock-out x-k3s-m-3", ExitCode.REFUSED, "Continue?", "No key was replaced.");
   }
 
   @Test

@@ -10,6 +10,7 @@ import io.github.etcdbootstrap.owner.up.model.ModelEtcd;
 import io.github.etcdbootstrap.owner.up.model.ModelFleet;
 import io.github.etcdbootstrap.owner.up.model.ModelFleets;
 import io.github.etcdbootstrap.owner.up.model.ModelObjects;
+import io.github.etcdbootstrap.owner.up.model.ModelRun;
 import io.github.etcdbootstrap.owner.up.model.ModelVolumes;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -188,6 +189,16 @@ class EarlierVolumeTest extends VolumesFixture {
     assertThat(fleet.type("volume copy").expect(0).pisOf("k3s-volumes copy-now"))
         .containsExactly(2);
     assertThat(contentOf(PHOTOS)).isEqualTo(newer);
+  }
+
+  @Test
+  void offersTheDeadPisCopyAlsoIfTheNewVolumeWasCopiedThatDay() {
+    replaceVolumeOfDeadPi();
+    copy(new LocalVolume("x-k3s-m-2", "home/photos", "/s/pvc-2_home_photos", false), 21, "good");
+
+    ModelRun declined = fleet.type("volume restore home/photos --from 2026-11-21", "no", "no");
+
+    assertThat(declined.out()).containsSubsequence("Restore it?", "Restore it?");
   }
 
   @Test

@@ -51,4 +51,18 @@ class MissingPasswordTest {
     withNas.type(addition).expect(0);
     assertThat(withNas.pi(3).read(ModelFleets.PHOTOS + "/data")).isEqualTo("tree");
   }
+
+  @Test
+  void theListNamesTheMissingPasswordOfADeadPi() throws IOException {
+    fleet.type("volume copy").expect(0);
+    fleet.pi(3).cutPower();
+    fleet.rest();
+    Files.delete(fleet.home.resolve("seed/volume-keys/x-k3s-m-3"));
+
+    fleet
+        .type("volume list home/photos")
+        .expect(ExitCode.FAILED)
+        .says("volume-keys/x-k3s-m-3 is missing")
+        .neverSays("no copy");
+  }
 }
