@@ -27,8 +27,7 @@ import java.util.stream.Stream;
  * @param unlisted the voters that cluster.yml lacks, and that are missing for the majority
  * @param neverStarted members that were added but never started. They count for the majority,
  *     though cluster.yml does not name them
- * @param mayBeLost whether a cluster has formed, and too few of its Pis are known to have their
- *     data
+ * @param mayBeLost whether a cluster has formed, and too few of its Pis are known to be on
  */
 public record Outage(
     int members,
@@ -69,13 +68,7 @@ public record Outage(
     if (moved.isEmpty() && !areTooFew && !unresolved.areAny()) {
       return Optional.empty();
     }
-    // A Pi that refuses connections may have a new card.
-    long absent =
-        faults.stream()
-            .filter(
-                fault ->
-                    fault.kind() == PeerFault.Kind.ABSENT || fault.kind() == PeerFault.Kind.REFUSED)
-            .count();
+    long absent = faults.stream().filter(fault -> fault.kind() == PeerFault.Kind.ABSENT).count();
     boolean mayBeLost =
         moved.isEmpty() && !formed.isEmpty() && !voters.quorum().isReachedBy(possiblyUp - absent);
     return Optional.of(

@@ -1,7 +1,9 @@
 package io.github.etcdbootstrap.owner.up.ssh;
 
+import io.github.etcdbootstrap.core.host.CommandInput;
 import io.github.etcdbootstrap.core.host.Commands;
 import io.github.etcdbootstrap.core.host.OutputListener;
+import io.github.etcdbootstrap.core.model.Content;
 import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.owner.files.FileTail;
 import java.util.Optional;
@@ -45,9 +47,20 @@ final class Frame {
         "umask 022; echo; echo %s; \"$@\"; printf \"\\n%s%%s\\n\" $?".formatted(BEGIN, END);
     String script =
         call.script().isTooLongForALine()
-            ? HostScript.readingLine(call.arguments())
+            ? call.script().readingLine(call.arguments())
             : call.script().line(call.arguments());
     return "sh -c %s up %s".formatted(Shell.quote(frame), script);
+  }
+
+  /** Returns the input for that line, which may begin with the script. */
+  static CommandInput input(HostCall call) {
+    if (!call.script().isTooLongForALine()) {
+      return call.input();
+    }
+    return stdin -> {
+      stdin.write(Content.of(call.script().text()).bytes());
+      call.input().writeTo(stdin);
+    };
   }
 
   /** Returns a listener that passes on only the lines within the frame. */

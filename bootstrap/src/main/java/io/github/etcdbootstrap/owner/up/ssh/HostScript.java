@@ -105,10 +105,14 @@ public enum HostScript {
 
   /** Returns a call without input, and with a timeout of a minute. */
   public HostCall call(List<String> arguments) {
-    CommandInput input =
-        isTooLongForALine() ? stdin -> stdin.write(Content.of(text()).bytes()) : CommandInput.NONE;
+
     return new HostCall(
-        this, arguments, Duration.ofMinutes(1), input, OutputListener.NONE, Optional.empty());
+        this,
+        arguments,
+        Duration.ofMinutes(1),
+        CommandInput.NONE,
+        OutputListener.NONE,
+        Optional.empty());
   }
 
   /** Returns the file of a script that is installed on the host. */
@@ -116,9 +120,9 @@ public enum HostScript {
     return installed;
   }
 
-  /** Returns whether the host gets the text of this script as its input. */
+  /** Returns whether the host gets the text of this script at the start of its input. */
   boolean isTooLongForALine() {
-    return this == LOOK || this == K3S || this == VITALS;
+    return this == LOOK || this == K3S || this == VITALS || this == PACK_SETTINGS;
   }
 
   /** Returns whether its output has the reason for a failure, and never a file's content. */
@@ -138,8 +142,10 @@ public enum HostScript {
   }
 
   /** Returns the line for a host that reads the script from its input. */
-  static String readingLine(List<String> arguments) {
-    return "sh -c 'exec sh -c \"$(cat)\" up \"$@\"' up" + quoted(arguments);
+  String readingLine(List<String> arguments) {
+    return "sh -c 'exec sh -c \"$(dd bs=%d count=1 iflag=fullblock 2>/dev/null)\" up \"$@\"' up"
+            .formatted(Content.of(text()).bytes().length)
+        + quoted(arguments);
   }
 
   private static String quoted(List<String> arguments) {

@@ -173,7 +173,11 @@ final class SshConnection implements RemoteHost {
     call.file().ifPresent(file -> words.addAll(List.of("sh", "-c", Frame.INTO, file)));
     words.addAll(besides("-T", asRoot(Frame.line(call))));
     Commands.Outcome framed =
-        run(call.timeout(), call.input(), Frame.inside(HostText.before(call.listener())), words);
+        run(
+            call.timeout(),
+            Frame.input(call),
+            Frame.inside(HostText.before(call.listener())),
+            words);
     String reason = framed.err().isEmpty() ? "the answer is incomplete" : framed.err();
     Commands.Outcome incomplete =
         new Commands.Outcome(call.script().toString(), INCOMPLETE, "", reason);
