@@ -140,6 +140,7 @@ class FolderSeedTest {
     assertThatThrownBy(() -> seed.read("ca.pem"))
         .isInstanceOf(BadInput.class)
         .hasMessageContaining(folder + "/ca.pem is a link that leads out of the seed");
+    assertThatThrownBy(() -> seed.read("members/secret")).isInstanceOf(BadInput.class);
     assertThatThrownBy(() -> seed.list("members")).isInstanceOf(BadInput.class);
     assertThatThrownBy(() -> seed.put("members/x", FIRST)).isInstanceOf(BadInput.class);
     assertThatThrownBy(() -> seed.read("nowhere.yml")).hasMessageContaining("is a broken link");
