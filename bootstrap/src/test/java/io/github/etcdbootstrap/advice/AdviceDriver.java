@@ -23,9 +23,11 @@ public final class AdviceDriver {
   private static final int COMMANDS_FOR_EACH_PI = 5;
   private static final Pattern PI = Pattern.compile("x-k3s-m-\\d");
   private static final Pattern ALL_PIS = Pattern.compile("^ (on )?(each|every|all|the other)");
-  private static final Pattern SAYS_OUTAGE = Pattern.compile("quorum|on every host|start over");
+  private static final Pattern SAYS_OUTAGE =
+      Pattern.compile("etcd (is down|stops) (meanwhile|on all)|ends the quorum");
   private static final Pattern SAYS_LOSS =
-      Pattern.compile("is lost|without any data|empty cluster");
+      Pattern.compile(
+          "(?s)(# follows: .*(without any data|empty cluster)|.*(written|changed|data) [^.\n]* is lost).*");
 
   private final Scene scene;
   private final int mostCommands;
@@ -79,7 +81,7 @@ public final class AdviceDriver {
     }
     if (hadData
         && !scene.is(Fact.HAS_DATA)
-        && transcript.stream().noneMatch(SAYS_LOSS.asPredicate())) {
+        && transcript.stream().noneMatch(SAYS_LOSS.asMatchPredicate())) {
       findings.add("data is lost, and nothing has said so");
     }
   }

@@ -18,30 +18,28 @@ final class OwnersWords {
           "start over", scene -> scene.is(Fact.DATA_IS_LOST),
           "ALL cards were copied", scene -> scene.is(Fact.ALL_CARDS_COPIED),
           "hangs", scene -> scene.is(Fact.K3S_HANGS),
-          "unless a firewall|old cards still work", scene -> true,
-          "disk.* not mounted|members have joined since|snapshot somewhere else|none of them has ever run|do without it",
+          "unless a firewall|old cards still work|those of .* are right", scene -> true,
+          "disk.* not mounted|members have joined since|snapshot somewhere else|none of them has ever run|do without it|from its own card",
               scene -> false);
 
   private static final Map<Work, String> WORK =
-      Map.of(
-          Work.RECONNECT,
-          "check (its |their )?power|switch (it|them|\\S+) on|network failed|start the other members|check that it is on",
-          Work.PUT_IN_NEW_CARDS,
-          "put in (a )?(new|spare)|blank cards?|address and card|with new cards",
-          Work.PUT_BACK_OLD_CARDS,
-          "put them back",
-          Work.REPLACE_FAILING_CARD,
-          "failing",
-          Work.MAKE_ROOM,
-          "make room|delete files",
-          Work.CURE_K3S,
-          "cause in its log",
-          Work.SAVE_BIRTH,
-          "save the lines below",
-          Work.RUN_ON_ALL_AT_ONCE,
-          "on all of them within the same",
-          Work.WAIT,
-          "wait a few|again in a minute");
+      Map.ofEntries(
+          Map.entry(
+              Work.RECONNECT,
+              "check (its |their )?power|switch (it|them|\\S+) on|network failed|start the other members|check that it is on"),
+          Map.entry(
+              Work.PUT_IN_NEW_CARDS,
+              "put in (a )?(new|spare)|blank cards?|address and card|with new cards"),
+          Map.entry(Work.START_STOPPED_MEMBERS, "start the other members"),
+          Map.entry(Work.PUT_BACK_OLD_CARDS, "put them back"),
+          Map.entry(Work.REPLACE_FAILING_CARD, "failing"),
+          Map.entry(Work.MAKE_ROOM, "make room|delete files"),
+          Map.entry(Work.CURE_K3S, "cause in its log"),
+          Map.entry(Work.START_OVER_BY_THE_MANUAL, "see \"Start over\""),
+          Map.entry(Work.SAVE_BIRTH, "save the lines below"),
+          Map.entry(Work.RUN_ON_ALL_AT_ONCE, "on all of them within the same"),
+          Map.entry(Work.WAIT, "wait a few|again in a minute"),
+          Map.entry(Work.STOP_OTHER_PROGRAM, "stop (it|that program)"));
 
   private OwnersWords() {}
 

@@ -38,7 +38,8 @@ public final class PrintedRemedies {
   private void remember(Remedy remedy, RemedyPrinter printer) {
     for (Remedy line : remedy.lines()) {
       if (!line.parts().stream().allMatch(RemedyPart.Words.class::isInstance)) {
-        byText.put(printer.text(line).strip(), line);
+        String printed = printer.text(line);
+        byText.put(printed.strip(), TypedCommands.in(printed, line, printer.reader()));
       }
     }
   }

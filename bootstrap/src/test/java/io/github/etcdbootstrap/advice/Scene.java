@@ -29,14 +29,17 @@ public interface Scene {
   /** What the owner can do by hand. */
   enum Work {
     RECONNECT,
+    START_STOPPED_MEMBERS,
     PUT_IN_NEW_CARDS,
     PUT_BACK_OLD_CARDS,
     REPLACE_FAILING_CARD,
     MAKE_ROOM,
     /** Removes the reason that the log of K3s gives. */
     CURE_K3S,
+    STOP_OTHER_PROGRAM,
     /** Saves the birth that was printed in every copy of the seed. */
     SAVE_BIRTH,
+    START_OVER_BY_THE_MANUAL,
     RUN_ON_ALL_AT_ONCE,
     WAIT
   }

@@ -23,6 +23,8 @@ final class ScreenRules {
     if (screen.firstFailure().filter(line -> !hasEarlyRemedy(line, ways)).isPresent()) {
       broken.add("no remedy within ten lines");
     }
+    DataSteps.forOthersIn(screen.text())
+        .forEach(line -> broken.add("gives up the data of other Pis: " + line));
     repeatedLine(screen).ifPresent(line -> broken.add("printed twice: " + line));
     for (Way way : ways) {
       if (way.hidesCondition()) {

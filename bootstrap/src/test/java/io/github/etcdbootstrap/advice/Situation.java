@@ -1,7 +1,12 @@
 package io.github.etcdbootstrap.advice;
 
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
 /**
@@ -31,5 +36,23 @@ public record Situation(String name, Supplier<Scene> scene) {
     if (!wrong.isEmpty()) {
       throw new AssertionError(String.join("\n", wrong));
     }
+  }
+
+  /**
+   * Returns seeded pairs of faults on different Pis. `-Dadvice.pairs=N` sets their number, up to
+   * 500.
+   *
+   * @param draw gets the source of its choices, and the Pis 1 to 3 in a random order
+   */
+  public static List<Situation> pairs(BiFunction<Random, List<Integer>, Situation> draw) {
+    Random random = new Random(1);
+    Map<String, Situation> different = new LinkedHashMap<>();
+    while (different.size() < Math.min(500, Integer.getInteger("advice.pairs", 30))) {
+      List<Integer> pis = new ArrayList<>(List.of(1, 2, 3));
+      Collections.shuffle(pis, random);
+      Situation next = draw.apply(random, pis);
+      different.put(next.name, next);
+    }
+    return List.copyOf(different.values());
   }
 }

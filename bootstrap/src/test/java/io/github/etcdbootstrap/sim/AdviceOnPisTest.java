@@ -4,9 +4,12 @@ import io.github.etcdbootstrap.TestClasses;
 import io.github.etcdbootstrap.advice.Situation;
 import io.github.etcdbootstrap.core.text.Reader;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Random;
 import java.util.function.ObjIntConsumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -61,6 +64,7 @@ class AdviceOnPisTest {
     for (BadDay day : BadDay.values()) {
       IntStream.rangeClosed(1, 3).filter(day::canHit).forEach(pis -> addViews(day, pis, all));
     }
+    all.addAll(Situation.pairs(AdviceOnPisTest::pair));
     return all;
   }
 
@@ -91,5 +95,32 @@ class AdviceOnPisTest {
     hit.forEach(host -> day.harm.accept(scene, host));
     scene.settle(day.boots ? hit : List.of());
     return scene;
+  }
+
+  private static Situation pair(Random random, List<Integer> pis) {
+    List<BadDay> days =
+        new ArrayList<>(Stream.of(BadDay.values()).filter(day -> day.canHit(2)).toList());
+    Collections.shuffle(days, random);
+    Reader reader = random.nextBoolean() ? Reader.STICK : Reader.BAKED_CARD;
+    String command = random.nextBoolean() ? "status" : "";
+    int place = 1 + random.nextInt(3);
+    String name =
+        "PAIR.%s-%d.%s-%d.%s.%s-on-%d"
+            .formatted(
+                days.get(0),
+                pis.get(0),
+                days.get(1),
+                pis.get(1),
+                reader,
+                command.isEmpty() ? "jar" : command,
+                place);
+    return new Situation(
+        name,
+        () -> {
+          SimScene scene = new SimScene(reader, command, place);
+          Stream.of(0, 1).forEach(i -> days.get(i).harm.accept(scene, pis.get(i)));
+          scene.settle(Stream.of(0, 1).filter(i -> days.get(i).boots).map(pis::get).toList());
+          return scene;
+        });
   }
 }

@@ -194,11 +194,24 @@ final class SimScene implements Scene {
       replaced.forEach(pi -> act(Event.Act.NEW_CARD, pi.number));
       runAtBoot(replaced);
       return true;
+    } else if (work == Work.START_STOPPED_MEMBERS) {
+      List<Pi> stopped =
+          world.pis.stream()
+              .filter(pi -> pi.powered && pi.etcd == null && hasData(pi) && !areAllCopied)
+              .toList();
+      stopped.forEach(pi -> typeOn(pi.name(), ""));
+      return stopped.stream().anyMatch(pi -> pi.etcd != null);
     } else if (work == Work.SAVE_BIRTH) {
       String birth =
           lastScreen.replaceFirst("(?s).*?(?=  # How this cluster was born)", "").stripIndent();
       world.pis.forEach(pi -> pi.copy.put(Birth.FILE, Content.of(birth)));
       return true;
+    } else if (work == Work.START_OVER_BY_THE_MANUAL) {
+      pis().forEach(pi -> shell(pi, "rc-service etcd stop"));
+      pis().forEach(pi -> shell(pi, "mv /seed/birth.yml /seed/birth-20270101T000000.yml"));
+      pis().forEach(pi -> typeOn(pi, ""));
+      // Cards with seeds of their own ask for one birth, and then for each other.
+      return reader == Reader.STICK || perform(Work.SAVE_BIRTH) && perform(Work.RUN_ON_ALL_AT_ONCE);
     } else if (work == Work.RUN_ON_ALL_AT_ONCE) {
       Run.together(world.pis.stream().map(pi -> new Run(world, pi)).toList());
       rest();

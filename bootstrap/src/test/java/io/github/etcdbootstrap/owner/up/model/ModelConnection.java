@@ -223,7 +223,7 @@ final class ModelConnection implements RemoteHost {
 
   @Override
   public String rootCommand() {
-    return "ssh " + login;
+    return pi.needsDoas ? "ssh pi@%s doas".formatted(pi.address) : "ssh " + login;
   }
 
   @Override

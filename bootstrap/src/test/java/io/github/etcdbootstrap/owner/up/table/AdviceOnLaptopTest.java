@@ -4,12 +4,18 @@ import io.github.etcdbootstrap.TestClasses;
 import io.github.etcdbootstrap.advice.Scene;
 import io.github.etcdbootstrap.advice.Situation;
 import io.github.etcdbootstrap.owner.up.model.LastingFault;
+import io.github.etcdbootstrap.owner.up.model.ModelFleet;
 import io.github.etcdbootstrap.owner.up.model.ModelFleets;
 import io.github.etcdbootstrap.owner.up.model.ModelPi;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -73,6 +79,7 @@ class AdviceOnLaptopTest {
     }
     JOBS.forEach(
         job -> all.add(new Situation("LAPTOP_DIES.%s.up".formatted(job), () -> afterCut(job))));
+    all.addAll(Situation.pairs(AdviceOnLaptopTest::pair));
     return all;
   }
 
@@ -100,5 +107,34 @@ class AdviceOnLaptopTest {
   private static Scene afterCut(String job) {
     JobCuts cuts = JobCuts.of(FleetJobs.named(job));
     return new FleetScene(cuts.at(cuts.count() / 2).fleet, "up");
+  }
+
+  /** Draws two faults, and whether the owner has a login with doas, or sits at a second machine. */
+  private static Situation pair(Random random, List<Integer> pis) {
+    Map<String, BiConsumer<FleetScene, ModelPi>> faults = new TreeMap<>(BAD_DAYS);
+    faults.put("FOREIGN_ETCD", FleetScene::addForeignEtcd);
+    for (LastingFault fault : EnumSet.complementOf(EnumSet.of(LastingFault.K3S_FAILS_AT_START))) {
+      faults.put(fault.name(), (scene, pi) -> pi.inflict(fault));
+    }
+    List<String> drawn = new ArrayList<>(faults.keySet());
+    Collections.shuffle(drawn, random);
+    String owner = List.of("root", "doas", "second").get(random.nextInt(3));
+    String name =
+        "PAIR.%s-%d.%s-%d.%s".formatted(drawn.get(0), pis.get(0), drawn.get(1), pis.get(1), owner);
+    return new Situation(
+        name,
+        () -> {
+          ModelFleet fleet = ModelFleets.complete();
+          fleet.pis.forEach(pi -> pi.needsDoas = owner.equals("doas"));
+          if (owner.equals("second")) {
+            fleet.copySeedToSecondMachine();
+            fleet.onMachine(2);
+          }
+          FleetScene scene = new FleetScene(fleet, "up");
+          Stream.of(0, 1)
+              .forEach(i -> faults.get(drawn.get(i)).accept(scene, fleet.pi(pis.get(i))));
+          fleet.rest();
+          return scene;
+        });
   }
 }

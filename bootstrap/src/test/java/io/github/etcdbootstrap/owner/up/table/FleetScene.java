@@ -38,6 +38,12 @@ final class FleetScene implements Scene {
     dead.add(pi);
   }
 
+  /** Gives a Pi a new card, on which an etcd that was installed by hand has the peer port. */
+  void addForeignEtcd(ModelPi pi) {
+    pi.newCard();
+    pi.report("listener 0.0.0.0:2380 77/etcd-by-hand");
+  }
+
   private List<ModelPi> all() {
     return fleet.pis.subList(0, FleetCell.AGENT);
   }
@@ -73,6 +79,7 @@ final class FleetScene implements Scene {
         pi.newCard();
       }
       pi.cure();
+      pi.reported = List.of();
       pi.switchOn();
     }
     fleet.rest();
@@ -85,8 +92,15 @@ final class FleetScene implements Scene {
       case PUT_IN_NEW_CARDS -> dead.contains(pi);
       case REPLACE_FAILING_CARD -> pi.suffers(LastingFault.DISK_READ_ONLY);
       case MAKE_ROOM -> pi.suffers(LastingFault.DISK_FULL);
+      case STOP_OTHER_PROGRAM -> !pi.reported.isEmpty();
       case CURE_K3S -> pi.suffers(LastingFault.K3S_EXITS);
-      case PUT_BACK_OLD_CARDS, SAVE_BIRTH, RUN_ON_ALL_AT_ONCE, WAIT -> false;
+      case PUT_BACK_OLD_CARDS,
+          START_STOPPED_MEMBERS,
+          SAVE_BIRTH,
+          START_OVER_BY_THE_MANUAL,
+          RUN_ON_ALL_AT_ONCE,
+          WAIT ->
+          false;
     };
   }
 
@@ -104,7 +118,7 @@ final class FleetScene implements Scene {
               Optional.empty(), line, exit, FleetStatus.screen(fleet, fleet.printer), remedies));
     }
     boolean asksForName =
-        line.startsWith("cluster restore") && all().stream().anyMatch(pi -> !pi.isOn);
+        line.startsWith("cluster restore") && all().stream().filter(pi -> !pi.isOn).count() > 1;
     ModelRun run = fleet.type(line, asksForName ? "k3s" : "yes");
     fleet.rest();
     String text = run.out().replace("~/", fleet.home + "/");
@@ -133,8 +147,12 @@ final class FleetScene implements Scene {
 
   @Override
   public Optional<String> placeOf(Command command) {
-    Optional<String> host = command.place().ssh().map(ssh -> ssh.replaceFirst(".*@", ""));
-    return Optional.of(host.flatMap(fleet::at).map(ModelPi::name).orElse(""));
+    String ssh = command.place().ssh().orElse("");
+    Optional<ModelPi> pi = fleet.at(ssh.replaceAll(".*@| doas$", ""));
+    if (pi.isPresent() && pi.get().needsDoas && !ssh.endsWith(" doas")) {
+      throw new AssertionError("this login is not root: " + ssh + " " + command.line());
+    }
+    return Optional.of(pi.map(ModelPi::name).orElse(""));
   }
 
   @Override
