@@ -5,6 +5,7 @@ import io.github.etcdbootstrap.core.model.HostPath;
 import io.github.etcdbootstrap.core.port.Folder;
 import io.github.etcdbootstrap.core.port.Seed;
 import io.github.etcdbootstrap.core.text.BadInput;
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -133,7 +134,8 @@ record SeedFiles(Path folder, HostPath shown, Linker linker, boolean mayWrite) {
    */
   static Content read(String name, Path path) {
     try (InputStream in = Files.newInputStream(path)) {
-      byte[] bytes = in.readNBytes(MAX_BYTES + 1);
+      // Java 21's stream of a file would seek, which fails for a pipe.
+      byte[] bytes = new DataInputStream(in).readNBytes(MAX_BYTES + 1);
       if (bytes.length > MAX_BYTES) {
         throw new BadInput(
             name + " is larger than 1 MiB", "check that this is the file you meant to put there");

@@ -38,6 +38,7 @@ public final class NetworkErrors {
                 CLASS_NAME
                     .matcher(message)
                     .replaceAll("")
+                    .replace(" (connect failed)", "")
                     .replaceFirst("\\s*Channel Pipeline: .*", ""));
   }
 
