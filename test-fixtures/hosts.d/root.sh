@@ -133,7 +133,8 @@ unpack_packages() { # ROOT
 # Debian 13 has everything in /usr. Alpine has OpenRC in /sbin, and programs look for their loader in /lib or /lib64.
 split_usr() { # ROOT
     local root=$1 folder
-    for folder in bin sbin lib lib64; do
+    mv "$root"/usr/{bin,sbin} "$root/"
+    for folder in lib lib64; do
         [[ ! -d $root/usr/$folder ]] || cp -a "$root/usr/$folder" "$root/"
     done
 }

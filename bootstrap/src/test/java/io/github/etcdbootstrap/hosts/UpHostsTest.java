@@ -147,7 +147,9 @@ class UpHostsTest {
     assertThat(loaded).as(command + " without gRPC and TLS").isPresent();
     assertThat(loaded.get().count())
         .as("the classes of " + command)
-        .isBetween(classes / 2L, classes * 11L / 10);
+
+        // The figures are for Java 17. Later ones load more classes of their own.
+        .isBetween(classes / 2L, classes * (Runtime.version().feature() == 17 ? 11L : 13L) / 10);
   }
 
   /** Runs a command, and asserts that it has started one JVM on each host. */
