@@ -131,6 +131,23 @@ class K3sFailoverScriptTest {
     assertThat(changes()).containsExactly(scale(pods));
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "dedicated NoSchedule | 3",
+        "node.kubernetes.io/unreachable,node-type NoExecute,NoSchedule | 3",
+        "node.kubernetes.io/unschedulable,CriticalAddonsOnly NoSchedule,NoExecute | 4",
+        "dedicated PreferNoSchedule | 4"
+      })
+  void aNodeWithTheOwnersTaintGetsNoPod(String taints, int pods) throws IOException {
+    nodes(3, "v1.35.1+k3s1");
+    objects.add("Node agent - v1.35.1+k3s1 - - - - - - - - - " + taints);
+    coredns("coredns", "5", "5", "PreferSameNode");
+
+    assertThat(changes()).containsExactly(scale(pods));
+  }
+
   @Test
   void anOlderServerGetsOnlyThePods() throws IOException {
     nodes(2, "v1.34.2+k3s1");
