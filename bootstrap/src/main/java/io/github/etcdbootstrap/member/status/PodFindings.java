@@ -55,6 +55,7 @@ record PodFindings(List<KnownPi> pis, ClusterRecords records, Instant now) {
 
   private Finding withoutPods(SystemDeployment deployment) {
     String name = deployment.name();
+    String effect = name.equals("traefik") ? ", so no Ingress answers" : "";
     String why =
         "see why: kubectl -n kube-system describe "
             + (deployment.selector().isEmpty()
@@ -64,9 +65,9 @@ record PodFindings(List<KnownPi> pis, ClusterRecords records, Instant now) {
     boolean isRecent = Duration.between(deployment.since(), now).abs().compareTo(TIME_TO_START) < 0;
     if (isRecent || KnownPi.haveJustBooted(pis, TIME_TO_START)) {
       return Finding.note(
-          "K3s' %s has no working pod yet".formatted(name), "if that lasts, " + why);
+          "K3s' %s has no working pod yet%s".formatted(name, effect), "if that lasts, " + why);
     }
-    String text = "K3s' %s has had no working pod for over ten minutes".formatted(name);
+    String text = "K3s' %s has had no working pod for over ten minutes%s".formatted(name, effect);
     return new Finding(FindingKind.DEPLOYMENT, Severity.FAILURE, text, why).about(name);
   }
 }

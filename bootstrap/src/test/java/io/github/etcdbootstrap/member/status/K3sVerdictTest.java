@@ -51,6 +51,13 @@ class K3sVerdictTest {
   }
 
   @Test
+  void withoutTraefikNoIngressAnswers() {
+    deploy("traefik", 1, 0, 1);
+
+    assertThat(screen()).contains("so no Ingress answers");
+  }
+
+  @Test
   void aDeploymentWithTheNameOfADisabledOneIsTheOwners() {
     deploy("local-path-provisioner", 1, 0, 99);
     cluster.nodes.set(
