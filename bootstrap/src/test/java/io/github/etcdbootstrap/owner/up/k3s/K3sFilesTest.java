@@ -9,6 +9,7 @@ import io.github.etcdbootstrap.core.k3s.K3sVersion;
 import io.github.etcdbootstrap.core.model.Sha256;
 import io.github.etcdbootstrap.core.seed.OwnersFolder;
 import io.github.etcdbootstrap.core.text.BadInput;
+import io.github.etcdbootstrap.core.text.Shell;
 import io.github.etcdbootstrap.owner.up.ReachedHosts;
 import io.github.etcdbootstrap.owner.up.RecordedProgress;
 import io.github.etcdbootstrap.owner.up.host.ReachedHost;
@@ -97,5 +98,20 @@ class K3sFilesTest {
         InstallLine.USUAL,
         K3sVersion.read(servers).orElseThrow(),
         new RecordedProgress());
+  }
+
+  @Test
+  void upSaysThatTheFilesUpgradeNoInstalledK3s() throws IOException {
+    file("install.sh", "#!/bin/sh\n");
+    file("k3s-arm64", "program");
+    file("k3s-airgap-images-arm64.tar.gz", "images");
+    file(
+        "sha256sum-arm64.txt",
+        line("k3s-airgap-images-arm64.tar.gz", "images") + line("k3s-arm64", "program"));
+
+    ModelFleets.servers(1)
+        .type("up --k3s --yes --k3s-airgap " + Shell.quote(folder.toString()))
+        .expect(0)
+        .says("--k3s-airgap upgrades no K3s");
   }
 }

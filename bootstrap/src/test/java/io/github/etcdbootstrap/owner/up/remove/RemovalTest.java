@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.etcdbootstrap.TestClasses;
+import io.github.etcdbootstrap.core.message.Message;
 import io.github.etcdbootstrap.core.model.Birth;
 import io.github.etcdbootstrap.core.model.ClusterSpec;
 import io.github.etcdbootstrap.core.model.Content;
@@ -11,6 +12,7 @@ import io.github.etcdbootstrap.core.model.DiskWarning;
 import io.github.etcdbootstrap.core.port.ExitCode;
 import io.github.etcdbootstrap.core.port.Folder;
 import io.github.etcdbootstrap.core.port.Layout;
+import io.github.etcdbootstrap.core.text.RemedyPrinter;
 import io.github.etcdbootstrap.member.plan.ExampleCluster;
 import io.github.etcdbootstrap.owner.up.ReachedHosts;
 import io.github.etcdbootstrap.owner.up.gate.MemberGate;
@@ -218,5 +220,19 @@ class RemovalTest {
     three.deleteLines(3);
 
     three.type("host remove x-k3s-m-3 --yes").expect(0).says("Two members are left");
+  }
+
+  @Test
+  void withADomainAMemberWhoseLineWasDeletedIsFoundByItsAddress() {
+    ModelFleet three = ModelFleets.etcd(3);
+    three.deleteLines(3);
+    three.pi(3).cutPower();
+    String byNames =
+        "c3, started, x-k3s-m-3, https://x-k3s-m-3.lan:2380, https://x-k3s-m-3.lan:2379, false";
+    Message unlisted = new Message(Message.Kind.UNLISTED, "c3 192.168.7.13 true UP x-k3s-m-3");
+    three.pi(1).answer("etcdctl member.*", 0, byNames);
+    three.pi(1).answer("program plan.*", 0, unlisted.json(RemedyPrinter.PLAIN));
+
+    three.type("host remove root@192.168.7.13", "no").says(THIRD).neverSays("is neither a member");
   }
 }
