@@ -78,6 +78,6 @@ check 'the words of --volume-copies'            completes 'on off' up --volume-c
 check 'zsh loads it for etcd-bootstrap'         is_read_by_zsh
 check 'fish: the beginning of a command'        in_fish plan 'etcd-bootstrap pl'
 check 'fish: a subcommand'                      in_fish init 'etcd-bootstrap seed '
-check 'fish: options of a command'              in_fish --root 'etcd-bootstrap bake --r'
+check 'fish: options of a command'              in_fish --root 'etcd-bootstrap bake --roo'
 check 'fish: the values of an option'           in_fish always 'etcd-bootstrap plan --color al'
 check 'fish: the names of Pis'                  with_seed in_fish 'pi-1 pi-2' 'etcd-bootstrap card pi'
