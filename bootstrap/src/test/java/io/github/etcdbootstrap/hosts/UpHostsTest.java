@@ -130,8 +130,8 @@ class UpHostsTest {
     assertThat(DiskSnapshot.ofAllButLogsAndData(laptop.hosts.disk(1)).changesSince(before))
         .isEmpty();
     System.out.printf("up: %.1f s, then %.1f s%n", first.seconds(), second.seconds());
-    assertLoadsAbout(1490, "apply");
-    assertLoadsAbout(1560, "status");
+    assertLoadsAbout(1670, "apply");
+    assertLoadsAbout(1660, "status");
   }
 
   /**
@@ -147,9 +147,7 @@ class UpHostsTest {
     assertThat(loaded).as(command + " without gRPC and TLS").isPresent();
     assertThat(loaded.get().count())
         .as("the classes of " + command)
-
-        // The figures are for Java 17. Later ones load more classes of their own.
-        .isBetween(classes / 2L, classes * (Runtime.version().feature() == 17 ? 11L : 13L) / 10);
+        .isBetween(classes / 2L, classes * 11L / 10);
   }
 
   /** Runs a command, and asserts that it has started one JVM on each host. */
