@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/** What an etcd by hand, an older program or a stick has left on the Pis leads to no loss. */
+/** Pis that were set up by hand, by an older program or from a stick lose nothing. */
 @Tag("up")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)

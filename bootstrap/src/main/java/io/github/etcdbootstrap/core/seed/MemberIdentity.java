@@ -94,7 +94,7 @@ public record MemberIdentity(Member member, Optional<String> note) {
                 correct
                     + (hasMoved ? AFTER_NEW_ROUTER : "")
                     + (likeliest(spec, identity).isEmpty()
-                        ? ". A K3s agent is no member, and needs `up --agent`, with ssh"
+                        ? ". A K3s agent is not a member, and needs `up --agent`, with ssh"
                         : "")));
   }
 }

@@ -15,7 +15,7 @@ public final class SystemFiles {
 
   private SystemFiles() {}
 
-  /** Returns whether a relative path is such a file, or lies in such a folder. */
+  /** Returns whether a relative path is such a file, or is in such a folder. */
   public static boolean has(String path) {
     return Stream.of(path.split("/")).anyMatch(NAME.asMatchPredicate());
   }

@@ -27,7 +27,7 @@ public final class ModelPi implements Cloneable {
   public boolean isOn;
   public int boots;
 
-  /** Whether the owner's login becomes root only through doas. */
+  /** True if the owner's login becomes root only through doas. */
   public boolean needsDoas;
 
   /** The time by which its clock is behind. */
